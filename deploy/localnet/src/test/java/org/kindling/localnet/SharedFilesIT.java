@@ -142,7 +142,7 @@ final class SharedFilesIT {
         Path elsewhere = Files.createDirectory(directory.resolve("elsewhere"));
         Path linked = Files.createDirectory(directory.resolve("linked"));
         Files.createSymbolicLink(linked.resolve("minutes"), elsewhere);
-        assertRefused(() -> files.get(added, linked, Existing.REPLACE), FileException.Reason.TARGET_TAKEN);
+        assertRefused(() -> files.get(added, linked, Existing.REPLACE), FileException.Reason.TARGET_BLOCKED);
         assertThat(elsewhere).isEmptyDirectory();
     }
 

@@ -2,6 +2,9 @@ package org.kindling.cli.file;
 
 import java.util.List;
 import org.kindling.api.file.FileAnswer;
+import org.kindling.cli.option.file.FileWords;
+import org.kindling.cli.support.CommandFailed;
+import org.kindling.cli.support.ExitCode;
 import org.kindling.cli.support.Printer;
 import org.kindling.client.file.FileQuery;
 import org.kindling.client.file.FileSigner;
@@ -56,5 +59,13 @@ final class FileRestoreCommand implements Runnable {
             printer.message("nothing was signed, because no such file is removed");
         }
         signing.await(changed.transactions(), session);
+        List<FileAnswer> lost = changed.files().stream()
+                .filter(file -> file.state() == FileAnswer.State.ERASED)
+                .toList();
+        if (!lost.isEmpty()) {
+            throw new CommandFailed(
+                    ExitCode.REFUSED,
+                    "the 30 days were over for " + FileWords.names(lost) + "; only adding the original brings it back");
+        }
     }
 }

@@ -109,7 +109,7 @@ final class FileSession {
     private CommandFailed failure(IOException error) {
         if (error instanceof FileException refused) {
             ExitCode code = switch (refused.reason()) {
-                case PEER_TOO_OLD, NO_ROOM, FREE_BYTES_USED_UP, UNLISTED, NOT_PERMITTED, TARGET_TAKEN ->
+                case PEER_TOO_OLD, NO_ROOM, FREE_BYTES_USED_UP, UNLISTED, NOT_PERMITTED, TARGET_TAKEN, TARGET_BLOCKED ->
                     ExitCode.REFUSED;
                 case UNSUITABLE -> ExitCode.USAGE;
                 case WRONG_CONTENT -> ExitCode.VERIFICATION_FAILED;

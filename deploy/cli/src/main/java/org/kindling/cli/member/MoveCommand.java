@@ -21,7 +21,6 @@ import org.kindling.cli.member.invitation.KnownInvitation;
 import org.kindling.cli.option.CapsuleArgument;
 import org.kindling.cli.option.PeerOption;
 import org.kindling.cli.option.WaitOption;
-import org.kindling.cli.option.file.FileLookup;
 import org.kindling.cli.option.file.FileWords;
 import org.kindling.cli.option.file.Replication;
 import org.kindling.cli.settings.StoredOptions;
@@ -34,6 +33,7 @@ import org.kindling.cli.support.ShellWord;
 import org.kindling.cli.transaction.FeeOption;
 import org.kindling.cli.transaction.ValidatorChange;
 import org.kindling.client.KindlingClient;
+import org.kindling.client.PeerClient;
 import org.kindling.client.file.FileQuery;
 import org.kindling.files.FileFailure;
 import org.kindling.protocol.crypto.Hash;
@@ -148,14 +148,17 @@ public final class MoveCommand implements Runnable {
 
     /** Waits for the files of this peer; for one that the server has no room for, any other copy will do. */
     private void awaitFiles(PublicKey server) {
-        if (!new FileLookup(peer).hasFiles()) {
+        if (peer.query(PeerClient::status).files().isEmpty()) {
+            return;
+        }
+        List<FileAnswer> stored =
+                peer.query(client -> KindlingClient.connect(client).files().list(FileQuery.ALL)).stream()
+                        .filter(file -> file.isWhole() && file.state() != FileAnswer.State.ERASED)
+                        .toList();
+        if (stored.isEmpty()) {
             return;
         }
         printer.message("waiting for the server to store the files");
-        List<FileAnswer> stored =
-                peer.query(client -> KindlingClient.connect(client).files().list(FileQuery.PRESENT)).stream()
-                        .filter(FileAnswer::isWhole)
-                        .toList();
         Duration stall = Duration.ofSeconds(Math.min(timeoutSeconds, FILES_STALL_SECONDS));
         List<FileAnswer> lacking =
                 Replication.await(peer, stored, file -> file.holders().contains(NodeId.of(server)), stall, done -> {});

@@ -25,6 +25,8 @@ public final class FileException extends IOException {
         NOT_PERMITTED,
         /** The target has other content, is a link, or is being written by another program. */
         TARGET_TAKEN,
+        /** Another program writes the target, or a link is in the way. */
+        TARGET_BLOCKED,
         /** The time is over, and too few peers have passed an audit. */
         TOO_FEW_COPIES
     }

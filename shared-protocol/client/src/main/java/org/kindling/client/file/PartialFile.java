@@ -46,7 +46,7 @@ final class PartialFile extends OutputStream {
                 LinkOption.NOFOLLOW_LINKS)) {
             if (!isLocked(channel)) {
                 throw new FileException(
-                        FileException.Reason.TARGET_TAKEN,
+                        FileException.Reason.TARGET_BLOCKED,
                         "another program is getting '" + target + "'; wait until it has ended");
             }
             try {

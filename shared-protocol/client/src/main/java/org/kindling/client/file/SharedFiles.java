@@ -20,7 +20,6 @@ import org.kindling.api.file.FileAnswer;
 import org.kindling.api.file.FileSpaceAnswer;
 import org.kindling.api.file.FilesAnswer;
 import org.kindling.api.file.FilesSummary;
-import org.kindling.api.member.RoleName;
 import org.kindling.client.http.Backoff;
 import org.kindling.client.http.ProblemException;
 import org.kindling.files.Draft;
@@ -28,6 +27,8 @@ import org.kindling.files.FileHash;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.file.FileRecord;
+import org.kindling.protocol.ledger.Address;
+import org.kindling.protocol.membership.MemberRole;
 
 /**
  * The files of a network. The ledger lists names and hashes, and peers store the bytes.
@@ -283,10 +284,7 @@ public final class SharedFiles {
                                 .filter(removal -> !removal.restorableByOwner())
                                 .isPresent())
                 .findFirst();
-        if (foreign.isEmpty()
-                || call(route -> route.find(PeerRoutes.MEMBER.at(signer.owner().hex())))
-                        .filter(member -> member.role() == RoleName.ADMIN)
-                        .isPresent()) {
+        if (foreign.isEmpty() || isAdministrator(signer.owner())) {
             return;
         }
         String name = "'" + foreign.get().name() + "'";
@@ -299,6 +297,20 @@ public final class SharedFiles {
             case ERASE -> "only administrators erase " + name + " at once; a removed file is erased after 30 days";
         };
         throw new FileException(FileException.Reason.NOT_PERMITTED, rule + "; nothing was sent");
+    }
+
+    /** Whether the only key that signs for this account has that role. */
+    private boolean isAdministrator(PublicKey owner) throws IOException {
+        String address = Address.of(owner)
+                .text(call(route -> route.call(PeerRoutes.NETWORK.at())).addressPrefix());
+        List<PublicKey> keys = call(route -> route.call(PeerRoutes.ACCOUNT.at(address)))
+                .keys()
+                .map(changed -> changed.present().signers())
+                .orElse(List.of(owner));
+        return keys.size() == 1
+                && call(route -> route.find(PeerRoutes.MEMBER.at(keys.get(0).hex())))
+                        .filter(member -> member.role().includes(MemberRole.ADMIN))
+                        .isPresent();
     }
 
     private List<FileAnswer> listed(List<Hash> ids) throws IOException {

@@ -1,6 +1,7 @@
 package org.kindling.client.file;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
@@ -23,6 +24,7 @@ final class TargetFolder {
     private static final Pattern DEVICE =
             Pattern.compile("(?i)(con|prn|aux|nul|conin\\$|conout\\$|(com|lpt)[0-9¹²³]) *(\\..*)?");
     private static final int ID_DIGITS = 8;
+    private static final int ENDING_CHARACTERS_MAX = 16;
 
     private final Path folder;
 
@@ -73,12 +75,24 @@ final class TargetFolder {
         String plain = FORBIDDEN.matcher(part).replaceAll("_");
         boolean isReserved = DEVICE.matcher(plain).matches()
                 || plain.toLowerCase(Locale.ROOT).startsWith(PartialFile.PREFIX);
-        return isReserved ? "_" + plain : plain;
+        return isReserved ? fitting("_" + plain, "") : plain;
     }
 
     private static String marked(String part, Hash id) {
         int dot = part.lastIndexOf('.') > 0 ? part.lastIndexOf('.') : part.length();
-        return part.substring(0, dot) + " (" + id.hex().substring(0, ID_DIGITS) + ")" + part.substring(dot);
+        String mark = " (" + id.hex().substring(0, ID_DIGITS) + ")";
+        return part.length() - dot > ENDING_CHARACTERS_MAX
+                ? fitting(part, mark)
+                : fitting(part.substring(0, dot), mark + part.substring(dot));
+    }
+
+    /** Cuts the stem until a file system takes the name. */
+    private static String fitting(String stem, String ending) {
+        String kept = stem;
+        while ((kept + ending).getBytes(StandardCharsets.UTF_8).length > FileEntry.PART_BYTES_MAX) {
+            kept = kept.substring(0, kept.offsetByCodePoints(kept.length(), -1));
+        }
+        return kept + ending;
     }
 
     /** Rationale for the real path: Java takes a junction of Windows for a directory. */
@@ -90,7 +104,7 @@ final class TargetFolder {
         if (!Files.isDirectory(inner, LinkOption.NOFOLLOW_LINKS)
                 || !above.toRealPath().equals(inner.toRealPath().getParent())) {
             throw new FileException(
-                    FileException.Reason.TARGET_TAKEN,
+                    FileException.Reason.TARGET_BLOCKED,
                     "'" + inner + "' is a link or a file, so nothing is saved in it; choose another folder");
         }
         return inner;

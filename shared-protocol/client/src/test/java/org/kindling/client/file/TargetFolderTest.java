@@ -52,6 +52,17 @@ final class TargetFolderTest {
     }
 
     @Test
+    void aLongNameIsCutToMakeRoomForTheId() throws IOException {
+        TargetFolder target = new TargetFolder(folder);
+        String name = "x".repeat(251) + ".txt";
+        target.place(file(name));
+
+        Path second = Files.createFile(target.place(file(name.replace(".txt", ".TXT"))));
+
+        assertThat(second.getFileName().toString()).hasSize(255).endsWith(").TXT");
+    }
+
+    @Test
     void theSecondFileOfANameGetsItsId() throws IOException {
         TargetFolder target = new TargetFolder(folder);
         FileAnswer second = file("Bill.PDF");

@@ -2,7 +2,6 @@ package org.kindling.peer.core.file;
 
 import java.util.ArrayList;
 import java.util.BitSet;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -30,7 +29,7 @@ final class Announcer {
         final BitSet outdated = new BitSet(0);
         final BitSet questions = new BitSet(0);
         final BitSet whole = new BitSet(0);
-        final Map<Holding, BitSet> pieces = new HashMap<>();
+        final Map<Holding, BitSet> pieces = new LinkedHashMap<>();
     }
 
     Announcer(Shelf shelf, Partners partners) {

@@ -1,7 +1,5 @@
 package org.kindling.peer.core.file;
 
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -23,7 +21,8 @@ import org.kindling.protocol.ledger.Height;
  * Which contents the ledger wants kept, and which erased.
  *
  * <p>A file is withheld from the first block in which it counts as erased, and deleted once such a block is final.
- * Rationale: only the time of the ledger decides, so a wrong clock of this machine erases nothing.
+ * Rationale: only the time of the ledger decides, so a wrong clock erases nothing unless the
+ * validators have it.
  */
 final class Catalogue {
 
@@ -32,7 +31,7 @@ final class Catalogue {
     private final Finality finality;
 
     private List<ListedFile> files = List.of();
-    private Map<Hash, ListedFile> byId = new HashMap<>();
+    private Map<Hash, ListedFile> byId = new LinkedHashMap<>();
     private Moment head = Moment.GENESIS;
     private Hash headBlock = Hash.ZERO;
     private Moment settled = Moment.GENESIS;
@@ -68,7 +67,7 @@ final class Catalogue {
     void listed(FileEvent.Listed event) {
         if (event.files() != files) {
             files = event.files();
-            byId = new HashMap<>();
+            byId = new LinkedHashMap<>();
             files.forEach(file -> byId.put(file.id(), file));
             hasChanged = true;
         }
@@ -94,7 +93,7 @@ final class Catalogue {
         withheld = removed.stream().filter(head::erases).count();
         Map<Content, PublicKey> owners = new LinkedHashMap<>();
         Set<Content> erased = new LinkedHashSet<>();
-        Set<Content> spared = new HashSet<>();
+        Set<Content> spared = new LinkedHashSet<>();
         for (ListedFile file : files) {
             Content content = file.entry().content();
             (settled.erases(file) ? erased : spared).add(content);

@@ -17,7 +17,7 @@ import org.kindling.protocol.ledger.Height;
 record CurrentFileStatus(
         Catalogue catalogue,
         Shelf shelf,
-        Room room,
+        DiskRoom room,
         Partners partners,
         Optional<String> failure,
         Supplier<Activity> counters)

@@ -2,7 +2,7 @@ package org.kindling.peer.core.file;
 
 import java.util.ArrayDeque;
 import java.util.Deque;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -23,10 +23,10 @@ final class DiskQueue {
     private static final long FAILURE_MILLIS = 120_000;
 
     private final Outbox out;
-    private final Map<Long, Task<?>> running = new HashMap<>();
+    private final Map<Long, Task<?>> running = new LinkedHashMap<>();
 
     /** For each busy content its unfinished tasks in order, of which the first few run. */
-    private final Map<Holding, Lane> lanes = new HashMap<>();
+    private final Map<Holding, Lane> lanes = new LinkedHashMap<>();
 
     private long lastNumber;
     private String failure = "";

@@ -39,7 +39,7 @@ final class Downloads {
     private static final int LOOKS_MAX = 128;
 
     private final Shelf shelf;
-    private final Room room;
+    private final DiskRoom room;
     private final Partners partners;
     private final Reads reads;
     private final DiskQueue disk;
@@ -112,7 +112,7 @@ final class Downloads {
         }
     }
 
-    Downloads(Shelf shelf, Room room, Partners partners, Reads reads, DiskQueue disk, RandomGenerator random) {
+    Downloads(Shelf shelf, DiskRoom room, Partners partners, Reads reads, DiskQueue disk, RandomGenerator random) {
         this.shelf = shelf;
         this.room = room;
         this.partners = partners;

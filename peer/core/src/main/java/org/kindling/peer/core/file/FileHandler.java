@@ -37,7 +37,7 @@ public final class FileHandler {
     private final Catalogue catalogue;
     private final Shelf shelf;
     private final Partners partners;
-    private final Room room;
+    private final DiskRoom room;
     private final Announcer announcer;
     private final Reads reads;
     private final Uploads uploads;
@@ -72,7 +72,7 @@ public final class FileHandler {
         catalogue = new Catalogue(ledger.chain(), ledger.finalHeight(), ledger.finality());
         shelf = new Shelf(disk);
         partners = new Partners(sessions, ledger.isMember(), out);
-        room = new Room(shelf, partners, catalogue, ledger.chain()::state, setup);
+        room = new DiskRoom(shelf, partners, catalogue, ledger.chain()::state, setup);
         announcer = new Announcer(shelf, partners);
         reads = new Reads(shelf, partners, out);
         uploads = new Uploads(shelf, room, disk, out);

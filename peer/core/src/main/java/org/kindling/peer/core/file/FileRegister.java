@@ -1,11 +1,10 @@
 package org.kindling.peer.core.file;
 
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -21,6 +20,7 @@ import org.kindling.protocol.internal.Payloads;
 import org.kindling.protocol.ledger.Block;
 import org.kindling.protocol.ledger.BlockHeader;
 import org.kindling.protocol.ledger.NetworkSpec;
+import org.kindling.protocol.ledger.Signers;
 import org.kindling.protocol.ledger.TransactionBody;
 import org.kindling.protocol.membership.MemberRole;
 
@@ -39,13 +39,13 @@ public final class FileRegister {
     private final int adminsNeeded;
     private final Set<PublicKey> admins;
     private final Map<Hash, ListedFile> files = new LinkedHashMap<>();
-    private final Map<PublicKey, Integer> presentByOwner = new HashMap<>();
+    private final Map<PublicKey, Integer> presentByOwner = new LinkedHashMap<>();
     private int present;
     private @Nullable List<ListedFile> listed;
 
     public FileRegister(NetworkSpec spec) {
         this.adminsNeeded = spec.membership().adminsNeeded();
-        this.admins = new HashSet<>(spec.membership().admins());
+        this.admins = new LinkedHashSet<>(spec.membership().admins());
     }
 
     /** Adds the next block; those without a record of files and without a change of members may be left out. */
@@ -62,8 +62,8 @@ public final class FileRegister {
                 .ifPresent(change ->
                         assign(change.content().member(), change.content().role()));
         FileRecord.in(body)
-                .ifPresent(record ->
-                        apply(record, new Act(body.sender(), body.id(), header.height(), header.timeMillis())));
+                .ifPresent(record -> apply(
+                        record, new Act(body.sender(), body.id(), header.height(), header.timeMillis()), admin(body)));
     }
 
     /** Oldest first; the same object until a block changes a file. */
@@ -82,42 +82,44 @@ public final class FileRegister {
         }
     }
 
-    private void apply(FileRecord record, Act act) {
+    private void apply(FileRecord record, Act act, @Nullable PublicKey admin) {
         if (record instanceof FileRecord.Add add) {
             for (FileEntry entry : add.files()) {
-                list(new ListedFile(add.id(act.sender(), entry), entry, add.attachedTo(), act, Optional.empty()));
+                list(
+                        new ListedFile(add.id(act.sender(), entry), entry, add.attachedTo(), act, Optional.empty()),
+                        admin);
             }
         } else {
             FileRecord.Change change = (FileRecord.Change) record;
             for (Hash id : change.files()) {
                 ListedFile file = files.get(id);
-                boolean isPermitted = file != null && (file.owner().equals(act.sender()) || isAdmin(act));
+                boolean isPermitted = file != null && (file.owner().equals(act.sender()) || admin != null);
                 if (file != null && isPermitted && !file.isErasedAt(act.height(), act.timeMillis())) {
-                    put(changed(file, change.kind(), act));
+                    put(changed(file, change.kind(), act, admin));
                 }
             }
         }
     }
 
     /** Adding a file again restores it, or lists it anew after its erasure. */
-    private void list(ListedFile file) {
+    private void list(ListedFile file, @Nullable PublicKey admin) {
         Act act = file.added();
         ListedFile known = files.get(file.id());
         boolean isNew = known == null || known.isErasedAt(act.height(), act.timeMillis());
-        put(known == null || isNew ? file : changed(known, FileRecord.Change.Kind.RESTORE, act));
+        put(known == null || isNew ? file : changed(known, FileRecord.Change.Kind.RESTORE, act, admin));
     }
 
-    private ListedFile changed(ListedFile file, FileRecord.Change.Kind kind, Act act) {
+    private ListedFile changed(ListedFile file, FileRecord.Change.Kind kind, Act act, @Nullable PublicKey admin) {
         boolean isImposed = file.removal().filter(Removal::isImposed).isPresent();
         if (kind == FileRecord.Change.Kind.RESTORE) {
-            return isImposed && !isAdmin(act) ? file : file.with(Optional.empty());
+            return isImposed && admin == null ? file : file.with(Optional.empty());
         }
         Set<PublicKey> votes =
                 new LinkedHashSet<>(file.removal().map(Removal::votes).orElse(List.of()));
         votes.retainAll(admins);
-        boolean isVote = kind == FileRecord.Change.Kind.ERASE && isAdmin(act);
+        boolean isVote = kind == FileRecord.Change.Kind.ERASE && admin != null;
         if (isVote) {
-            votes.add(act.sender());
+            votes.add(Objects.requireNonNull(admin));
         }
         long erasureMillis = isVote && votes.size() >= adminsNeeded
                 ? act.timeMillis()
@@ -126,8 +128,10 @@ public final class FileRegister {
                 new Removal(act, isImposed || !file.owner().equals(act.sender()), erasureMillis, List.copyOf(votes))));
     }
 
-    private boolean isAdmin(Act act) {
-        return admins.contains(act.sender());
+    /** The administrator that has signed alone. Rationale: a role belongs to a key, and not to its first account. */
+    private @Nullable PublicKey admin(TransactionBody body) {
+        List<PublicKey> keys = body.signers().map(Signers::keys).orElse(List.of(body.sender()));
+        return keys.size() == 1 && admins.contains(keys.get(0)) ? keys.get(0) : null;
     }
 
     private void put(ListedFile file) {

@@ -2,8 +2,8 @@ package org.kindling.peer.core.file;
 
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -30,7 +30,7 @@ final class Partners {
     private final Predicate<Session> isMember;
     private final Outbox out;
     private final Map<LinkId, Partner> partners = new LinkedHashMap<>();
-    private final Set<LinkId> greeted = new HashSet<>();
+    private final Set<LinkId> greeted = new LinkedHashSet<>();
 
     Partners(Sessions sessions, Predicate<Session> isMember, Outbox out) {
         this.sessions = sessions;

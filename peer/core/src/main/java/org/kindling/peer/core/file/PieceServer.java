@@ -1,6 +1,6 @@
 package org.kindling.peer.core.file;
 
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -35,7 +35,7 @@ final class PieceServer {
     private final Announcer announcer;
     private final UploadLimit limit;
     private final NodeId self;
-    private final Map<Partner, Load> loads = new HashMap<>();
+    private final Map<Partner, Load> loads = new LinkedHashMap<>();
 
     private final Map<Holding, Given> given = new BoundedMap<>(SEEDED_MAX);
 
@@ -43,7 +43,7 @@ final class PieceServer {
 
     private static final class Given {
         /** By piece. */
-        final Map<Integer, Partner> receivers = new HashMap<>();
+        final Map<Integer, Partner> receivers = new LinkedHashMap<>();
 
         long idleMillis = Long.MAX_VALUE;
         boolean isOver;

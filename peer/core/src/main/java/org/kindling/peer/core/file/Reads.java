@@ -99,7 +99,9 @@ final class Reads {
 
     void wake(long nowMillis) {
         if (!waiting.isEmpty()) {
-            new LinkedHashMap<>(waiting).forEach((wanted, waiters) -> advance(wanted, waiters, nowMillis));
+            for (Map.Entry<Wanted, Waiters> entry : List.copyOf(waiting.entrySet())) {
+                advance(entry.getKey(), entry.getValue(), nowMillis);
+            }
         }
     }
 

@@ -2,7 +2,6 @@ package org.kindling.peer.core.file;
 
 import java.util.ArrayList;
 import java.util.BitSet;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,8 +23,8 @@ final class Shelf {
 
     private final DiskQueue disk;
     private final List<Holding> holdings = new ArrayList<>();
-    private final Map<Content.Id, Holding> byId = new HashMap<>();
-    private final Map<Content, Holding> byContent = new HashMap<>();
+    private final Map<Content.Id, Holding> byId = new LinkedHashMap<>();
+    private final Map<Content, Holding> byContent = new LinkedHashMap<>();
 
     /** What was on the disk at the start and has no holding yet, and whether it is whole. */
     private final Map<Content, Boolean> found = new LinkedHashMap<>();

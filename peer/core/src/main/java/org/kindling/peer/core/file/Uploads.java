@@ -15,13 +15,13 @@ final class Uploads {
     private static final int OPEN_MAX = 128;
 
     private final Shelf shelf;
-    private final Room room;
+    private final DiskRoom room;
     private final DiskQueue disk;
     private final Outbox out;
     private long openBytes;
     private int open;
 
-    Uploads(Shelf shelf, Room room, DiskQueue disk, Outbox out) {
+    Uploads(Shelf shelf, DiskRoom room, DiskQueue disk, Outbox out) {
         this.shelf = shelf;
         this.room = room;
         this.disk = disk;

@@ -20,11 +20,14 @@ import org.kindling.protocol.file.FileEntry;
 import org.kindling.protocol.file.FileHasher;
 import org.kindling.protocol.file.FileRecord;
 import org.kindling.protocol.file.FileRecord.Change.Kind;
+import org.kindling.protocol.ledger.Amount;
 import org.kindling.protocol.ledger.Block;
 import org.kindling.protocol.ledger.BlockHeader;
 import org.kindling.protocol.ledger.Height;
 import org.kindling.protocol.ledger.Payload;
+import org.kindling.protocol.ledger.Signers;
 import org.kindling.protocol.ledger.Transaction;
+import org.kindling.protocol.ledger.TransactionBody;
 import org.kindling.protocol.ledger.Voting;
 import org.kindling.protocol.membership.MemberChange;
 import org.kindling.protocol.membership.MemberRole;
@@ -55,8 +58,35 @@ final class FileRegisterTest {
     private long millis = BlockFixture.GENESIS_MILLIS;
 
     private void send(KeyPair sender, Payload payload) {
+        add(BlockFixture.order(sender, height.value(), 10, payload));
+    }
+
+    private void eraseFor(KeyPair account, KeyPair signer) {
+        Payload payload = new FileRecord.Change(Kind.ERASE, List.of(ID)).inscription();
+        add(new TransactionBody(
+                        BlockFixture.SPEC.id(),
+                        0,
+                        account.publicKey(),
+                        0,
+                        Amount.ZERO,
+                        height.next(),
+                        payload,
+                        Optional.of(Signers.of(signer.publicKey())))
+                .sign(signer));
+    }
+
+    @Test
+    void theRoleOfTheSigningKeyCountsAndNotThatOfItsAccount() {
+        send(CAROL, ADD.inscription());
+
+        eraseFor(ALICE, DAVE);
+        assertThat(register.files().get(0).removal()).isEmpty();
+        eraseFor(DAVE, ALICE);
+        assertThat(register.files().get(0).removal().orElseThrow().votes()).containsExactly(ALICE.publicKey());
+    }
+
+    private void add(Transaction transaction) {
         height = height.next();
-        Transaction transaction = BlockFixture.order(sender, height.value(), 10, payload);
         BlockHeader header = new BlockHeader(GENESIS.fields().with(to -> {
             to.height = height;
             to.timeMillis = millis;

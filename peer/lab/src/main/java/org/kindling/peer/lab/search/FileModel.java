@@ -11,6 +11,7 @@ import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.file.FileRecord;
 import org.kindling.protocol.internal.PayloadKind;
 import org.kindling.protocol.ledger.Block;
+import org.kindling.protocol.ledger.Signers;
 import org.kindling.protocol.ledger.Transaction;
 
 /** What the records of a small club mean, by docs/protocol/files.md and without the register of the core. */
@@ -68,15 +69,18 @@ final class FileModel {
             if (state(id) == State.UNKNOWN || state(id) == State.ERASED) {
                 files.put(id, new Known());
             }
-            change(id, FileRecord.Change.Kind.RESTORE, sender, millis);
+            change(id, FileRecord.Change.Kind.RESTORE, transaction, millis);
         } else if (record instanceof FileRecord.Change change) {
-            change.files().forEach(id -> change(id, change.kind(), sender, millis));
+            change.files().forEach(id -> change(id, change.kind(), transaction, millis));
         }
     }
 
-    private void change(Hash id, FileRecord.Change.Kind kind, PublicKey sender, long millis) {
+    private void change(Hash id, FileRecord.Change.Kind kind, Transaction transaction, long millis) {
+        PublicKey sender = transaction.body().sender();
+        List<PublicKey> signers =
+                transaction.body().signers().map(Signers::keys).orElse(List.of(sender));
         Known file = files.get(id);
-        boolean isAdmin = admins.contains(sender);
+        boolean isAdmin = signers.size() == 1 && admins.containsAll(signers);
         if (file == null || file.state == State.ERASED || !(isAdmin || sender.equals(FilesCheck.OWNER.publicKey()))) {
             return;
         }
@@ -92,7 +96,7 @@ final class FileModel {
         }
         file.isImposed |= isAdmin;
         if (kind == FileRecord.Change.Kind.ERASE && isAdmin) {
-            file.votes.add(sender);
+            file.votes.addAll(signers);
         }
         eraseIf(file.votes.size() >= adminsNeeded, id, file);
     }

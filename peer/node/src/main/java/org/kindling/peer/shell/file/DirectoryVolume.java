@@ -41,6 +41,14 @@ public final class DirectoryVolume implements Volume {
         this.root = directory.resolve(NAME);
     }
 
+    /** Fails if the folder is a link to a disk that is missing, which must not pass for an empty one. */
+    public static void requireReachable(Path directory) throws IOException {
+        Path folder = directory.resolve(NAME);
+        if (Files.isSymbolicLink(folder) && !Files.isDirectory(folder)) {
+            throw new IOException("'" + folder + "' is a link to a folder that is missing; connect that disk");
+        }
+    }
+
     /** Makes all further work fail, also on open files. */
     public void close() {
         isClosed = true;
@@ -49,6 +57,7 @@ public final class DirectoryVolume implements Volume {
     @Override
     public List<String> names() {
         return get(() -> {
+            requireReachable(directory);
             if (Files.notExists(root)) {
                 return List.of();
             }

@@ -140,6 +140,7 @@ public record PeerBackup(Path data) {
     /** The whole ones; the name of an unfinished one has a suffix. */
     private List<Path> contents() throws IOException {
         List<Path> contents = new ArrayList<>();
+        DirectoryVolume.requireReachable(data);
         if (hasFiles()) {
             try (DirectoryStream<Path> folders =
                     Files.newDirectoryStream(data.resolve(DirectoryVolume.NAME), "[0-9a-f][0-9a-f]")) {

@@ -23,7 +23,7 @@ import org.kindling.protocol.identity.NodeId;
  * are closer to the content, by the exclusive or of its id and their node ids. Rationale: the closest holders never
  * give up theirs, so peers that decide at the same moment cannot all drop the same content.
  */
-final class Room {
+final class DiskRoom {
 
     private final Shelf shelf;
     private final Partners partners;
@@ -42,7 +42,7 @@ final class Room {
     /** The contents that could be given up at the first look since the last measurement. */
     private @Nullable List<Holding> surplus;
 
-    Room(Shelf shelf, Partners partners, Catalogue catalogue, Supplier<StateView> state, PeerSetup setup) {
+    DiskRoom(Shelf shelf, Partners partners, Catalogue catalogue, Supplier<StateView> state, PeerSetup setup) {
         this.shelf = shelf;
         this.partners = partners;
         this.catalogue = catalogue;
@@ -77,7 +77,7 @@ final class Room {
         spareBytes = freeBytes - reserveBytes();
         storedBytes = shelf.all().stream().mapToLong(Holding::storedBytes).sum();
         surplus = null;
-        int others = freeBytes < reserveBytes() / 2 ? 1 : Partners.COPIES_KEPT;
+        int others = freeBytes < reserveBytes() / 2 ? Partners.COPIES_KEPT - 1 : Partners.COPIES_KEPT;
         for (Holding holding : shelf.all()) {
             if (shelf.usedBytes() > limitBytes() && (isSurplus(holding, others) || canBeFetchedLater(holding))) {
                 shelf.drop(holding);

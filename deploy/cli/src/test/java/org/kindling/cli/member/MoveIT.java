@@ -13,7 +13,9 @@ import org.kindling.cli.CommandOutput;
 import org.kindling.cli.Networks;
 import org.kindling.cli.TestNetwork;
 import org.kindling.cli.option.CapsuleArgument;
+import org.kindling.peer.boundary.file.FileSettings;
 import org.kindling.tracker.FreePort;
+import org.kindling.tracker.Patience;
 
 /** {@code kindling move} in clubs that {@code init} did not found; {@code ServerIT} has the usual ones. */
 @Tag("processes")
@@ -25,7 +27,7 @@ final class MoveIT {
     void aClubWithTheFirstRulesMovesAfterItsFirstServerWasLost() throws IOException {
         try (TestNetwork club = Networks.club(directory, "--rules 1")) {
             int port = FreePort.take();
-            join(club, "lost", port);
+            join(club, "lost", port, FileSettings.STANDARD);
             club.peer("lost").stop();
             club.awaitContact("lost", "not-linked");
             String lost = club.key("lost").substring(0, 8);
@@ -34,12 +36,29 @@ final class MoveIT {
             club.me().admin("member revoke %s --wait final", lost).ok();
             Files.delete(directory.resolve("invitation"));
             int next = FreePort.take();
-            join(club, "server", next);
+            join(club, "server", next, FileSettings.STANDARD);
             JsonNode moved = move(club, next, "--json").json();
             club.me().stop();
 
             assertThat(moved.path("validators")).extracting(JsonNode::asText).containsExactly(club.key("server"));
             club.peer("server").awaitNewFinalBlock();
+        }
+    }
+
+    @Test
+    void aMoveIsIncompleteWhileOnlyThisComputerCanRestoreAFile() throws IOException {
+        try (TestNetwork club = Networks.club(directory, "")) {
+            Files.write(directory.resolve("old.bin"), new byte[2_000]);
+            club.me().run("file add ~/club/founder.wallet ~/old.bin").ok();
+            club.me()
+                    .run("file remove ~/club/founder.wallet old.bin --wait final")
+                    .ok();
+            int port = FreePort.take();
+            join(club, "server", port, FileSettings.of(1_000));
+
+            Patience.until(
+                    "the move names the file",
+                    () -> move(club, port, "--timeout 3").err().contains("only this computer has 'old.bin'"));
         }
     }
 
@@ -58,14 +77,15 @@ final class MoveIT {
     }
 
     /** The command gives up twice before the server starts; its peer still dials. */
-    private void join(TestNetwork club, String name, int port) throws IOException {
+    private void join(TestNetwork club, String name, int port, FileSettings files) throws IOException {
         for (int run = 0; run < 2; run++) {
             assertThat(move(club, port, "--timeout 1").err())
                     .contains("waiting for the server to join", "repeat the command");
         }
         club.peer(name)
                 .start(CapsuleArgument.accept(
-                        club.peer(name).options().listeningOn("127.0.0.1", port), club.path("invitation")));
+                        club.peer(name).options().listeningOn("127.0.0.1", port).storing(files),
+                        club.path("invitation")));
         club.me().run("peers add 127.0.0.1:%s", port).ok();
         club.awaitRole(name, "member");
     }

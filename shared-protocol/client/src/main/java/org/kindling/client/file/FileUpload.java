@@ -39,10 +39,12 @@ final class FileUpload {
     long run() throws IOException {
         try (FileChannel in = FileChannel.open(path)) {
             // What the peer had before may have been wrong; it has discarded that after the first failure.
-            if (!isAccepted(in) && !isAccepted(in)) {
-                throw changed();
+            for (int attempt = 0; attempt < 2; attempt++) {
+                if (isAccepted(in)) {
+                    return sent;
+                }
             }
-            return sent;
+            throw changed();
         }
     }
 

@@ -296,7 +296,10 @@ public final class SharedFiles {
                         : "only its owner or an administrator restores " + name;
             case ERASE -> "only administrators erase " + name + " at once; a removed file is erased after 30 days";
         };
-        throw new FileException(FileException.Reason.NOT_PERMITTED, rule + "; nothing was sent");
+        throw new FileException(
+                FileException.Reason.NOT_PERMITTED,
+                rule + "; nothing was sent. The role must be that of the signing key: after a change of keys,"
+                        + " 'kindling member promote NEW_WALLET --role admin' gives it to the new one");
     }
 
     /** Whether the only key that signs for this account has that role. */

@@ -48,9 +48,12 @@ final class TargetFolder {
             String key = "";
             for (int i = 0; i < parts.size(); i++) {
                 boolean isLast = i == parts.size() - 1;
-                String part = safe(parts.get(i));
-                while (files.contains(key(key, part)) || (isLast && folders.contains(key(key, part)))) {
-                    part = marked(part, file.id());
+                String plain = safe(parts.get(i));
+                String part = plain;
+                for (int tried = 0;
+                        files.contains(key(key, part)) || (isLast && folders.contains(key(key, part)));
+                        tried++) {
+                    part = marked(plain, file.id(), tried);
                 }
                 key = key(key, part);
                 (isLast ? files : folders).add(key);
@@ -78,9 +81,9 @@ final class TargetFolder {
         return isReserved ? fitting("_" + plain, "") : plain;
     }
 
-    private static String marked(String part, Hash id) {
+    private static String marked(String part, Hash id, int tried) {
         int dot = part.lastIndexOf('.') > 0 ? part.lastIndexOf('.') : part.length();
-        String mark = " (" + id.hex().substring(0, ID_DIGITS) + ")";
+        String mark = " (" + id.hex().substring(0, ID_DIGITS) + (tried > 0 ? "-" + tried : "") + ")";
         return part.length() - dot > ENDING_CHARACTERS_MAX
                 ? fitting(part, mark)
                 : fitting(part.substring(0, dot), mark + part.substring(dot));

@@ -57,9 +57,11 @@ final class TargetFolderTest {
         String name = "x".repeat(251) + ".txt";
         target.place(file(name));
 
-        Path second = Files.createFile(target.place(file(name.replace(".txt", ".TXT"))));
+        FileAnswer other = file(name.replace(".txt", ".TXT"));
+        Path second = Files.createFile(target.place(other));
 
         assertThat(second.getFileName().toString()).hasSize(255).endsWith(").TXT");
+        assertThat(target.place(other).getFileName().toString()).hasSize(255).endsWith("-1).TXT");
     }
 
     @Test

@@ -96,7 +96,8 @@ public record Departure(Club club, PublicKey member) {
             return remaining < able.size() && remaining < signers.needed()
                     ? Optional.of("warning: without this signer the treasury cannot pay; first run 'kindling treasury"
                             + " handover'. Otherwise 'kindling member recover' gives it new signers after "
-                            + Durations.approximate(Duration.ofMillis(treasury.recoveryMillis())))
+                            + Durations.approximate(Duration.ofMillis(treasury.recoveryMillis()))
+                            + ". If another person holds the key, 'kindling treasury' shows how to admit it at once")
                     : Optional.empty();
         });
     }

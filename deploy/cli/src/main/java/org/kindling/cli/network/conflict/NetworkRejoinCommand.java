@@ -138,7 +138,7 @@ public final class NetworkRejoinCommand implements Runnable {
         printer.line("  once it has caught up, see what to pay again: kindling network conflict" + option);
         if (new PeerBackup(data).hasFiles()) {
             printer.line("  files that only the abandoned side lists stay on this disk until their room is needed;"
-                    + " they return once their records are sent again, or they are added again");
+                    + " add them again, and repeat its removals and erasures, which 'network conflict' lists");
         }
         result.formerValidators()
                 .forEach(key -> printer.line(

@@ -53,7 +53,7 @@ public record FileHealth(StatusAnswer status, FilesSummary files) {
                 .filter(file -> file.copies() == 0)
                 .map(FilesSummary.Scarce::name)
                 .toList();
-        if (!absent.isEmpty()) {
+        if (!absent.isEmpty() && files.problem().isEmpty()) {
             steps.add("no checked copy is left of " + FileWords.names(absent, absent.size())
                     + ": start a peer that has one, or add the original again with 'kindling file add', or give it up"
                     + " with 'kindling file remove'");

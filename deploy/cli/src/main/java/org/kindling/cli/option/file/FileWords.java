@@ -42,7 +42,10 @@ public final class FileWords {
                             add.files().size());
         }
         FileRecord.Change change = (FileRecord.Change) record;
-        return Slug.of(change.kind()) + "s " + Count.of(change.files().size(), "file");
+        return Slug.of(change.kind()) + "s " + Count.of(change.files().size(), "file") + ": "
+                + names(
+                        change.files().stream().map(Hash::shortHex).toList(),
+                        change.files().size());
     }
 
     /** All that a record says, with a label of eight columns in each line. */

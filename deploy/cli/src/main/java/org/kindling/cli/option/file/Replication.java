@@ -26,7 +26,7 @@ public final class Replication {
      *
      * @param isCopied tested with the present state of each file
      * @param progress receives how many are finished
-     * @return those that are not; removed and empty files need no copy
+     * @return those that are not; erased and empty files need no copy
      */
     public static List<FileAnswer> await(
             PeerOption peer,
@@ -41,7 +41,7 @@ public final class Replication {
                                 shared.find(some.stream().map(FileAnswer::id).toList()))
                         .stream()
                         .filter(file ->
-                                file.state() == FileAnswer.State.PRESENT && file.size() > 0 && !isCopied.test(file))
+                                file.state() != FileAnswer.State.ERASED && file.size() > 0 && !isCopied.test(file))
                         .toList();
         for (List<FileAnswer> lacking = lackingOf.apply(files); ; ) {
             progress.accept(files.size() - lacking.size());

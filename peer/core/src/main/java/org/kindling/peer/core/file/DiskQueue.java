@@ -79,6 +79,10 @@ final class DiskQueue {
         finish(event.number(), Optional.empty());
     }
 
+    void forgetFailure() {
+        failureEndMillis = 0;
+    }
+
     Optional<String> failure(long nowMillis) {
         return nowMillis < failureEndMillis ? Optional.of(failure) : Optional.empty();
     }

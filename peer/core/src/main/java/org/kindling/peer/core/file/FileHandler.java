@@ -223,6 +223,7 @@ public final class FileHandler {
 
     private void scanned(ContentStore.Scan scan) {
         isScanned = true;
+        disk.forgetFailure();
         shelf.scanned(scan);
         catalogue.takeChange().ifPresent(shelf::list);
         scrub.start(nowMillis);
@@ -272,10 +273,10 @@ public final class FileHandler {
         public void asked(FileEvent.Asked event) {
             if (isScanned || !hasBegun) {
                 answer(event);
-            } else if (disk.failure(nowMillis).isPresent()) {
-                out.answerFiles(event.number(), new FileReply.Refused(FileRefusal.DISK_FAILED));
             } else {
                 early.add(event);
+                // After a failure, a client does not wait for the next try.
+                measureMillis = measureMillis == Long.MAX_VALUE ? measureMillis : nowMillis;
             }
         }
 

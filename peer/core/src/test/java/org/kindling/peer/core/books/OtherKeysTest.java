@@ -146,7 +146,7 @@ final class OtherKeysTest {
         Payload vote = new Payload.Cosign(ANNA.publicKey(), new Payload.Answer(own, Payload.Answer.Action.ACCEPT));
 
         assertThat(club.send(CLEO, vote)).contains(Fault.WRONG_SIGNERS);
-        assertThat(club.sendFor(ANNA, PAYMENT, PHONE, CLEO))
+        assertThat(club.sendFor(ANNA, NOTE, PHONE, CLEO))
                 .as("it can still sign, and so be replaced there")
                 .isEmpty();
         assertThat(club.send(CLEO, VOTE)).as("the treasury goes on paying").isEmpty();

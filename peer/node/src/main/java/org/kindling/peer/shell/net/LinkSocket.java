@@ -1,6 +1,5 @@
 package org.kindling.peer.shell.net;
 
-import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
@@ -11,9 +10,11 @@ import io.netty.handler.ssl.SslHandler;
 import io.netty.util.ReferenceCountUtil;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
+import io.vertx.core.buffer.Buffer;
 import io.vertx.core.internal.net.NetSocketInternal;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -75,22 +76,18 @@ final class LinkSocket {
     void open() {
         socket.exceptionHandler(failure -> reason = ConnectionFailureText.of(failure));
         socket.closeHandler(closed -> lose(reason));
-        socket.messageHandler(this::read);
+        socket.handler(this::read);
         socket.resume();
     }
 
-    /** Takes Netty's own buffer. Rationale: one of Vert.x costs two more copies of every byte. */
-    private void read(Object message) {
-        try {
-            if (!isClosed && message instanceof ByteBuf chunk) {
-                Optional<Fault> fault = reader.feed(chunk.nioBuffer(), this::decode);
-                if (fault.isPresent() && !isClosed) {
-                    socket.pause();
-                    listener.happened(new Event.DecodeFailed(link, fault.get()));
-                }
-            }
-        } finally {
-            ReferenceCountUtil.release(message);
+    private void read(Buffer chunk) {
+        if (isClosed) {
+            return;
+        }
+        Optional<Fault> fault = reader.feed(ByteBuffer.wrap(chunk.getBytes()), this::decode);
+        if (fault.isPresent() && !isClosed) {
+            socket.pause();
+            listener.happened(new Event.DecodeFailed(link, fault.get()));
         }
     }
 

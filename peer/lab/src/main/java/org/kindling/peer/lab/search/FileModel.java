@@ -9,10 +9,14 @@ import java.util.Set;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.file.FileRecord;
+import org.kindling.protocol.internal.MemberEntry;
 import org.kindling.protocol.internal.PayloadKind;
+import org.kindling.protocol.internal.Payloads;
 import org.kindling.protocol.ledger.Block;
 import org.kindling.protocol.ledger.Signers;
 import org.kindling.protocol.ledger.Transaction;
+import org.kindling.protocol.membership.MemberChange;
+import org.kindling.protocol.membership.MemberRole;
 
 /** What the records of a small club mean, by docs/protocol/files.md and without the register of the core. */
 final class FileModel {
@@ -38,7 +42,7 @@ final class FileModel {
     private final Map<Hash, Known> files = new HashMap<>();
     private final Set<Hash> onceErased = new HashSet<>();
 
-    /** After these blocks. All files belong to {@link FilesCheck#OWNER}, and no administrator is ever removed. */
+    /** After these blocks. All files belong to {@link FilesCheck#OWNER}. */
     FileModel(Founding founding, List<Block> blocks) {
         admins = new HashSet<>(Founding.sorted(founding.admins()));
         adminsNeeded = admins.size();
@@ -63,6 +67,12 @@ final class FileModel {
         if (sender.equals(Founding.EVE.publicKey()) && PayloadKind.of(transaction) == PayloadKind.JOIN) {
             admins.add(sender);
         }
+        Payloads.decision(transaction).map(MemberChange::content).ifPresent(change -> {
+            admins.remove(change.member());
+            if (new MemberEntry(change.role(), 0).is(MemberRole.ADMIN)) {
+                admins.add(change.member());
+            }
+        });
         FileRecord record = FileRecord.in(transaction).orElse(null);
         if (record instanceof FileRecord.Add add) {
             Hash id = add.id(sender, add.files().get(0));
@@ -98,7 +108,8 @@ final class FileModel {
         if (kind == FileRecord.Change.Kind.ERASE && isAdmin) {
             file.votes.addAll(signers);
         }
-        eraseIf(file.votes.size() >= adminsNeeded, id, file);
+        file.votes.retainAll(admins);
+        eraseIf(kind == FileRecord.Change.Kind.ERASE && isAdmin && file.votes.size() >= adminsNeeded, id, file);
     }
 
     private void eraseIf(boolean condition, Hash id, Known file) {

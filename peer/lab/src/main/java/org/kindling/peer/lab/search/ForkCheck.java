@@ -14,6 +14,7 @@ import org.kindling.peer.boundary.PeerView;
 import org.kindling.peer.core.Peer;
 import org.kindling.peer.core.chain.Fork;
 import org.kindling.peer.core.chain.ForkState;
+import org.kindling.peer.core.chain.entry.StateView;
 import org.kindling.peer.lab.engine.LabPeer;
 import org.kindling.peer.lab.engine.Simulation;
 import org.kindling.peer.lab.model.NetworkConditions;
@@ -47,6 +48,9 @@ final class ForkCheck {
     /** The old peer shows their effects already, and the fork leaves them behind. */
     private final List<Transaction> unfinal = new ArrayList<>();
 
+    /** The accounts whose recoveries the fork does not take. */
+    private final List<PublicKey> leftBehind = new ArrayList<>();
+
     private ForkCheck(SmallClub club, PeerView old) {
         this.club = club;
         this.old = old;
@@ -55,6 +59,7 @@ final class ForkCheck {
     static void run(SmallClub club, LabPeer at) {
         ForkCheck check = new ForkCheck(club, view(at));
         Fork fork = check.found();
+        check.leftBehind.addAll(fork.leftBehind().getOrDefault(Fork.Loss.KEY_RECOVERY, List.of()));
         PeerView next = check.start(fork);
         club.count("fork-compared");
         check.expect("the number of unexplained entries", 0L, fork.unexplained());
@@ -133,7 +138,10 @@ final class ForkCheck {
                         old.memberKey(key).role().map(any -> MemberRole.MEMBER),
                         next.memberKey(key).role());
             }
-            if (isClockRight && areFinal(PayloadV2.SetKeys.class) && areFinal(PayloadV2.RecoverKeys.class)) {
+            if (isClockRight
+                    && areFinal(PayloadV2.SetKeys.class)
+                    && areFinal(PayloadV2.RecoverKeys.class)
+                    && !isRecoveredInUnfinalBlock(key)) {
                 expect(
                         "the keys" + whose,
                         old.keys(address).map(KeyStatus::keys),
@@ -158,6 +166,21 @@ final class ForkCheck {
                 }
             }
         }
+    }
+
+    /** Whether a delay ends after the last final block and by the head; the fork then names it as left behind. */
+    private boolean isRecoveredInUnfinalBlock(PublicKey account) {
+        long delayMillis = StateView.of(old::account).recoveryMillis(account);
+        long finalMillis =
+                old.headerAt(old.finality().lastHeight()).orElseThrow().timeMillis();
+        long headMillis = old.headerAt(old.head().height()).orElseThrow().timeMillis();
+        return leftBehind.contains(account)
+                && finalBlocks.stream()
+                        .filter(block -> block.header().timeMillis() + delayMillis > finalMillis
+                                && block.header().timeMillis() + delayMillis <= headMillis)
+                        .flatMap(block -> block.transactions().stream())
+                        .anyMatch(transaction -> transaction.body().payload() instanceof PayloadV2.RecoverKeys recover
+                                && recover.recovery().content().account().equals(account));
     }
 
     private boolean areFinal(Class<? extends Payload> kind) {

@@ -14,7 +14,7 @@ import org.kindling.api.json.JsonInline;
 import org.kindling.api.ledger.PayloadSummary;
 import org.kindling.api.wallet.FinalEvent;
 import org.kindling.cli.option.LedgerWords;
-import org.kindling.cli.option.TransactionArgument;
+import org.kindling.cli.option.file.TransactionArgument;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.ExitCode;
 import org.kindling.cli.support.Printer;

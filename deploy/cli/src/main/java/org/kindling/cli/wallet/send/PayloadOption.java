@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 import org.kindling.cli.option.AccountArgument;
 import org.kindling.cli.option.LedgerArguments;
 import org.kindling.cli.option.LedgerWords;
-import org.kindling.cli.option.TransactionArgument;
+import org.kindling.cli.option.file.TransactionArgument;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.ExitCode;
 import org.kindling.files.FileFailure;

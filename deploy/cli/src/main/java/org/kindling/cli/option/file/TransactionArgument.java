@@ -1,4 +1,4 @@
-package org.kindling.cli.option;
+package org.kindling.cli.option.file;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -9,7 +9,8 @@ import org.kindling.api.PeerRoutes;
 import org.kindling.api.file.FileAnswer;
 import org.kindling.api.ledger.TransactionAnswer;
 import org.kindling.api.wallet.NotarisationsAnswer;
-import org.kindling.cli.option.file.FileLookup;
+import org.kindling.cli.option.LedgerArguments;
+import org.kindling.cli.option.PeerOption;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.ExitCode;
 import org.kindling.cli.support.ShellWord;

@@ -265,7 +265,7 @@ final class RecoveryPageIT {
         if (peer.matches()) {
             restart(network.peer(peer.group(2)), peer.group(1) + peer.group(3));
         } else if (line.startsWith("kindling ")) {
-            String said = network.run(
+            String said = runOnceCaughtUp(
                             FILE.matcher(line.substring("kindling ".length())).replaceAll("~/$0"))
                     .text();
             if (line.startsWith("kindling wallet new")) {
@@ -276,6 +276,16 @@ final class RecoveryPageIT {
         } else {
             network.shell(line);
         }
+    }
+
+    /** On a busy machine a peer can be two blocks behind; the command then signs nothing, and says to wait. */
+    private CommandOutput runOnceCaughtUp(String arguments) {
+        List<CommandOutput> last = new ArrayList<>();
+        Patience.until("the peer has the latest blocks", () -> {
+            last.add(0, network.run(arguments));
+            return last.get(0).exitCode() == 0 || !last.get(0).err().contains("lacks the latest blocks");
+        });
+        return last.get(0);
     }
 
     private static void restart(TestPeer peer, String options) throws Exception {

@@ -35,7 +35,6 @@ import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.crypto.SignatureRule;
 import org.kindling.protocol.internal.EntryKind;
 import org.kindling.protocol.internal.Feature;
-import org.kindling.protocol.internal.MemberEntry;
 import org.kindling.protocol.ledger.Account;
 import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Amount;
@@ -175,11 +174,11 @@ public final class VerifiedClient {
             throws IOException, ProofRefused, MalformedException {
         if (charter().rules().membership().isOn()
                 && Feature.BOOKS.isIn(latest.header().version())) {
-            Map<PublicKey, MemberEntry> listed = new TreeMap<>();
+            Map<PublicKey, KnownRoles.Seen> listed = new TreeMap<>();
             peer.call(PeerRoutes.MEMBERS.at().with("with", "books"))
                     .members()
-                    .forEach(each ->
-                            listed.put(each.key(), new MemberEntry(each.role().role(), each.changes())));
+                    .forEach(each -> listed.put(
+                            each.key(), new KnownRoles.Seen(each.role().role(), each.changes())));
             List<PublicKey> keys = trust().roles().toProve(listed).stream()
                     .limit(LedgerProof.ACCOUNTS_MAX - 1)
                     .toList();

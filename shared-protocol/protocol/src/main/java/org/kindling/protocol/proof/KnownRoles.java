@@ -5,6 +5,7 @@ import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BinaryOperator;
@@ -21,9 +22,21 @@ import org.kindling.protocol.membership.MemberRole;
  * The roles that a client has seen proven. They outrank the charter, joins and earlier promotions, which show only that
  * a key was once an administrator. Immutable.
  */
-public record KnownRoles(Map<PublicKey, MemberEntry> entries) {
+public record KnownRoles(Map<PublicKey, KnownRoles.Seen> entries) {
 
     public static final KnownRoles NONE = new KnownRoles(Map.of());
+
+    /**
+     * @param role empty for a removed member
+     * @param sequence how often the role has changed
+     */
+    @SuppressWarnings("OptionalUsedAsFieldOrParameterType")
+    public record Seen(Optional<MemberRole> role, long sequence) {
+
+        boolean isAdmin() {
+            return new MemberEntry(role, sequence).is(MemberRole.ADMIN);
+        }
+    }
 
     public KnownRoles {
         entries = Collections.unmodifiableMap(new TreeMap<>(entries));
@@ -34,7 +47,7 @@ public record KnownRoles(Map<PublicKey, MemberEntry> entries) {
      *
      * @param listed what a peer says of each present and former member
      */
-    public List<PublicKey> toProve(Map<PublicKey, MemberEntry> listed) {
+    public List<PublicKey> toProve(Map<PublicKey, Seen> listed) {
         Stream<PublicKey> changed = Stream.concat(
                         new KnownRoles(listed).administrators().stream(),
                         listed.keySet().stream().filter(key -> sequence(listed, key) > 0))
@@ -44,27 +57,29 @@ public record KnownRoles(Map<PublicKey, MemberEntry> entries) {
 
     /** With the roles of these keys, as far as the accounts of a verified proof have them. */
     public KnownRoles with(List<PublicKey> keys, Map<Address, Account> proven) {
-        Map<PublicKey, MemberEntry> seen = new TreeMap<>();
-        keys.forEach(key -> seen.put(
-                key,
-                MemberEntry.of(proven.getOrDefault(EntryKind.MEMBER.at(key), Account.EMPTY)
-                        .nonce())));
-        seen.values().removeIf(entry -> !entry.isKnown());
+        Map<PublicKey, Seen> seen = new TreeMap<>();
+        for (PublicKey key : keys) {
+            MemberEntry entry = MemberEntry.of(
+                    proven.getOrDefault(EntryKind.MEMBER.at(key), Account.EMPTY).nonce());
+            if (entry.isKnown()) {
+                seen.put(key, new Seen(entry.role(), entry.sequence()));
+            }
+        }
         return with(new KnownRoles(seen));
     }
 
     /** The later entry of each key. */
     public KnownRoles with(KnownRoles others) {
-        Map<PublicKey, MemberEntry> all = new TreeMap<>(entries);
-        others.entries.forEach((key, entry) ->
-                all.merge(key, entry, BinaryOperator.maxBy(Comparator.comparingLong(MemberEntry::sequence))));
+        Map<PublicKey, Seen> all = new TreeMap<>(entries);
+        others.entries.forEach(
+                (key, entry) -> all.merge(key, entry, BinaryOperator.maxBy(Comparator.comparingLong(Seen::sequence))));
         return new KnownRoles(all);
     }
 
     /** The keys that were last seen in that role, ascending. */
     public List<PublicKey> administrators() {
         return entries.entrySet().stream()
-                .filter(entry -> entry.getValue().is(MemberRole.ADMIN))
+                .filter(entry -> entry.getValue().isAdmin())
                 .map(Map.Entry::getKey)
                 .toList();
     }
@@ -83,8 +98,8 @@ public record KnownRoles(Map<PublicKey, MemberEntry> entries) {
     }
 
     /** Negative for a key without an entry. */
-    private static long sequence(Map<PublicKey, MemberEntry> entries, PublicKey key) {
-        MemberEntry entry = entries.get(key);
+    private static long sequence(Map<PublicKey, Seen> entries, PublicKey key) {
+        Seen entry = entries.get(key);
         return entry == null ? -1 : entry.sequence();
     }
 }

@@ -15,7 +15,6 @@ import org.kindling.protocol.MalformedException;
 import org.kindling.protocol.Samples;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.SignatureRule;
-import org.kindling.protocol.internal.MemberEntry;
 import org.kindling.protocol.ledger.Account;
 import org.kindling.protocol.ledger.Amount;
 import org.kindling.protocol.ledger.Block;
@@ -141,8 +140,8 @@ class TrustTest {
     private Trust having(int admin, int removed, long changes) {
         return Trust.inFounders(chain.charter)
                 .knowing(new KnownRoles(Map.of(
-                        Samples.key(admin).publicKey(), new MemberEntry(Optional.of(MemberRole.ADMIN), 1),
-                        Samples.key(removed).publicKey(), new MemberEntry(Optional.empty(), changes))));
+                        Samples.key(admin).publicKey(), new KnownRoles.Seen(Optional.of(MemberRole.ADMIN), 1),
+                        Samples.key(removed).publicKey(), new KnownRoles.Seen(Optional.empty(), changes))));
     }
 
     private LedgerProof excludedBy(int signer, RoleDecision... appointments) {

@@ -19,7 +19,6 @@ import org.kindling.protocol.crypto.KeyPair;
 import org.kindling.protocol.crypto.MountainRange;
 import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.crypto.SignatureRule;
-import org.kindling.protocol.internal.MemberEntry;
 import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Amount;
 import org.kindling.protocol.ledger.Block;
@@ -138,7 +137,7 @@ final class ValidatorHistoryTest {
         club.grow(COMPLETING_BLOCKS);
         Trust trust = Trust.inFounders(club.charter)
                 .knowing(new KnownRoles(
-                        Map.of(INVITED.publicKey(), new MemberEntry(Optional.of(MemberRole.MEMBER), 3))));
+                        Map.of(INVITED.publicKey(), new KnownRoles.Seen(Optional.of(MemberRole.MEMBER), 3))));
 
         club.assertFollows(
                 "in office again",

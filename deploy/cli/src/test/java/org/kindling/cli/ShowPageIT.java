@@ -170,7 +170,8 @@ final class ShowPageIT {
             for (String name : List.of("Pure P2P", "Hybrid")) {
                 Network peers = Network.of(page, name);
                 peers.shows("✓ All 4 have it");
-                assertThat(peers.panel()).containsText(Pattern.compile("100%received[1-3]\\.\\d copies"));
+                // The bytes of the last moment before a kill are not counted.
+                assertThat(peers.panel()).containsText(Pattern.compile("100%received(0\\.9|[1-3]\\.\\d) copies"));
             }
 
             press(page, "Report");

@@ -125,7 +125,9 @@ final class PeerNetwork extends LiveNetwork {
 
     private void readFiles(int member, FileStatus files) {
         long sent = files.activity().sentBytes();
-        long before = Objects.requireNonNullElse(sentBytes.put(member, sent), 0L);
+        long earlier = Objects.requireNonNullElse(sentBytes.put(member, sent), 0L);
+        // A peer counts from 0 again after a restart.
+        long before = sent < earlier ? 0 : earlier;
         delivery().ifPresent(last -> {
             last.setReceived(member, files.copies(last.file().content()).storedBytes());
             last.addSent(member == last.file().author() ? sent - before : 0);

@@ -12,7 +12,7 @@ import {Network} from '../support/network.js';
 const [FOUNDER, EVE, STRANGER] = [1, 2, 3].map(key);
 const ADMIN = 3;
 
-test('after a handover, only the successor and those whom she promotes exclude validators', async context => {
+test('after a handover, only the successor and the keys that she promotes can exclude', async context => {
   const network = new Network(context);
   const {ledger} = network;
   const {charter} = ledger;

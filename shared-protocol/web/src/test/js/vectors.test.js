@@ -146,7 +146,7 @@ test('an invitation without its join makes no administrator, and an entering val
   await assert.rejects(without('finality'), {code: 'untrusted'});
 });
 
-test('an administrator that was seen removed excludes nobody', async () => {
+test('an administrator that was seen removed excludes no validator', async () => {
   const {bytes, fingerprint} = vector('proof-with-evidence');
   const {charter, steps} = decode('Proof', bytes);
   const [founder, invited] = [charter.rules.membership.admins[0], steps.at(-1).recovered.joins[0].body.sender].map(hex);

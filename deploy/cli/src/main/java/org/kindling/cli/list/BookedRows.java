@@ -79,7 +79,7 @@ final class BookedRows {
         }
     }
 
-    /** The state stores the marks of all booked rows, whoever signed them, also after a fork. */
+    /** The state stores the marks of all booked rows, by any signer, also after a fork. */
     List<BookingRow> compared(List<BookingRow> rows) {
         List<RequestAnswer> open = club.begun(actor.account());
         return rows.stream()

@@ -26,6 +26,8 @@ import org.kindling.cli.member.InviteCommand;
 import org.kindling.cli.member.MemberCommand;
 import org.kindling.cli.member.MoveCommand;
 import org.kindling.cli.network.NetworkCommand;
+import org.kindling.cli.partner.ChildCommand;
+import org.kindling.cli.partner.PartnerCommand;
 import org.kindling.cli.peer.BackupCommand;
 import org.kindling.cli.peer.BlockCommand;
 import org.kindling.cli.peer.CapsuleCommand;
@@ -39,6 +41,7 @@ import org.kindling.cli.proof.WatchCommand;
 import org.kindling.cli.start.InitCommand;
 import org.kindling.cli.start.JoinCommand;
 import org.kindling.cli.start.PeerCommand;
+import org.kindling.cli.tab.TabCommand;
 import org.kindling.cli.tracker.TrackerCommand;
 import org.kindling.cli.wallet.TxCommand;
 import org.kindling.cli.wallet.WalletCommand;
@@ -64,6 +67,9 @@ enum TopCommand {
     ORDER,
     DUES,
     FILE,
+    TAB,
+    PARTNER,
+    CHILD,
     STATUS,
     DOCTOR,
     CONFIRM,
@@ -154,6 +160,9 @@ enum TopCommand {
             case ORDER -> OrderCommand.class;
             case DUES -> DuesCommand.class;
             case FILE -> FileCommand.class;
+            case TAB -> TabCommand.class;
+            case PARTNER -> PartnerCommand.class;
+            case CHILD -> ChildCommand.class;
             case STATUS -> StatusCommand.class;
             case DOCTOR -> DoctorCommand.class;
             case CONFIRM -> ConfirmCommand.class;
@@ -195,7 +204,8 @@ enum TopCommand {
         return switch (this) {
             case STOP, WALLET, STATUS, CONFIRM, PEERS, BLOCK, TX, WATCH, PROVE, VERIFY, INVITE, MEMBER, MOVE -> true;
             case DEMO, SHOW, COMPARE, UP, TRACKER, PEER, HOST, NETWORK, DOCTOR, CAPSULE, BACKUP, LAB, BENCH -> false;
-            case TREASURY, CREDIT, REQUEST, ORDER, DUES, STATEMENT -> true;
+            case TREASURY, CREDIT, REQUEST, ORDER, DUES, STATEMENT, TAB, PARTNER -> true;
+            case CHILD -> false;
             case INIT, JOIN -> false;
             case IMPORT, FILE -> true;
             case HELP, OPTIONS, COMPLETION, VERSION, MAN_PAGES, SHARE_CLASSES -> false;
@@ -217,7 +227,7 @@ enum TopCommand {
             case WALLET, TX, BLOCK, WATCH -> Task.PAY;
             case PROVE, VERIFY -> Task.PROVE;
             case STATUS, DOCTOR, PEERS, CONFIRM -> Task.CHECK;
-            case TREASURY, CREDIT, REQUEST, ORDER, DUES, IMPORT, STATEMENT, FILE -> Task.BOOKS;
+            case TREASURY, CREDIT, REQUEST, ORDER, DUES, IMPORT, STATEMENT, FILE, TAB, PARTNER, CHILD -> Task.BOOKS;
             case COMPARE, LAB, BENCH -> Task.MEASURE;
             case HELP, OPTIONS, COMPLETION, VERSION, MAN_PAGES, SHARE_CLASSES -> Task.HELP;
         };

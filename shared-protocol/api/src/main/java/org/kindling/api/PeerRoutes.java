@@ -42,6 +42,13 @@ import org.kindling.api.link.PeersAnswer;
 import org.kindling.api.member.ForecastAnswer;
 import org.kindling.api.member.MemberAnswer;
 import org.kindling.api.member.MembersAnswer;
+import org.kindling.api.pledge.ExitChoice;
+import org.kindling.api.pledge.ForeignMemberAnswer;
+import org.kindling.api.pledge.ForeignPaymentsAnswer;
+import org.kindling.api.pledge.PartnerAnswer;
+import org.kindling.api.pledge.PartnersAnswer;
+import org.kindling.api.pledge.TabAnswer;
+import org.kindling.api.pledge.TabsAnswer;
 import org.kindling.api.status.ActivityAnswer;
 import org.kindling.api.status.FirstStartAnswer;
 import org.kindling.api.status.InstructionAnswer;
@@ -113,6 +120,36 @@ public final class PeerRoutes {
     public static final ApiRoute<Void, RequestsAnswer> REQUESTS =
             get("/v1/requests", RequestsAnswer.class, "account", "alive", "before", "count");
     public static final ApiRoute<Void, RequestAnswer> REQUEST = get("/v1/requests/{id}", RequestAnswer.class);
+
+    /** Those of which the account is payer or payee; with {@code alive} only those that are not closed. */
+    public static final ApiRoute<Void, TabsAnswer> TABS =
+            get("/v1/tabs", TabsAnswer.class, "account", "alive", "before", "count");
+
+    public static final ApiRoute<Void, TabAnswer> TAB = get("/v1/tabs/{id}", TabAnswer.class);
+    public static final ApiRoute<Void, PartnersAnswer> PARTNERS = get("/v1/partners", PartnersAnswer.class);
+
+    /** By its id, or the newest one with this name. */
+    public static final ApiRoute<Void, PartnerAnswer> PARTNER = get("/v1/partners/{name}", PartnerAnswer.class);
+
+    /** Asks the other ledger for its member with a name. */
+    public static final ApiRoute<Void, ForeignMemberAnswer> PARTNER_MEMBER =
+            get("/v1/partners/{name}/member", ForeignMemberAnswer.class, "called");
+
+    public static final ApiRoute<Void, ForeignPaymentsAnswer> PARTNER_PAYMENTS =
+            get("/v1/partners/{name}/payments", ForeignPaymentsAnswer.class, "account", "transaction", "count");
+
+    /** An encoded {@link org.kindling.protocol.proof.Letter} to carry by hand; it needs no earlier letter. */
+    public static final ApiRoute<Void, byte[]> PARTNER_LETTER = get("/v1/partners/{name}/letter", byte[].class)
+            .answering("application/octet-stream")
+            .withToken();
+
+    /** Takes the letter of another ledger, and answers with that of this one. */
+    public static final ApiRoute<byte[], byte[]> LETTERS =
+            change(Method.POST, "/v1/letters", byte[].class, byte[].class).answering("application/octet-stream");
+
+    /** In a child ledger: keeps a choice, and passes it to the parent once that pays. */
+    public static final ApiRoute<ExitChoice, ExitChoice> EXIT_CHOICE =
+            change(Method.POST, "/v1/exit-choices", ExitChoice.class, ExitChoice.class);
 
     public static final ApiRoute<Void, StatementAnswer> STATEMENT =
             get("/v1/statement", StatementAnswer.class, "account", "since", "until", "zone");

@@ -147,6 +147,20 @@ public enum Fault {
     NOT_DUE(Blame.NONE, "a claim for periods that are not the next due ones"),
     SIGNER_REMOVED(
             Blame.NONE, "a transaction of the treasury or a shared account that a key of a removed member has signed"),
+    UNKNOWN_PLEDGE(Blame.NONE, "a tab or partnership that is not in the ledger"),
+    PLEDGE_EXISTS(Blame.NONE, "a tab or partnership that was opened before"),
+    PLEDGE_CLOSED(Blame.NONE, "a tab or partnership that has ended"),
+    PLEDGE_NOT_OVER(Blame.NONE, "an act that must wait for the end of a tab or partnership, or of its notice"),
+    PLEDGE_OF_OTHERS(Blame.NONE, "an act of a tab or partnership that this sender may not do"),
+    CLAIM_OUTDATED(Blame.NONE, "a claim that was made before, or that another one has overtaken"),
+    CLAIM_UNPROVEN(Blame.NONE, "a claim that the trusted validators of the other ledger have not signed"),
+    FREE_CLAIMS_USED_UP(Blame.NONE, "a claim without a sender beyond those that a tab or partnership allows"),
+    NO_VALIDATORS(Blame.NONE, "a tab or partnership in a network in which nothing becomes final"),
+    OTHER_UNIT(Blame.NONE, "a partnership of ledgers with different units"),
+    PARTNER_WAITING(Blame.NONE, "a payment to a ledger that has not confirmed the partnership yet"),
+    PARTNER_LIMIT(Blame.NONE, "a payment beyond the limit of a partnership"),
+    CHILD_LEDGER(Blame.NONE, "credit, a tab or a partnership in a child ledger, or a child with units of its own"),
+    CHILD_ENDED(Blame.NONE, "a payment in a child ledger that has ended"),
 
     // snapshots
     BLOCK_NOT_VOUCHED(Blame.NONE, "a chain without the block that the invitation names"),
@@ -217,6 +231,11 @@ public enum Fault {
                 "the treasury pays deposits, expenses and write-offs, and receives withdrawals and dues";
             case SIGNER_REMOVED ->
                 "an administrator admits that member or key with 'kindling member promote', or gives the treasury new signers with 'kindling member recover'";
+            case FREE_CLAIMS_USED_UP -> "send it from a wallet";
+            case PARTNER_WAITING -> "'kindling partner list' shows what is missing";
+            case PARTNER_LIMIT ->
+                "pay less, or wait until the clubs have settled; 'kindling partner list' shows what can be sent";
+            case CHILD_ENDED -> "the balances are paid in the parent ledger: 'kindling child exit'";
             case INHERITANCE_OPEN -> "wait until the founder's peer has sent them";
             case BLOCK_NOT_VOUCHED -> "ask for a new invitation, and start the peer with it";
             case CERTIFICATE_TOO_OLD -> "show certificates in the order of their slots";

@@ -180,6 +180,8 @@ final class NetworkForkCommand implements Runnable {
                 "the unfinished recovery of the keys of " + owner + "; 'kindling member recover' starts it again";
             case STAKE -> "the stakes of " + owner + ", which return to its balance";
             case GUILT -> "the proof that " + owner + " has voted twice";
+            case PARTNERSHIPS ->
+                "the partners and child ledgers of " + owner + "; 'kindling partner list' shows how they end";
         };
     }
 

@@ -240,7 +240,8 @@ public final class VerifyCommand implements Runnable {
                     ANSWER,
                     COLLECT,
                     CONFIGURE,
-                    COSIGN -> Optional.empty();
+                    COSIGN,
+                    PLEDGING -> Optional.empty();
         };
         return stored.filter(name -> !name.isEmpty()).map(MemberName::shown);
     }

@@ -94,7 +94,8 @@ public record Actor(Path file, KeyPair key, PublicKey account, Signers signers) 
                     INHERIT,
                     COLLECT,
                     CONFIGURE,
-                    COSIGN -> List.of(act);
+                    COSIGN,
+                    PLEDGING -> List.of(act);
         };
     }
 

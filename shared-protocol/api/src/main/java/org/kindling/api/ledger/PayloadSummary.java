@@ -5,6 +5,7 @@ import java.util.Optional;
 import org.kindling.api.file.FileRecordSummary;
 import org.kindling.api.member.JoinSummary;
 import org.kindling.api.member.RoleChange;
+import org.kindling.api.pledge.PledgeSummary;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.PublicKey;
 
@@ -111,6 +112,9 @@ public sealed interface PayloadSummary {
      * @param value absent for the default
      */
     record Configure(String setting, Optional<PublicKey> member, Optional<Long> value) implements PayloadSummary {}
+
+    /** An act of a tab or a partnership. */
+    record Pledging(PledgeSummary pledge) implements PayloadSummary {}
 
     /** A payload of a later release. */
     record Unknown() implements PayloadSummary {}

@@ -35,6 +35,7 @@ public record FinalEvent(
             return switch (PayloadKind.of(payload)) {
                 case TRANSFER, BOOKING, COLLECT -> PAYMENT;
                 case ASK, COSIGN -> REQUEST;
+                case PLEDGING -> PAYMENT;
                 case ANSWER -> ((Payload.Answer) payload).pays() ? PAYMENT : REQUEST;
                 case NOTARISATION -> NOTARISATION;
                 case INSCRIPTION -> INSCRIPTION;

@@ -93,7 +93,9 @@ public enum Domain {
     /** The id by which peers name the content of a file. */
     CONTENT("kindling/content"),
     /** The start of the answer to an audit. */
-    FILE_AUDIT("kindling/file-audit");
+    FILE_AUDIT("kindling/file-audit"),
+    /** Tabs and partnerships: their ids, signatures and entries of the state. */
+    PLEDGE("kindling/pledge");
 
     private static final int TAG_LENGTH_MAX = 255;
 

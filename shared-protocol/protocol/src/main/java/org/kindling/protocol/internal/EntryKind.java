@@ -137,7 +137,42 @@ public enum EntryKind {
     /** How often a member was removed, then the time of each removal, one in each word. */
     REMOVALS(Domain.BOOKS, 25, Scope.ACCOUNT),
     /** How many orders were agreed. Its history has a line for each transaction that may bring a new request. */
-    REQUESTS(Domain.BOOKS, 26, Scope.NETWORK);
+    REQUESTS(Domain.BOOKS, 26, Scope.NETWORK),
+
+    /** How many pledges were opened. Its history has a line for each act of one. */
+    PLEDGES(Domain.PLEDGE, 16, Scope.NETWORK),
+    /** 1 in a child ledger, 2 once it is frozen. */
+    CHILD(Domain.PLEDGE, 17, Scope.NETWORK),
+    /** The stored status of a tab. This and the following ones belong to the address of a pledge. */
+    TAB(Domain.PLEDGE, 18, Scope.ACCOUNT),
+    /** When the notice of a tab or a partnership is over. */
+    PLEDGE_DUE(Domain.PLEDGE, 19, Scope.ACCOUNT),
+    /** The stored status of a partnership, which the other ledger reads. */
+    PARTNER(Domain.PLEDGE, 20, Scope.ACCOUNT),
+    /** The code of this ledger's role, the limit, the notice and the silence, one in each word. */
+    PARTNER_TERMS(Domain.PLEDGE, 21, Scope.ACCOUNT),
+    /** The running totals of what was sent, confirmed, returned, and paid by exits, one in each word. */
+    PARTNER_TOTALS(Domain.PLEDGE, 22, Scope.ACCOUNT),
+    /** The hash of the trusted validators, in words. */
+    PARTNER_VALIDATORS(Domain.PLEDGE, 23, Scope.ACCOUNT),
+    /** The slot of that trust, and that of the latest state which counts, one in each word. */
+    PARTNER_SLOTS(Domain.PLEDGE, 24, Scope.ACCOUNT),
+    /** The root of that state of a child, in words. */
+    CHILD_ROOT(Domain.PLEDGE, 25, Scope.ACCOUNT),
+    /** When a child was last known to run; after the end, when it ended. */
+    CHILD_HEARD(Domain.PLEDGE, 26, Scope.ACCOUNT),
+    /** The digest of all payments to the other ledger, in words. */
+    OUTBOX(Domain.PLEDGE, 27, Scope.ACCOUNT),
+    /** The digest of all payments that have arrived from it, in words. */
+    INBOX(Domain.PLEDGE, 28, Scope.ACCOUNT),
+    /** The running total of the outbox when it had this digest, which the other ledger reads. */
+    SENT(Domain.PLEDGE, 29, Scope.MARK),
+    /** 1 once the account of a child is paid, by the 32 bytes of its first key. */
+    EXITED(Domain.PLEDGE, 30, Scope.MARK),
+    /** 1 for the hash of the other ledger's name. */
+    PARTNER_NAME(Domain.PLEDGE, 31, Scope.MARK),
+    /** The free claims of a partnership that moved no units: the day in the upper half, their number in the lower. */
+    IDLE_CLAIMS(Domain.PLEDGE, 32, Scope.ACCOUNT);
 
     /** The value of an {@link #INVITATION} that administrators have withdrawn. */
     public static final long WITHDRAWN = Long.MAX_VALUE >>> 11;

@@ -50,7 +50,9 @@ public enum Feature {
     /** The key that alone signs for a member's account is barred with that member. */
     HOLDERS(3),
     /** The state lists the members with their names. */
-    NAMES(3);
+    NAMES(3),
+    /** Tabs, partner ledgers and child ledgers. */
+    PLEDGES(3);
 
     private final int firstVersion;
 

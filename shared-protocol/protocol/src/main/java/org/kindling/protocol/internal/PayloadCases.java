@@ -49,4 +49,7 @@ public interface PayloadCases<R> extends Payload.Cases<R> {
 
     @Override
     R cosign(Payload.Cosign payload);
+
+    @Override
+    R pledging(Payload.Pledging payload);
 }

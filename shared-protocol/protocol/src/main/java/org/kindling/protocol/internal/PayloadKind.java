@@ -26,7 +26,8 @@ public enum PayloadKind {
     ANSWER,
     COLLECT,
     CONFIGURE,
-    COSIGN;
+    COSIGN,
+    PLEDGING;
 
     private static final PayloadCases<PayloadKind> KINDS = new PayloadCases<>() {
         @Override
@@ -132,6 +133,11 @@ public enum PayloadKind {
         @Override
         public PayloadKind cosign(Payload.Cosign payload) {
             return COSIGN;
+        }
+
+        @Override
+        public PayloadKind pledging(Payload.Pledging payload) {
+            return PLEDGING;
         }
     };
 

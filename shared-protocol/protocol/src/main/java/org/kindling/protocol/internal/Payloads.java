@@ -7,6 +7,7 @@ import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Payload;
 import org.kindling.protocol.ledger.PayloadV2;
 import org.kindling.protocol.ledger.Payment;
+import org.kindling.protocol.ledger.PledgeAct;
 import org.kindling.protocol.ledger.Recovery;
 import org.kindling.protocol.ledger.Request;
 import org.kindling.protocol.ledger.Transaction;
@@ -57,7 +58,8 @@ public final class Payloads {
                     RENEW_SECRET,
                     RENAME,
                     BOOKING,
-                    CONFIGURE -> List.of();
+                    CONFIGURE,
+                    PLEDGING -> List.of();
         };
     }
 
@@ -89,5 +91,17 @@ public final class Payloads {
         return transaction.body().payload() instanceof Payload.GoOn goOn
                 ? Optional.of(goOn.recovery())
                 : Optional.empty();
+    }
+
+    /** What a payload does with a tab or a partnership. */
+    public static Optional<PledgeAct> pledgeAct(Payload payload) {
+        return payload instanceof Payload.Pledging pledging ? Optional.of(pledging.act()) : Optional.empty();
+    }
+
+    /** The acts that describe the pledges which a fork inherits. */
+    public static List<PledgeAct> inheritedPledges(Payload payload) {
+        return payload instanceof PayloadV2.Inherit inherit
+                ? inherit.part().books().pledges()
+                : List.of();
     }
 }

@@ -83,14 +83,28 @@ public record Inheritance(NetworkId network, Height height, Hash block, Hash roo
      * @param removed former members
      * @param requests those that can still be paid, and all dues; their progress is among the entries
      * @param entries of the state that stay as they are
+     * @param pledges the terms of open tabs and of partnerships, and the payments that are not known to have arrived
      */
-    public record Books(List<Payment> debts, List<Member> removed, List<Request> requests, List<Entry> entries) {
+    public record Books(
+            List<Payment> debts,
+            List<Member> removed,
+            List<Request> requests,
+            List<Entry> entries,
+            List<PledgeAct> pledges) {
         public static final Books NONE = new Books(List.of(), List.of(), List.of(), List.of());
 
         /** The most requests in a part that has nothing else. Debts and entries have the limit of balances. */
         public static final int REQUESTS_MAX = 64;
 
+        public static final int PLEDGES_MAX = 256;
+
+        /** Without pledges. */
+        public Books(List<Payment> debts, List<Member> removed, List<Request> requests, List<Entry> entries) {
+            this(debts, removed, requests, entries, List.of());
+        }
+
         public Books {
+            pledges = List.copyOf(pledges);
             debts = List.copyOf(debts);
             removed = List.copyOf(removed);
             requests = List.copyOf(requests);
@@ -98,7 +112,8 @@ public record Inheritance(NetworkId network, Height height, Hash block, Hash roo
             Check.argument(
                     Math.max(debts.size(), entries.size()) <= Part.BALANCES_MAX
                             && removed.size() <= Part.MEMBERS_MAX
-                            && requests.size() <= REQUESTS_MAX,
+                            && requests.size() <= REQUESTS_MAX
+                            && pledges.size() <= PLEDGES_MAX,
                     "a part with too many entries");
         }
     }

@@ -32,6 +32,7 @@ final class InheritanceCodec {
         books.debts().forEach(debt -> out.addDebts(BooksCodec.toSchema(debt)));
         books.removed().forEach(member -> out.addRemoved(toSchema(member)));
         books.requests().forEach(request -> out.addRequests(BooksCodec.toSchema(request)));
+        books.pledges().forEach(act -> out.addPledges(PledgeCodec.toSchema(act)));
         for (Inheritance.Entry entry : books.entries()) {
             out.addEntries(InheritedEntryMessage.newBuilder()
                     .setAddress(schema(entry.address().bytes()))
@@ -62,7 +63,8 @@ final class InheritanceCodec {
                 in.getRequestsList().stream().map(BooksCodec::request).toList(),
                 in.getEntriesList().stream()
                         .map(entry -> new Inheritance.Entry(new Address(bytes(entry.getAddress())), entry.getValue()))
-                        .toList());
+                        .toList(),
+                in.getPledgesList().stream().map(PledgeCodec::act).toList());
     }
 
     static PayloadV2 inherit(InheritMessage in, List<Payment> balances) {

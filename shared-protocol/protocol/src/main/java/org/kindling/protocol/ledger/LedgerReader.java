@@ -419,6 +419,10 @@ public final class LedgerReader {
             case COLLECT -> BooksCodec.collect(in.getCollect());
             case CONFIGURE -> BooksCodec.configure(in.getConfigure());
             case COSIGN -> BooksCodec.cosign(in.getCosign());
+            case PLEDGING ->
+                new Payload.Pledging(
+                        PledgeCodec.act(in.getPledging().getAct()),
+                        in.getPledging().getFree());
             case PAYLOAD_NOT_SET -> throw new MalformedException(Fault.OUT_OF_RANGE, "a transaction without payload");
         };
     }

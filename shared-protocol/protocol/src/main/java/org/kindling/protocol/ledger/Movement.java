@@ -74,6 +74,25 @@ public record Movement(Address from, Address to, Amount amount, Purpose purpose,
         }
 
         @Override
+        public List<Movement> pledging(Payload.Pledging payload) {
+            PledgeAct act = payload.act();
+            Address pledge = act.pledge().address();
+            if (!act.deposit().isZero()) {
+                String reference =
+                        act instanceof PledgeAct.Send send ? send.payment().reference() : "";
+                return paid(List.of(new Payment(pledge, act.deposit())), Purpose.of(Purpose.Kind.PAYMENT, reference));
+            }
+            return act.payouts().stream()
+                    .map(payout -> new Movement(
+                            pledge,
+                            payout.to(),
+                            payout.amount(),
+                            Purpose.of(Purpose.Kind.PAYMENT, payout.reference()),
+                            Optional.empty()))
+                    .toList();
+        }
+
+        @Override
         public List<Movement> inscription(Payload.Inscription payload) {
             return List.of();
         }

@@ -30,7 +30,8 @@ public sealed interface Payload
                 Payload.Answer,
                 Payload.Collect,
                 Payload.Configure,
-                Payload.Cosign {
+                Payload.Cosign,
+                Payload.Pledging {
     /**
      * Payments to one or more addresses; their sum is at most {@link Amount#MAX}.
      *
@@ -524,6 +525,39 @@ public sealed interface Payload
         }
     }
 
+    /**
+     * An act of a tab or a partnership.
+     *
+     * @param isFree as {@link PledgeAct#sender} demands; a claim is free if the pledge's collector sends it
+     */
+    record Pledging(PledgeAct act, boolean isFree) implements Payload {
+        public Pledging {
+            Check.argument(
+                    act.sender() != (isFree ? PledgeAct.Sender.ACCOUNT : PledgeAct.Sender.ROLE),
+                    isFree ? "this act is not free" : "this act is free");
+        }
+
+        /** The act as an account or a member sends it. */
+        public static Pledging of(PledgeAct act) {
+            return new Pledging(act, act.sender() == PledgeAct.Sender.ROLE);
+        }
+
+        /** A claim as the pledge's collector sends it. */
+        public static Pledging free(PledgeAct claim) {
+            return new Pledging(claim, /* isFree= */ true);
+        }
+
+        @Override
+        public Amount units() {
+            return act.deposit();
+        }
+
+        @Override
+        public <R> R fold(Cases<R> cases) {
+            return cases.pledging(this);
+        }
+    }
+
     /** The units that leave the sender's account, without the fee. */
     Amount units();
 
@@ -617,6 +651,10 @@ public sealed interface Payload
         }
 
         default R cosign(Cosign payload) {
+            return inscription(PayloadWriter.asInscription(payload));
+        }
+
+        default R pledging(Pledging payload) {
             return inscription(PayloadWriter.asInscription(payload));
         }
 

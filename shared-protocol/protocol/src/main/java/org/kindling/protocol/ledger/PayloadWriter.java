@@ -10,6 +10,7 @@ import org.kindling.protocol.membership.MembershipCodec;
 import org.kindling.protocol.schema.InheritMessage;
 import org.kindling.protocol.schema.NamedMemberMessage;
 import org.kindling.protocol.schema.PaymentMessage;
+import org.kindling.protocol.schema.PledgingMessage;
 import org.kindling.protocol.schema.ReadyMessage;
 import org.kindling.protocol.schema.StakeMessage;
 import org.kindling.protocol.schema.TransactionBodyMessage;
@@ -138,6 +139,13 @@ record PayloadWriter(TransactionBodyMessage.Builder out) implements Payload.Case
     @Override
     public TransactionBodyMessage.Builder cosign(Payload.Cosign payload) {
         return out.setCosign(BooksCodec.toSchema(payload));
+    }
+
+    @Override
+    public TransactionBodyMessage.Builder pledging(Payload.Pledging payload) {
+        return out.setPledging(PledgingMessage.newBuilder()
+                .setAct(PledgeCodec.toSchema(payload.act()))
+                .setFree(payload.isFree()));
     }
 
     private static StakeMessage.Builder stake(PublicKey validator, Amount amount) {

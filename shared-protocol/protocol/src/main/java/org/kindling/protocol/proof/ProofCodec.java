@@ -76,7 +76,7 @@ public final class ProofCodec {
                 .build();
     }
 
-    private static StepMessage toSchema(ValidatorStep step) {
+    static StepMessage toSchema(ValidatorStep step) {
         if (step instanceof ValidatorStep.Recovered recovered) {
             RecoveredMessage.Builder out =
                     RecoveredMessage.newBuilder().setRecovery(LedgerCodec.toSchema(recovered.recovery()));
@@ -98,7 +98,7 @@ public final class ProofCodec {
                 : out.setChange(MembershipCodec.toSchema(((RoleDecision.Promoted) appointment).change()));
     }
 
-    private static AccountPathMessage.Builder toSchema(AccountPath path) {
+    static AccountPathMessage.Builder toSchema(AccountPath path) {
         AccountPathMessage.Builder out = AccountPathMessage.newBuilder()
                 .setAddress(schema(path.address().bytes()))
                 .addAllSiblings(strings(path.siblings()));
@@ -119,7 +119,7 @@ public final class ProofCodec {
                 .addAllHistory(strings(inclusion.history()));
     }
 
-    private static BlockHeaderMessage toSchema(BlockHeader header) {
+    static BlockHeaderMessage toSchema(BlockHeader header) {
         return LedgerCodec.toSchema(header.fields());
     }
 
@@ -162,11 +162,11 @@ public final class ProofCodec {
         return transactions;
     }
 
-    private static Charter charter(CharterMessage in) throws MalformedException {
+    static Charter charter(CharterMessage in) throws MalformedException {
         return new Charter(new NetworkId(new Hash(bytes(in.getNetwork()))), LedgerReader.networkSpec(in.getRules()));
     }
 
-    private static ValidatorStep step(StepMessage in) throws MalformedException {
+    static ValidatorStep step(StepMessage in) throws MalformedException {
         if (!in.hasRecovered()) {
             return certified(in.getCertified());
         }
@@ -186,7 +186,7 @@ public final class ProofCodec {
                 bytes(in.getRecovered().getFinality()));
     }
 
-    private static AccountPath path(AccountPathMessage in) {
+    static AccountPath path(AccountPathMessage in) {
         Optional<AccountPath.Leaf> end = Optional.of(in.getEnd())
                 .filter(any -> in.hasEnd())
                 .map(leaf -> new AccountPath.Leaf(

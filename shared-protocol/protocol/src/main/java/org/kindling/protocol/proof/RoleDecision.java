@@ -53,7 +53,8 @@ public sealed interface RoleDecision {
                     ANSWER,
                     COLLECT,
                     CONFIGURE,
-                    COSIGN -> Optional.empty();
+                    COSIGN,
+                    PLEDGING -> Optional.empty();
         };
     }
 

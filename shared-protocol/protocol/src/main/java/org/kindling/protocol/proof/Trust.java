@@ -28,6 +28,8 @@ import org.kindling.protocol.proof.ProofRefused.Reason;
 /**
  * The validators that a client without blocks trusts, and the rules by which it moves to later ones. Immutable.
  *
+ * <p>These rules are also consensus, through {@link Evidence}: a change needs a new version of that and of the ledger.
+ *
  * @param electorate the root of the trusted electorate; zero after a recovery
  * @param validators its current set; empty while only the root is known, as from a link
  * @param slot a final slot in which they were validators
@@ -128,10 +130,15 @@ public record Trust(Charter charter, Hash electorate, Optional<Validators> valid
                         .block()
                         .equals(proof.header().id()),
                 Reason.FORGED);
+        return through(proof.steps(), finality, rule);
+    }
+
+    /** Applies the steps, and then the certificate. */
+    Trust through(List<ValidatorStep> steps, ValidatorStep.Certified finality, SignatureRule rule) throws ProofRefused {
         Trust trust = this;
         ValidatorStep.Certified anchor = null;
         Reason untrusted = Reason.UNTRUSTED;
-        for (ValidatorStep step : proof.steps()) {
+        for (ValidatorStep step : steps) {
             if (step instanceof ValidatorStep.Certified certified) {
                 anchor = trust.slot.isAfter(step.slot()) ? anchor : certified;
                 trust = trust.after(certified, rule, untrusted);
@@ -150,16 +157,7 @@ public record Trust(Charter charter, Hash electorate, Optional<Validators> valid
         Certificate certificate = step.certificate();
         Vote.Content content = certificate.content();
         require(isOurs(content.network(), content.rulesId()), Reason.OTHER_NETWORK);
-        require(
-                content.target().slot().value() - step.slot().value()
-                                == charter.rules().voting().checkpointSlots()
-                        && content.target().block().equals(step.target().id())
-                        && step.target()
-                                .ballot()
-                                .electorate()
-                                .equals(certificate.electorate().root())
-                        && certificate.isTrulySigned(rule),
-                Reason.FORGED);
+        require(step.span() == charter.rules().voting().checkpointSlots() && step.isTrulySigned(rule), Reason.FORGED);
         boolean isSame = certificate.electorate().root().equals(electorate);
         if (slot.isAfter(step.slot()) && !isSame) {
             return this;

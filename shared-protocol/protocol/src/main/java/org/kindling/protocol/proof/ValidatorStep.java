@@ -2,6 +2,7 @@ package org.kindling.protocol.proof;
 
 import java.util.List;
 import org.kindling.protocol.Bytes;
+import org.kindling.protocol.crypto.SignatureRule;
 import org.kindling.protocol.ledger.BlockHeader;
 import org.kindling.protocol.ledger.Certificate;
 import org.kindling.protocol.ledger.Recovery;
@@ -20,6 +21,20 @@ public sealed interface ValidatorStep {
         @Override
         public Slot slot() {
             return certificate.content().source().slot();
+        }
+
+        /** Whether the votes are for this target, whose electorate has signed them. */
+        boolean isTrulySigned(SignatureRule rule) {
+            return certificate.content().target().block().equals(target.id())
+                    && target.ballot()
+                            .electorate()
+                            .equals(certificate.electorate().root())
+                    && certificate.isTrulySigned(rule);
+        }
+
+        /** How many slots the target is after the source. */
+        long span() {
+            return certificate.content().target().slot().value() - slot().value();
         }
     }
 

@@ -18,6 +18,7 @@ import org.kindling.protocol.ledger.NetworkSpec;
 import org.kindling.protocol.ledger.Payload;
 import org.kindling.protocol.ledger.PayloadV2;
 import org.kindling.protocol.ledger.Payment;
+import org.kindling.protocol.ledger.PledgeAct;
 import org.kindling.protocol.ledger.Request;
 import org.kindling.protocol.membership.MemberChange;
 import org.kindling.protocol.membership.MemberName;
@@ -190,5 +191,13 @@ final class TransactionWords implements PayloadCases<String> {
     public String cosign(Payload.Cosign payload) {
         return "as a signer of " + label(payload.account()) + " "
                 + payload.act().fold(this);
+    }
+
+    @Override
+    public String pledging(Payload.Pledging payload) {
+        PledgeAct act = payload.act();
+        return "does '" + act.word() + "' for the " + (act.tabConcerned().isPresent() ? "tab " : "partnership ")
+                + act.pledge().id().shortHex()
+                + (act.deposit().isZero() ? "" : " with " + amount(act.deposit()));
     }
 }

@@ -46,7 +46,10 @@ public record Fork(
         /** The units return to its balance. */
         STAKE,
         /** It can be a validator again. */
-        GUILT
+        GUILT,
+
+        /** Those of the treasury end. Payments that have not arrived come back, and children are paid out. */
+        PARTNERSHIPS
     }
 
     public Inheritance inheritance() {

@@ -15,6 +15,7 @@ import org.kindling.peer.core.chain.entry.Bond;
 import org.kindling.peer.core.chain.entry.Pauses;
 import org.kindling.peer.core.chain.entry.StoredBytes;
 import org.kindling.peer.core.chain.payload.StakingRules;
+import org.kindling.peer.core.chain.register.ForkPledges;
 import org.kindling.peer.core.chain.state.ActiveRules;
 import org.kindling.peer.core.chain.state.ForkBooks;
 import org.kindling.peer.core.chain.state.GivenNames;
@@ -49,6 +50,7 @@ public final class ForkState {
     private final StateReplay replay;
     private final GivenNames names = new GivenNames();
     private final ForkBooks books = new ForkBooks();
+    private final ForkPledges pledges = new ForkPledges();
     private final Set<Address> senders = new TreeSet<>();
 
     /** Keys about which the state may have entries, besides those with a name. */
@@ -90,6 +92,7 @@ public final class ForkState {
             pauses.merge(state.clockMillis(), Pauses.total(state) - paused, Long::sum);
         }
         last = block.header();
+        pledges.add(block);
         block.transactions().forEach(transaction -> note(transaction, block.height()));
         block.votes().guilt().forEach(proof -> subjects.add(proof.validator()));
         return true;
@@ -116,7 +119,7 @@ public final class ForkState {
         PublicKey key = transaction.body().sender();
         return switch (PayloadKind.of(payload)) {
             // Only a member has a quota of its own, or credit.
-            case TRANSFER, BOOKING, ASK, ANSWER, COLLECT -> List.of();
+            case TRANSFER, BOOKING, ASK, ANSWER, COLLECT, PLEDGING -> List.of();
             case COSIGN -> {
                 books.note((Payload.Cosign) payload, key);
                 yield List.of();
@@ -174,6 +177,11 @@ public final class ForkState {
                         state.account(Address.of(own.executor().publicKey())).nonce() >= own.parts());
     }
 
+    /** Whether the network is a child ledger. It has no fork, because its parent would not pay for those units. */
+    public boolean isChild() {
+        return replay.state().accounts().isChild();
+    }
+
     /**
      * The fork of a network that {@link #hasInherited}.
      *
@@ -182,6 +190,7 @@ public final class ForkState {
      */
     public Fork at(long nowMillis) {
         Check.argument(hasInherited(), "the network lacks parts of its own inheritance");
+        Check.argument(!isChild(), "a child ledger has no fork");
         return new Derivation(nowMillis).fork();
     }
 
@@ -195,7 +204,7 @@ public final class ForkState {
         private final List<Inheritance.Member> members = new ArrayList<>();
         private final List<Inheritance.Member> removed = new ArrayList<>();
         private final List<Payment> debts = new ArrayList<>();
-        private final List<Inheritance.Entry> entries = books.entries(state);
+        private final List<Inheritance.Entry> entries = books.entries(state, pledges.carried(state));
         private final List<Inheritance.Keys> keys = new ArrayList<>();
         private final Map<Fork.Loss, Set<PublicKey>> losses = new EnumMap<>(Fork.Loss.class);
 
@@ -214,6 +223,7 @@ public final class ForkState {
             for (EntryKind kind : EntryKind.values()) {
                 take(kind).forEach(unexplained::remove);
             }
+            state.treasury().ifPresent(key -> loseIf(pledges.endsPartnership(state), Fork.Loss.PARTNERSHIPS, key));
             Map<Fork.Loss, List<PublicKey>> leftBehind = new EnumMap<>(Fork.Loss.class);
             losses.forEach((loss, concerned) -> leftBehind.put(loss, List.copyOf(concerned)));
             return new Fork(
@@ -244,18 +254,11 @@ public final class ForkState {
                     yield known.stream().map(Bond::guilt);
                 }
                 case DEBT -> takeDebts();
-                case TREASURY,
-                        LIMIT,
-                        DEFAULT_LIMIT,
-                        ANY_LIMIT,
-                        PRIVATE_DEBTS,
-                        STALL,
-                        BLOCK_SIZE,
-                        REQUEST,
-                        REQUESTS,
-                        BOOKED,
-                        HOLDER,
-                        COSIGNED -> entries.stream().map(Inheritance.Entry::address);
+                case TREASURY, LIMIT, DEFAULT_LIMIT, ANY_LIMIT, PRIVATE_DEBTS, STALL, BLOCK_SIZE -> carried();
+                case REQUEST, REQUESTS, BOOKED, HOLDER, COSIGNED -> carried();
+                case PLEDGES, CHILD, TAB, PARTNER, PARTNER_TERMS, PARTNER_TOTALS, PARTNER_VALIDATORS -> carried();
+                case PARTNER_SLOTS, PARTNER_NAME, CHILD_ROOT, OUTBOX, INBOX, EXITED -> carried();
+                case SENT -> pledges.marks(state);
                 // Taken with the requests.
                 case REMOVALS -> known.stream().flatMap(this::removals);
                 // These follow from the others.
@@ -278,13 +281,18 @@ public final class ForkState {
                 case PROPOSAL -> books.proposals(state);
                 // These begin anew.
                 case PAUSED, PAUSE_BEGIN -> Stream.of(kind.at());
+                case PLEDGE_DUE, CHILD_HEARD, IDLE_CLAIMS -> pledges.entries(kind);
                 case DEADLINES -> Pauses.deadlineEntries().stream();
-                case PAUSED_BEFORE -> known.stream().flatMap(this::times).map(entry -> kind.at(entry, 0));
+                case PAUSED_BEFORE -> times().map(entry -> kind.at(entry, 0));
                 case VERSION, RULE_CHANGES, BUSY, WOKEN, LOCKED, CLOCK, REGISTRY, ADMINS, RENEWALS, SHARED_USAGE ->
                     Stream.of(kind.at());
                 case USAGE -> known.stream().map(kind::at);
                 case SECRET -> StoredBytes.addresses(state, kind::at);
             };
+        }
+
+        private Stream<Address> carried() {
+            return entries.stream().map(Inheritance.Entry::address);
         }
 
         private Stream<Address> accounts() {
@@ -297,6 +305,12 @@ public final class ForkState {
         }
 
         /** The entries whose times a pause moves. */
+        private Stream<Address> times() {
+            return Stream.concat(
+                    known.stream().flatMap(this::times),
+                    Stream.of(EntryKind.PLEDGE_DUE, EntryKind.CHILD_HEARD).flatMap(pledges::entries));
+        }
+
         private Stream<Address> times(PublicKey key) {
             return Stream.of(
                     EntryKind.ADMIN_SINCE.at(key),
@@ -392,6 +406,9 @@ public final class ForkState {
             inPieces(entries, Inheritance.Part.BALANCES_MAX)
                     .forEach(some -> parts.add(
                             new Inheritance.Part(new Inheritance.Books(List.of(), List.of(), List.of(), some))));
+            pledges.parts(state)
+                    .forEach(some -> parts.add(new Inheritance.Part(
+                            new Inheritance.Books(List.of(), List.of(), List.of(), List.of(), some))));
             return parts.isEmpty() ? List.of(new Inheritance.Part(List.of(), List.of(), List.of())) : parts;
         }
     }

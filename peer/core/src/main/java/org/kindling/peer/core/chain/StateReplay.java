@@ -6,6 +6,7 @@ import org.kindling.peer.core.chain.body.ApplyBlock;
 import org.kindling.peer.core.chain.body.BlockOutcome;
 import org.kindling.peer.core.chain.state.LedgerState;
 import org.kindling.peer.core.chain.state.LedgerTransition;
+import org.kindling.peer.core.chain.trie.StateTrie;
 import org.kindling.protocol.Fault;
 import org.kindling.protocol.crypto.MountainRange;
 import org.kindling.protocol.ledger.Block;
@@ -72,6 +73,11 @@ public final class StateReplay {
             history = history.append(header.id());
         }
         return Optional.empty();
+    }
+
+    /** The accounts after the last block. */
+    public StateTrie accounts() {
+        return state.accounts();
     }
 
     LedgerState state() {

@@ -102,7 +102,8 @@ public final class MemberHandler {
                     ANSWER,
                     COLLECT,
                     CONFIGURE,
-                    COSIGN -> Optional.empty();
+                    COSIGN,
+                    PLEDGING -> Optional.empty();
         };
     }
 

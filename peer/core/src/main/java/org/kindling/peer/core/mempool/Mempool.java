@@ -429,7 +429,8 @@ public final class Mempool {
                     ANSWER,
                     COLLECT,
                     CONFIGURE,
-                    COSIGN -> false;
+                    COSIGN,
+                    PLEDGING -> false;
         };
     }
 
@@ -453,7 +454,8 @@ public final class Mempool {
                     BOOKING,
                     ASK,
                     ANSWER,
-                    COSIGN -> false;
+                    COSIGN,
+                    PLEDGING -> false;
         };
     }
 

@@ -71,7 +71,8 @@ record WaitingTransaction(
                     ANSWER,
                     COLLECT,
                     CONFIGURE,
-                    COSIGN -> true;
+                    COSIGN,
+                    PLEDGING -> true;
         };
     }
 

@@ -151,6 +151,11 @@ public final class VerifiedTransaction {
         }
 
         @Override
+        public Boolean pledging(Payload.Pledging payload) {
+            return payload.act().fold(new EvidenceCheck(rule));
+        }
+
+        @Override
         public Boolean configure(Payload.Configure payload) {
             return true;
         }

@@ -245,7 +245,8 @@ final class ForkCheck {
                     ANSWER,
                     COLLECT,
                     CONFIGURE,
-                    COSIGN -> Stream.empty();
+                    COSIGN,
+                    PLEDGING -> Stream.empty();
         };
     }
 

@@ -6,7 +6,9 @@ import java.util.OptionalLong;
 import java.util.stream.IntStream;
 import org.kindling.protocol.internal.EntryKind;
 import org.kindling.protocol.internal.Feature;
+import org.kindling.protocol.ledger.Account;
 import org.kindling.protocol.ledger.Address;
+import org.kindling.protocol.ledger.Amount;
 
 /**
  * The time in which nothing could be written, and the periods for objections that it prolongs. Without {@link
@@ -66,12 +68,25 @@ public final class Pauses {
 
     /** Moves the clock, and counts the time from the beginning of a pause on. */
     public static void setClock(StateEditor state, long clockMillis) {
-        long begin = state.number(EntryKind.PAUSE_BEGIN.at());
-        long pause = clockMillis - Math.max(begin, state.clockMillis());
-        if (begin > 0 && pause > 0) {
+        long pause = pauseUntil(state, clockMillis);
+        if (pause > 0) {
             state.setNumber(EntryKind.PAUSED.at(), total(state) + pause);
         }
         state.setNumber(EntryKind.CLOCK.at(), clockMillis);
+    }
+
+    private static long pauseUntil(StateView state, long clockMillis) {
+        long begin = state.number(EntryKind.PAUSE_BEGIN.at());
+        return begin == 0 ? 0 : Math.max(0, clockMillis - Math.max(begin, state.clockMillis()));
+    }
+
+    /** The state as the transactions of a block with this clock would find it. */
+    public static StateView at(StateView state, long clockMillis) {
+        Account clock = new Account(Amount.ZERO, Math.max(clockMillis, state.clockMillis()));
+        Account paused = new Account(Amount.ZERO, total(state) + pauseUntil(state, clockMillis));
+        return address -> address.equals(EntryKind.CLOCK.at())
+                ? clock
+                : address.equals(EntryKind.PAUSED.at()) ? paused : state.account(address);
     }
 
     /** Forgets the deadlines that the clock has reached. */

@@ -12,6 +12,7 @@ import org.kindling.protocol.ledger.Account;
 import org.kindling.protocol.ledger.AccountKeys;
 import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Amount;
+import org.kindling.protocol.ledger.Pledge;
 import org.kindling.protocol.ledger.Progress;
 import org.kindling.protocol.ledger.Request;
 import org.kindling.protocol.ledger.Setting;
@@ -146,6 +147,12 @@ public interface StateEditor extends StateView {
 
     default void setBooked(Address account, Hash mark) {
         setNumber(EntryKind.BOOKED.at(account, mark), 1);
+    }
+
+    // ------------------------------------------------------------------ pledges
+
+    default StoredPartner.Editor editPartner(Pledge pledge) {
+        return new StoredPartner.Editor(this, pledge);
     }
 
     // ------------------------------------------------------------------ stakes

@@ -15,10 +15,12 @@ import org.kindling.protocol.ledger.Amount;
 import org.kindling.protocol.ledger.Block;
 import org.kindling.protocol.ledger.Expiry;
 import org.kindling.protocol.ledger.Height;
+import org.kindling.protocol.ledger.Pledge;
 import org.kindling.protocol.ledger.Progress;
 import org.kindling.protocol.ledger.Request;
 import org.kindling.protocol.ledger.RuleSet;
 import org.kindling.protocol.ledger.Setting;
+import org.kindling.protocol.ledger.Tab;
 import org.kindling.protocol.ledger.Transaction;
 import org.kindling.protocol.membership.MemberRole;
 import org.kindling.protocol.membership.NetworkSecret;
@@ -250,6 +252,31 @@ public interface StateView {
     /** Whether this account has used the mark of a booking. */
     default boolean isBooked(Address account, Hash mark) {
         return number(EntryKind.BOOKED.at(account, mark)) > 0;
+    }
+
+    // ------------------------------------------------------------------ pledges
+
+    /** How many tabs and partnerships were ever opened. */
+    default long pledges() {
+        return number(EntryKind.PLEDGES.at());
+    }
+
+    default Tab.Status tab(Pledge pledge) {
+        return StoredTabs.status(this, pledge);
+    }
+
+    default StoredPartner partner(Pledge pledge) {
+        return new StoredPartner(this, pledge);
+    }
+
+    /** Whether all units of this ledger are deposits in a parent. */
+    default boolean isChild() {
+        return number(EntryKind.CHILD.at()) > 0;
+    }
+
+    /** Whether this is a child that has ended, so that its balances are those which the parent pays. */
+    default boolean isFrozen() {
+        return number(EntryKind.CHILD.at()) > 1;
     }
 
     // ------------------------------------------------------------------ stakes

@@ -33,6 +33,7 @@ public final class StoredBooks {
 
     static long limit(StateView state, PublicKey key) {
         if (state.number(EntryKind.ANY_LIMIT.at()) == 0
+                || state.isChild()
                 || state.member(key).role().isEmpty()
                 || isTreasury(state, key)) {
             return 0;

@@ -5,6 +5,7 @@ import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.kindling.protocol.Bytes;
+import org.kindling.protocol.Check;
 import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.ledger.Address;
 
@@ -12,11 +13,17 @@ import org.kindling.protocol.ledger.Address;
 public final class StoredBytes {
     private static final int WORD_BYTES = 6;
 
+    /** The words are numbered with one byte. */
+    private static final int BYTES_MAX = 255 * WORD_BYTES;
+
     private StoredBytes() {}
 
     /** @param at the address of each entry, counted from 0 */
     static Bytes read(StateView state, IntFunction<Address> at) {
-        byte[] value = new byte[Math.toIntExact(state.number(at.apply(0)))];
+        long length = state.number(at.apply(0));
+        // The state may be that of another ledger.
+        Check.argument(length <= BYTES_MAX, "a stored value of %s bytes", length);
+        byte[] value = new byte[(int) length];
         for (int from = 0; from < value.length; from += WORD_BYTES) {
             long word = state.number(at.apply(1 + from / WORD_BYTES));
             for (int i = Math.min(value.length, from + WORD_BYTES) - 1; i >= from; i--, word >>>= Byte.SIZE) {

@@ -35,6 +35,14 @@ public final class StoredNames {
         return List.copyOf(all);
     }
 
+    /** Empty if the list has no name for this key. */
+    public static String of(StateView state, PublicKey member) {
+        Bytes line = StoredBytes.read(state, words(member));
+        return line.isEmpty()
+                ? ""
+                : new String(line.slice(PublicKey.SIZE, line.size()).toArray(), StandardCharsets.UTF_8);
+    }
+
     /** Lists a member under this name. */
     public static void set(StateEditor state, PublicKey member, String name) {
         if (!state.has(Feature.NAMES)) {

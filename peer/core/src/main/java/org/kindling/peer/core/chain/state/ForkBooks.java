@@ -79,9 +79,10 @@ public final class ForkBooks {
     }
 
     /** The treasury, settings, used marks, holders, and the progress of all requests. Removals are counted anew. */
-    public List<Inheritance.Entry> entries(StateView state) {
+    public List<Inheritance.Entry> entries(StateView state, Stream<Address> more) {
         Map<Address, Long> values = new TreeMap<>();
-        Stream.concat(carried.stream(), StoredBytes.addresses(state, EntryKind.TREASURY::at))
+        Stream.of(carried.stream(), more, StoredBytes.addresses(state, EntryKind.TREASURY::at))
+                .flatMap(some -> some)
                 .forEach(entry -> values.put(entry, state.number(entry)));
         requests.forEach((entry, request) -> {
             Progress now = state.progress(request);

@@ -68,7 +68,8 @@ public final class GivenNames {
                     ANSWER,
                     COLLECT,
                     CONFIGURE,
-                    COSIGN -> List.of();
+                    COSIGN,
+                    PLEDGING -> List.of();
         };
     }
 

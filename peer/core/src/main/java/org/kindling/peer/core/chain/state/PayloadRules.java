@@ -79,8 +79,15 @@ public final class PayloadRules {
         if (Feature.QUOTA.isIn(version) && Quota.isExceededBy(state, transaction)) {
             return Optional.of(Fault.QUOTA_USED_UP);
         }
+        if (Feature.PLEDGES.isIn(version) && state.isFrozen() && movesUnits(transaction)) {
+            return Optional.of(Fault.CHILD_ENDED);
+        }
         Optional<Fault> barred = writerFault(state, transaction, version);
         return barred.isPresent() ? barred : rule.fault(state, context);
+    }
+
+    private static boolean movesUnits(Transaction transaction) {
+        return !transaction.cost().isZero() || PayloadKind.of(transaction) == PayloadKind.COLLECT;
     }
 
     /** A role stays with its key, so that key administers by itself as long as it spends nothing. */
@@ -142,8 +149,17 @@ public final class PayloadRules {
                         .books()
                         .entries()
                         .isEmpty();
-            case TRANSFER, INSCRIPTION, NOTARISATION, SET_KEYS, RECOVER_KEYS, BOOKING, ASK, ANSWER, COLLECT, COSIGN ->
-                false;
+            case TRANSFER,
+                    INSCRIPTION,
+                    NOTARISATION,
+                    SET_KEYS,
+                    RECOVER_KEYS,
+                    BOOKING,
+                    ASK,
+                    ANSWER,
+                    COLLECT,
+                    COSIGN,
+                    PLEDGING -> false;
         };
         if (isFollowed) {
             RuleSelector.of(transaction).apply(state, stakes, new RuleContext(spec, transaction, height));

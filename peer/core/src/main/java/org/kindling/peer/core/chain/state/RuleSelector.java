@@ -17,6 +17,7 @@ import org.kindling.peer.core.chain.payload.member.ChangeMemberRule;
 import org.kindling.peer.core.chain.payload.member.JoinRule;
 import org.kindling.peer.core.chain.payload.member.RenameRule;
 import org.kindling.peer.core.chain.payload.member.RenewSecretRule;
+import org.kindling.peer.core.chain.payload.pledge.PledgingRule;
 import org.kindling.peer.core.chain.payload.validator.ExclusionRule;
 import org.kindling.peer.core.chain.payload.validator.ReadyRule;
 import org.kindling.peer.core.chain.payload.validator.StakeRule;
@@ -140,5 +141,10 @@ final class RuleSelector implements PayloadCases<PayloadRule> {
     @Override
     public PayloadRule cosign(Payload.Cosign payload) {
         return new CosignRule(payload);
+    }
+
+    @Override
+    public PayloadRule pledging(Payload.Pledging payload) {
+        return new PledgingRule(payload);
     }
 }

@@ -103,7 +103,8 @@ public final class StakesInBlock {
                     ANSWER,
                     COLLECT,
                     CONFIGURE,
-                    COSIGN -> false;
+                    COSIGN,
+                    PLEDGING -> false;
         };
         return !changesStake || changes.validators() < changesMax;
     }

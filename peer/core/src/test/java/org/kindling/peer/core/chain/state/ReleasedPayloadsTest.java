@@ -51,7 +51,7 @@ final class ReleasedPayloadsTest {
                 .containsExactlyInAnyOrder("SET_KEYS", "RECOVER_KEYS", "READY", "RENEW_SECRET", "RENAME", "INHERIT");
         assertThat(namesOfNewKinds(firstVersions, 3))
                 .as("a new kind needs a version of the rules that no release knows")
-                .containsExactlyInAnyOrder("BOOKING", "ASK", "ANSWER", "COLLECT", "CONFIGURE", "COSIGN");
+                .containsExactlyInAnyOrder("BOOKING", "ASK", "ANSWER", "COLLECT", "CONFIGURE", "COSIGN", "PLEDGING");
         assertThat(firstVersions.values())
                 .as("RuleSet.LATEST_VERSION must reach the version of each kind")
                 .allMatch(version -> version <= RuleSet.LATEST_VERSION);

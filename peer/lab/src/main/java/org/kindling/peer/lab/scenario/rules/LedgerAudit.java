@@ -257,6 +257,7 @@ public final class LedgerAudit {
                         sender,
                         keys.allows(sender, transaction.body().signers().orElse(Signers.of(sender))),
                         (Payload.Configure) payload);
+            case PLEDGING -> () -> find("an act of a pledge, which this audit does not book");
             case COSIGN ->
                 () -> keys.signersWith(((Payload.Cosign) payload).account(), sender)
                         .ifPresentOrElse(

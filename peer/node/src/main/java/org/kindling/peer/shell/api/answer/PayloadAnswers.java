@@ -1,20 +1,24 @@
 package org.kindling.peer.shell.api.answer;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.kindling.api.file.FileRecordSummary;
 import org.kindling.api.ledger.KeysSummary;
 import org.kindling.api.ledger.PayloadSummary;
+import org.kindling.api.pledge.PledgeSummary;
 import org.kindling.peer.core.chain.state.PayloadRules;
 import org.kindling.protocol.Slug;
 import org.kindling.protocol.file.FileRecord;
 import org.kindling.protocol.internal.PayloadCases;
 import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Inheritance;
+import org.kindling.protocol.ledger.Movement;
 import org.kindling.protocol.ledger.Payload;
 import org.kindling.protocol.ledger.PayloadV2;
 import org.kindling.protocol.ledger.Payment;
 import org.kindling.protocol.ledger.PaymentReference;
+import org.kindling.protocol.ledger.PledgeAct;
 import org.kindling.protocol.ledger.Request;
 import org.kindling.protocol.ledger.Schedule;
 import org.kindling.protocol.ledger.Transaction;
@@ -171,5 +175,24 @@ record PayloadAnswers(LedgerAnswers ledger, Transaction transaction) implements 
                 ledger.address(Address.of(payload.account())),
                 payload.answer().map(answer -> Slug.of(answer.action())).orElse("ask"),
                 payload.requests().stream().map(Request::id).toList());
+    }
+
+    @Override
+    public PayloadSummary pledging(Payload.Pledging payload) {
+        PledgeAct act = payload.act();
+        List<Movement> movements = Movement.of(transaction.body());
+        List<PledgeSummary.Move> moves = new ArrayList<>();
+        for (Movement movement : movements) {
+            Optional<PledgeAct.Foreigner> foreign = act.foreigner(moves.size());
+            moves.add(new PledgeSummary.Move(
+                    ledger.address(movement.from()),
+                    ledger.address(movement.to()),
+                    movement.amount().units(),
+                    Optional.of(movement.purpose().reference()).filter(text -> !text.isEmpty()),
+                    foreign.map(other -> other.address().bytes().hex()),
+                    foreign.map(other -> MemberName.shown(other.name())).filter(name -> !name.isEmpty())));
+        }
+        return new PayloadSummary.Pledging(new PledgeSummary(
+                act.word(), act.pledge().id(), ledger.address(act.pledge().address()), moves));
     }
 }

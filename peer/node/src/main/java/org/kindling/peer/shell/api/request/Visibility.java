@@ -9,8 +9,10 @@ import org.kindling.protocol.ledger.Inheritance;
 import org.kindling.protocol.ledger.Movement;
 import org.kindling.protocol.ledger.Payload;
 import org.kindling.protocol.ledger.PayloadV2;
+import org.kindling.protocol.ledger.PledgeAct;
 import org.kindling.protocol.ledger.Request;
 import org.kindling.protocol.ledger.Setting;
+import org.kindling.protocol.ledger.Tab;
 import org.kindling.protocol.ledger.Transaction;
 import org.kindling.protocol.ledger.TransactionBody;
 
@@ -57,6 +59,7 @@ public record Visibility(boolean isRestricted, Set<Address> own) {
                                 .allMatch(this::shows);
             case ASK, ANSWER, COLLECT -> showsRequestsIn(transaction);
             case COSIGN -> isSent || showsRequestsIn(transaction);
+            case PLEDGING -> shows(((Payload.Pledging) payload).act(), isSent);
             case CONFIGURE -> isSent || shows((Payload.Configure) payload);
             case INHERIT -> hasOnlyNames(((PayloadV2.Inherit) payload).part());
             case RECOVER_KEYS ->
@@ -77,11 +80,29 @@ public record Visibility(boolean isRestricted, Set<Address> own) {
         boolean isVote = body.payload() instanceof Payload.Cosign vote
                 && shows(Address.of(vote.account()))
                 && transaction.cost().isZero();
-        return !isRestricted || (shows(transaction.sender()) || isVote) && showsRequestsIn(transaction);
+        boolean isOwnTab = Payloads.pledgeAct(body.payload())
+                .flatMap(PledgeAct::tabConcerned)
+                .filter(tab -> body.payload().isFree() && shows(tab))
+                .isPresent();
+        return !isRestricted || (shows(transaction.sender()) || isVote || isOwnTab) && showsRequestsIn(transaction);
     }
 
     private boolean showsRequestsIn(Transaction transaction) {
         return Payloads.requests(transaction.body()).stream().allMatch(this::shows);
+    }
+
+    public boolean shows(Tab tab) {
+        return shows(Address.of(tab.payer())) || shows(tab.payee());
+    }
+
+    private boolean shows(PledgeAct act, boolean isSent) {
+        return act.tabConcerned()
+                .map(this::shows)
+                .orElseGet(() -> isSent
+                        || !act.payouts().isEmpty()
+                                && act.payouts().stream()
+                                        .map(PledgeAct.Payout::to)
+                                        .allMatch(this::shows));
     }
 
     private boolean shows(Payload.Configure vote) {

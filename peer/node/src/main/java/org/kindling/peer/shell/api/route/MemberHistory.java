@@ -99,7 +99,8 @@ final class MemberHistory {
                     ANSWER,
                     COLLECT,
                     CONFIGURE,
-                    COSIGN -> () -> {};
+                    COSIGN,
+                    PLEDGING -> () -> {};
         };
         note.run();
     }

@@ -23,6 +23,7 @@ import org.kindling.protocol.ledger.Inheritance;
 import org.kindling.protocol.ledger.Payload;
 import org.kindling.protocol.ledger.PayloadV2;
 import org.kindling.protocol.ledger.Payment;
+import org.kindling.protocol.ledger.PledgeAct;
 import org.kindling.protocol.ledger.Request;
 import org.kindling.protocol.ledger.Transaction;
 
@@ -206,6 +207,9 @@ public final class HistoryLines {
             if (!books.requests().isEmpty()) {
                 concern(EntryKind.REQUESTS.at());
             }
+            if (!books.pledges().isEmpty()) {
+                concern(EntryKind.PLEDGES.at());
+            }
             return payload.part().named().isEmpty() ? flows : registered();
         }
 
@@ -253,6 +257,22 @@ public final class HistoryLines {
                 concern(request.payee());
             }
             return concern(EntryKind.REQUESTS.at());
+        }
+
+        @Override
+        public Map<Address, Flow> pledging(Payload.Pledging payload) {
+            PledgeAct act = payload.act();
+            Address pledge = act.pledge().address();
+            flows.merge(pledge, new Flow(Amount.ZERO, act.deposit()), Flow::plus);
+            for (PledgeAct.Payout payout : act.payouts()) {
+                flows.merge(pledge, new Flow(payout.amount(), Amount.ZERO), Flow::plus);
+                credit(List.of(new Payment(payout.to(), payout.amount())));
+            }
+            act.tabConcerned().ifPresent(tab -> {
+                concern(Address.of(tab.payer()));
+                concern(tab.payee());
+            });
+            return concern(EntryKind.PLEDGES.at());
         }
 
         /** Gives an address a line, even if nothing moves. */

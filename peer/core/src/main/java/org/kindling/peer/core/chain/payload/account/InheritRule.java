@@ -14,6 +14,7 @@ import org.kindling.protocol.internal.MemberEntry;
 import org.kindling.protocol.ledger.Inheritance;
 import org.kindling.protocol.ledger.PayloadV2;
 import org.kindling.protocol.ledger.Payment;
+import org.kindling.protocol.ledger.PledgeAct;
 import org.kindling.protocol.membership.MemberRole;
 
 /** Brings one part of what a fork inherits. A key that the fork knows already keeps its role. */
@@ -51,6 +52,9 @@ public record InheritRule(PayloadV2.Inherit payload) implements PayloadRule {
             stakes.burn(debt.amount());
         }
         books.entries().forEach(entry -> state.setNumber(entry.address(), entry.value()));
+        books.pledges().stream()
+                .filter(PledgeAct.Open.class::isInstance)
+                .forEach(open -> state.editPartner(open.pledge()).inherit());
     }
 
     @Override

@@ -64,7 +64,10 @@ public record ConfigureRule(Payload.Configure payload) implements PayloadRule {
         boolean hasTreasury = state.treasury().isPresent();
         return switch (payload.setting()) {
             case TREASURY -> hasTreasury ? Optional.of(Fault.TREASURY_NAMED) : Optional.empty();
-            case CREDIT_LIMIT -> hasTreasury ? Optional.empty() : Optional.of(Fault.NO_TREASURY);
+            case CREDIT_LIMIT ->
+                hasTreasury
+                        ? Optional.of(Fault.CHILD_LEDGER).filter(any -> state.isChild())
+                        : Optional.of(Fault.NO_TREASURY);
             case PRIVATE_DEBTS ->
                 context.spec().membership().isPrivate() ? Optional.empty() : Optional.of(Fault.NOT_PRIVATE);
             case STALL, BLOCK_SIZE -> Optional.empty();

@@ -1,0 +1,5 @@
+/** The commands of partner ledgers and child ledgers. */
+@NullMarked
+package org.kindling.cli.partner;
+
+import org.jspecify.annotations.NullMarked;

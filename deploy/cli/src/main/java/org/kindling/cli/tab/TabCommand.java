@@ -1,0 +1,12 @@
+package org.kindling.cli.tab;
+
+import picocli.CommandLine.Command;
+
+/** {@code kindling tab}. */
+@Command(
+        name = "tab",
+        description = "Reserve an amount for one payee, and pay from it without a connection.",
+        mixinStandardHelpOptions = true,
+        footerHeading = "%nExample:%n",
+        footer = "  kindling tab open anna.wallet --with Bar=40 --until 2030-08-31 --data me")
+public final class TabCommand {}

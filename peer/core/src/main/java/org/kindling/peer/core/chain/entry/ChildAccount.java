@@ -1,0 +1,70 @@
+package org.kindling.peer.core.chain.entry;
+
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import org.kindling.protocol.crypto.Hash;
+import org.kindling.protocol.crypto.PublicKey;
+import org.kindling.protocol.ledger.Address;
+import org.kindling.protocol.ledger.Amount;
+import org.kindling.protocol.ledger.PledgeAct;
+import org.kindling.protocol.ledger.Signers;
+import org.kindling.protocol.proof.AccountPath;
+
+/**
+ * What an exit needs to know of an account of a child ledger.
+ *
+ * @param keys empty if it has never changed them
+ */
+@SuppressWarnings("OptionalUsedAsFieldOrParameterType")
+public record ChildAccount(PublicKey firstKey, Amount balance, Optional<Signers> keys) {
+
+    /** Reads it with the code of its own ledger. */
+    public static ChildAccount in(StateView child, PublicKey firstKey) {
+        Address address = Address.of(firstKey);
+        return new ChildAccount(
+                firstKey,
+                child.account(address).balance(),
+                child.keys(address).map(status -> status.keys().signers()));
+    }
+
+    /** The addresses whose paths prove it. */
+    public static List<Address> entries(StateView child, PublicKey firstKey) {
+        Set<Address> read = new LinkedHashSet<>();
+        ChildAccount.in(
+                address -> {
+                    read.add(address);
+                    return child.account(address);
+                },
+                firstKey);
+        return List.copyOf(read);
+    }
+
+    /** Empty if a path is missing or false, or if the entries are none that an honest ledger has. */
+    public static Optional<ChildAccount> proven(
+            Function<Address, Optional<AccountPath>> paths, Hash root, PublicKey firstKey) {
+        try {
+            return Optional.of(in(
+                    address -> paths.apply(address)
+                            .flatMap(path -> path.verify(root))
+                            .orElseThrow(() -> new IllegalArgumentException("no path of " + address)),
+                    firstKey));
+        } catch (IllegalArgumentException | IndexOutOfBoundsException | ArithmeticException unproven) {
+            return Optional.empty();
+        }
+    }
+
+    /**
+     * Whether a choice is this account's. Without signatures its units go only to a key that has never been replaced,
+     * and can use them in the parent. The signatures are not verified.
+     */
+    public boolean hasMade(PledgeAct.Choice choice, StateView parent) {
+        if (choice.approvals().isEmpty()) {
+            return keys.isEmpty() && (parent.member(firstKey).role().isPresent() || parent.isTreasury(firstKey));
+        }
+        Signers signers = keys.orElse(Signers.of(firstKey));
+        return choice.approvals().size() == signers.needed() && signers.mayHaveMade(choice.approvals());
+    }
+}

@@ -1,0 +1,74 @@
+package org.kindling.api.pledge;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import org.kindling.protocol.crypto.Hash;
+
+/**
+ * Another ledger, and this one's side of the partnership in the newest block.
+ *
+ * @param name under which members know it here
+ * @param relation what the other ledger is to this one
+ * @param network its own name
+ * @param addressPrefix that of its addresses
+ * @param treasury its treasury, with that prefix
+ * @param address where the units of the pledge are
+ * @param owed what this ledger owes the other; negative if it is owed. In a parent, what the child's accounts have
+ * @param underWay sent, and neither known to have arrived nor returned
+ * @param sendable what can be sent now
+ * @param held the units in the pledge
+ * @param noticeEnds after the end: until when evidence is awaited
+ * @param endsByAnyone of a running child: from when on its silence lets any member end it
+ * @param lastContact when this peer last had a letter of the other ledger
+ * @param problem why this peer's latest exchange failed, as a sentence
+ * @param termsHex the encoding of the terms, whose hash is the id
+ */
+public record PartnerAnswer(
+        Hash id,
+        String name,
+        Relation relation,
+        State state,
+        String network,
+        Hash fingerprint,
+        String addressPrefix,
+        String treasury,
+        String address,
+        long limit,
+        long owed,
+        long underWay,
+        long sendable,
+        long held,
+        long sent,
+        long received,
+        long returned,
+        long noticeMillis,
+        Optional<Instant> noticeEnds,
+        Optional<Instant> endsByAnyone,
+        List<String> urls,
+        Optional<Instant> lastContact,
+        Optional<String> problem,
+        Instant made,
+        String termsHex) {
+
+    public enum Relation {
+        PARTNER,
+        PARENT,
+        CHILD,
+        /** A value of a later release. */
+        UNKNOWN
+    }
+
+    public enum State {
+        /** The other ledger is not known to have opened its side. */
+        WAITING,
+        OPEN,
+        /** Evidence of what has arrived is awaited. A child that has ended stays in this state. */
+        ENDING,
+        /** Payments come back, and the balances of a child are paid. */
+        DECIDED,
+        ENDED,
+        /** A value of a later release. */
+        UNKNOWN
+    }
+}

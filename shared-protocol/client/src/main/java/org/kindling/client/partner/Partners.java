@@ -1,0 +1,337 @@
+package org.kindling.client.partner;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import org.kindling.api.ApiRoute;
+import org.kindling.api.PeerRoutes;
+import org.kindling.api.member.People;
+import org.kindling.api.pledge.ExitChoice;
+import org.kindling.api.pledge.ForeignMemberAnswer;
+import org.kindling.api.pledge.ForeignPaymentsAnswer;
+import org.kindling.api.pledge.PartnerAnswer;
+import org.kindling.client.http.Backoff;
+import org.kindling.client.http.RouteClient;
+import org.kindling.protocol.Bytes;
+import org.kindling.protocol.Check;
+import org.kindling.protocol.MalformedException;
+import org.kindling.protocol.crypto.Hash;
+import org.kindling.protocol.crypto.KeyPair;
+import org.kindling.protocol.crypto.PublicKey;
+import org.kindling.protocol.crypto.SignatureRule;
+import org.kindling.protocol.identity.WalletUrl;
+import org.kindling.protocol.internal.EntryKind;
+import org.kindling.protocol.internal.MemberEntry;
+import org.kindling.protocol.ledger.Account;
+import org.kindling.protocol.ledger.Address;
+import org.kindling.protocol.ledger.Amount;
+import org.kindling.protocol.ledger.Payload;
+import org.kindling.protocol.ledger.Pledge;
+import org.kindling.protocol.ledger.PledgeAct;
+import org.kindling.protocol.ledger.Remittance;
+import org.kindling.protocol.membership.MemberName;
+import org.kindling.protocol.proof.Charter;
+import org.kindling.protocol.proof.Evidence;
+import org.kindling.protocol.proof.Introduction;
+import org.kindling.protocol.proof.LedgerProof;
+import org.kindling.protocol.proof.ProofCodec;
+import org.kindling.protocol.proof.ProofRefused;
+import org.kindling.protocol.proof.Trust;
+
+/**
+ * The partners, the children and the parent of a ledger. They need version 3 of the rules.
+ *
+ * <p>A method that changes the ledger only makes the payload. Give that to {@code send} of either client, or to {@code
+ * begin} for an account with several signers. A verifying client proves which ledger and which member a name means;
+ * lists, totals and the states of payments are the word of a peer.
+ */
+public final class Partners {
+    private static final SecureRandom RANDOM = new SecureRandom();
+    private static final Duration FIRST_PAUSE = Duration.ofMillis(50);
+    private static final Duration PAUSE_MAX = Duration.ofMillis(500);
+
+    private final PartnerPeer peer;
+
+    public Partners(PartnerPeer peer) {
+        this.peer = peer;
+    }
+
+    /** Through one trusted peer, without repeating a request. */
+    public static Partners of(RouteClient trusted) {
+        return new Partners(PartnerPeer.of(trusted));
+    }
+
+    /**
+     * An account of another ledger.
+     *
+     * @param name as people read it; empty text if it was given by its address
+     */
+    public record Payee(PartnerAnswer ledger, Address address, String name) {
+        /** Such as {@code Ben@rowing}. */
+        public String text() {
+            return (name.isEmpty() ? address.text(ledger.addressPrefix()) : name) + "@" + ledger.name();
+        }
+    }
+
+    /** Newest first, also those that have ended. */
+    public List<PartnerAnswer> list() throws IOException {
+        return read(PeerRoutes.PARTNERS.at()).partners();
+    }
+
+    /** The newest one with this name, or the one with this id. */
+    public PartnerAnswer get(String name) throws IOException {
+        PartnerAnswer found = read(PeerRoutes.PARTNER.at(name));
+        if (peer.verifiedCharter().isPresent() && !found.id().hex().equals(name)) {
+            Address entry = EntryKind.PARTNER_NAME.at(
+                    new Pledge(found.id()).address(), Pledge.Tag.NAME.of(name.getBytes(StandardCharsets.UTF_8)));
+            if (ListedName.number(peer.entries(List.of(entry)), entry) == 0) {
+                throw new IOException("the final state has no such ledger under the name '" + name + "'");
+            }
+        }
+        return found;
+    }
+
+    /** The first text of two treasurers, with a new password and the URLs of this ledger. It changes nothing. */
+    public Introduction introduce(long limit, Duration notice) throws IOException {
+        return introduce(limit, notice, newPassword(), contact());
+    }
+
+    /** The answer to the text of another ledger: this ledger, with the same terms. */
+    public Introduction reply(Introduction theirs) throws IOException {
+        return introduce(
+                theirs.limit().units(), Duration.ofMillis(theirs.noticeMillis()), theirs.password(), contact());
+    }
+
+    /** This ledger with its present validators, and these terms. */
+    public Introduction introduce(long limit, Duration notice, Hash password, PledgeAct.Contact contact)
+            throws IOException {
+        LedgerProof proof = ownProof();
+        Address treasury = Address.of(treasury());
+        return new Introduction(
+                Evidence.of(charter(proof), proof.finality()),
+                treasury,
+                contact,
+                Amount.of(limit),
+                notice.toMillis(),
+                password);
+    }
+
+    public static Hash newPassword() {
+        byte[] random = new byte[Hash.SIZE];
+        RANDOM.nextBytes(random);
+        return new Hash(Bytes.wrap(random));
+    }
+
+    /** The public listeners of this ledger that the peer knows. */
+    public PledgeAct.Contact contact() throws IOException {
+        return new PledgeAct.Contact(read(PeerRoutes.WALLETS.at()).urls().stream()
+                .limit(PledgeAct.Contact.URLS_MAX)
+                .map(WalletUrl::new)
+                .toList());
+    }
+
+    /** That of this ledger. */
+    public Charter charter() throws IOException {
+        return charter(ownProof());
+    }
+
+    /** For the treasury: reserves the limit, and opens this ledger's side with the introduced one. */
+    public Payload.Pledging add(String name, Introduction theirs) throws IOException {
+        return Payload.Pledging.of(theirs.accept(charter(), name));
+    }
+
+    /**
+     * Finds {@code NAME@ledger}, {@code ADDRESS@ledger} or {@code treasury@ledger}. A name needs a connection between
+     * the two ledgers.
+     */
+    public Payee payee(String text) throws IOException {
+        int at = text.lastIndexOf('@');
+        Check.argument(at > 0 && at < text.length() - 1, "'%s' is not NAME@LEDGER or ADDRESS@LEDGER", text);
+        return payee(get(text.substring(at + 1)), text.substring(0, at));
+    }
+
+    /** The same for the part before the {@code @}. */
+    public Payee payee(PartnerAnswer ledger, String account) throws IOException {
+        if (account.matches("(?i)" + Pattern.quote(ledger.addressPrefix()) + "1[a-z0-9]{20,}")) {
+            return new Payee(ledger, parse(ledger, account), "");
+        }
+        Optional<Charter> own = peer.verifiedCharter();
+        boolean isTreasury = MemberName.isSame(People.TREASURY, account);
+        if (isTreasury && own.isEmpty()) {
+            return new Payee(ledger, parse(ledger, ledger.treasury()), People.TREASURY);
+        }
+        String called = isTreasury ? ledger.network() : account;
+        ForeignMemberAnswer member =
+                read(PeerRoutes.PARTNER_MEMBER.at(ledger.id().hex()).with("called", called));
+        if (own.isPresent()) {
+            verify(member, ledger, own.get(), isTreasury ? Optional.empty() : Optional.of(account));
+        }
+        return new Payee(ledger, Address.of(member.key()), isTreasury ? People.TREASURY : member.name());
+    }
+
+    /** @param called empty for the treasury, which has the name of its network */
+    @SuppressWarnings("OptionalUsedAsFieldOrParameterType")
+    private static void verify(ForeignMemberAnswer member, PartnerAnswer ledger, Charter own, Optional<String> called)
+            throws IOException {
+        try {
+            LedgerProof proof =
+                    ProofCodec.decode(Bytes.fromHex(member.proofHex()).toArray());
+            Trust founders = Trust.inFounders(ledger.fingerprint(), proof);
+            Map<Address, Account> proven =
+                    founders.verify(proof, SignatureRule.best()).accounts();
+            String name = MemberName.shown(ListedName.of(Address.of(member.key()), any -> proven));
+            // The terms have two hashes that a charter can have: the fingerprints.
+            boolean isOtherLedger = Pledge.Tag.PARTNERSHIP
+                            .of(Bytes.fromHex(ledger.termsHex()).toArray())
+                            .equals(ledger.id())
+                    && ledger.termsHex().contains(ledger.fingerprint().hex())
+                    && !ledger.fingerprint().equals(own.fingerprint());
+            if (!isOtherLedger
+                    || !MemberName.isSimilar(
+                            name, called.orElse(founders.charter().rules().name()))
+                    || MemberEntry.of(ListedName.number(proven, EntryKind.MEMBER.at(member.key())))
+                            .role()
+                            .isEmpty()) {
+                throw new ProofRefused(ProofRefused.Reason.FORGED);
+            }
+        } catch (ProofRefused | MalformedException | IllegalArgumentException e) {
+            throw new IOException(
+                    "the peer does not prove this member of '" + ledger.name()
+                            + "'; nothing was signed; use the member's address",
+                    e);
+        }
+    }
+
+    /**
+     * For the payer: pays an account of another ledger.
+     *
+     * @param to as for {@link #payee(String)}
+     * @param reference empty text for none; both ledgers store it
+     */
+    public Payload.Pledging pay(Address payer, String to, long units, String reference) throws IOException {
+        return pay(payer, payee(to), units, reference);
+    }
+
+    /** The same for a payee that was found before. The other ledger learns the payer's name. */
+    public Payload.Pledging pay(Address payer, Payee to, long units, String reference) throws IOException {
+        Remittance payment =
+                new Remittance(payer, ListedName.of(payer, peer::entries), to.address(), Amount.of(units), reference);
+        return Payload.Pledging.of(
+                new PledgeAct.Send(new Pledge(to.ledger().id()), payment, MemberName.stored(to.name())));
+    }
+
+    /** For the treasury of a club that is owed: books that the other club has paid so much by bank. */
+    public Payload.Pledging settle(String name, long units, String reference) throws IOException {
+        return pay(Address.of(treasury()), payee(get(name), People.TREASURY), units, reference);
+    }
+
+    /** Payments to a ledger, newest first. */
+    public List<ForeignPaymentsAnswer.Sent> payments(String name, int count) throws IOException {
+        return read(PeerRoutes.PARTNER_PAYMENTS.at(name).with("count", count)).payments();
+    }
+
+    /** The payment of a transaction; empty until that is in a block. */
+    public Optional<ForeignPaymentsAnswer.Sent> payment(String name, Hash transaction) throws IOException {
+        return read(PeerRoutes.PARTNER_PAYMENTS.at(name).with("transaction", transaction.hex())).payments().stream()
+                .findFirst();
+    }
+
+    /**
+     * Waits until a payment is known to have arrived.
+     *
+     * @throws IOException if it has come back, or the time is over; in the second case it may still arrive
+     */
+    public ForeignPaymentsAnswer.Sent awaitArrival(String name, Hash transaction, Duration timeout) throws IOException {
+        long startNanos = System.nanoTime();
+        Backoff backoff = new Backoff(FIRST_PAUSE, PAUSE_MAX);
+        while (true) {
+            Optional<ForeignPaymentsAnswer.Sent> sent = payment(name, transaction);
+            ForeignPaymentsAnswer.State state =
+                    sent.map(ForeignPaymentsAnswer.Sent::state).orElse(ForeignPaymentsAnswer.State.UNKNOWN);
+            if (state == ForeignPaymentsAnswer.State.ARRIVED) {
+                return sent.orElseThrow();
+            }
+            if (state == ForeignPaymentsAnswer.State.RETURNED) {
+                throw new IOException("payment " + transaction.hex() + " has come back from '" + name + "'");
+            }
+            if (System.nanoTime() - startNanos >= timeout.toNanos()) {
+                throw new IOException("payment " + transaction.hex() + " is not known to have arrived after "
+                        + timeout.toSeconds() + " s; it still may, so do not repeat it");
+            }
+            backoff.pause();
+        }
+    }
+
+    /** For an administrator: replaces the URLs under which peers reach the other ledger. */
+    public Payload.Pledging locate(String name, PledgeAct.Contact contact) throws IOException {
+        return Payload.Pledging.of(new PledgeAct.Locate(new Pledge(get(name).id()), contact));
+    }
+
+    /** For an administrator, or for any member of a parent whose child is silent: ends the partnership. */
+    public Payload.Pledging end(String name) throws IOException {
+        return Payload.Pledging.of(new PledgeAct.End(new Pledge(get(name).id())));
+    }
+
+    /**
+     * In a child: says to which account of the parent a balance goes after the end. The peer keeps the choice.
+     *
+     * @param account its first key in the child
+     * @param signers as many of its present signers as are needed
+     * @param payee an address of the parent
+     */
+    public void chooseExit(PublicKey account, List<KeyPair> signers, String payee) throws IOException {
+        PartnerAnswer parent = list().stream()
+                .filter(other -> other.relation() == PartnerAnswer.Relation.PARENT)
+                .findFirst()
+                .orElseThrow(() -> new IOException("this ledger is no child, so it has no exit"));
+        Hash digest = PledgeAct.Choice.digest(new Pledge(parent.id()), account, parse(parent, payee));
+        List<ExitChoice.Approval> approvals = signers.stream()
+                .sorted(Comparator.comparing(KeyPair::publicKey))
+                .map(key -> new ExitChoice.Approval(
+                        key.publicKey(), key.sign(digest).bytes().hex()))
+                .toList();
+        peer.call(client -> client.call(PeerRoutes.EXIT_CHOICE.at(), new ExitChoice(account, payee, approvals)));
+    }
+
+    private static Address parse(PartnerAnswer ledger, String address) {
+        try {
+            return Address.parse(ledger.addressPrefix(), address);
+        } catch (MalformedException e) {
+            throw new IllegalArgumentException(
+                    "'" + address + "' is not an address of '" + ledger.name() + "'; its addresses begin with "
+                            + ledger.addressPrefix() + "1 and contain a checksum",
+                    e);
+        }
+    }
+
+    private PublicKey treasury() throws IOException {
+        return read(PeerRoutes.BOOKS.at())
+                .treasury()
+                .orElseThrow(() -> new IOException("this ledger has no treasury, so it can have no partners"))
+                .key();
+    }
+
+    private LedgerProof ownProof() throws IOException {
+        try {
+            return ProofCodec.decode(read(PeerRoutes.PROOF.at()));
+        } catch (MalformedException e) {
+            throw new IOException("the peer has sent a damaged proof", e);
+        }
+    }
+
+    private Charter charter(LedgerProof proof) throws IOException {
+        return peer.verifiedCharter()
+                .or(proof::charter)
+                .orElseThrow(() -> new IOException("the peer has sent a proof without the charter"));
+    }
+
+    private <A> A read(ApiRoute.Target<Void, A> target) throws IOException {
+        return peer.call(client -> client.call(target));
+    }
+}

@@ -10,12 +10,16 @@ import org.kindling.peer.core.books.RequestRegister;
 import org.kindling.peer.core.chain.entry.StateView;
 import org.kindling.peer.core.chain.state.ActiveRules;
 import org.kindling.peer.shell.books.IndexedRequests;
+import org.kindling.peer.shell.pledge.PledgeCollector;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.ledger.Request;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Submits the {@link Claims} of standing orders, on a peer that makes blocks. Confined to the peer's event loop. */
+/**
+ * Submits the {@link Claims} of standing orders and those of pledges, on a peer that makes blocks. Confined to the
+ * peer's event loop.
+ */
 final class Collector {
     private static final Logger LOG = LoggerFactory.getLogger(Collector.class);
 
@@ -28,6 +32,7 @@ final class Collector {
     private final PeerAccess peer;
     private final LongSupplier nowMillis;
     private final IndexedRequests requests = new IndexedRequests();
+    private final PledgeCollector pledges;
     private Moment judged = Moment.IDLE;
     private List<Request> orders = List.of();
     private long timer = -1;
@@ -42,6 +47,7 @@ final class Collector {
         this.vertx = vertx;
         this.peer = peer;
         this.nowMillis = nowMillis;
+        this.pledges = new PledgeCollector(peer, nowMillis);
     }
 
     /** Begins, or waits for the next look. */
@@ -52,6 +58,7 @@ final class Collector {
                     fired -> peer.ask(this::moment)
                             .compose(this::collect)
                             .onFailure(error -> LOG.debug("no standing orders are collected now: {}", error.toString()))
+                            .eventually(pledges::collect)
                             .onComplete(done -> start()));
         }
     }

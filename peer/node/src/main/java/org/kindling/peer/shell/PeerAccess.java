@@ -19,6 +19,8 @@ import org.kindling.peer.shell.disk.Index;
 import org.kindling.peer.shell.disk.IndexProgress;
 import org.kindling.peer.shell.disk.RecentDiskReports;
 import org.kindling.peer.shell.net.ConnectionFailure;
+import org.kindling.peer.shell.pledge.IndexedPledges;
+import org.kindling.peer.shell.pledge.OwnLedger;
 import org.kindling.protocol.identity.NodeId;
 import org.kindling.protocol.ledger.NetworkSpec;
 import org.kindling.protocol.ledger.Transaction;
@@ -29,9 +31,10 @@ import org.kindling.protocol.ledger.Transaction;
  *
  * <p>All methods fail with {@link PeerStopped} once the peer is no longer running.
  */
-public interface PeerAccess {
+public interface PeerAccess extends OwnLedger {
     NodeId node();
 
+    @Override
     NetworkSpec spec();
 
     /**
@@ -40,19 +43,28 @@ public interface PeerAccess {
      *
      * @return the result of the query, or what it threw
      */
+    @Override
     <T> Future<T> ask(Function<PeerView, T> question);
 
     /**
      * Runs a query of the transaction and history index on the disk thread, after all pending writes; fails with
      * {@link PeerBusy} if too many queries are waiting.
      */
+    @Override
     <T> Future<T> askIndex(Function<Index, T> question);
 
     /**
      * Submits a transaction. Acceptance means that it is on disk here and being sent; a fault is a {@link Verdict}, not
      * a failed future.
      */
+    @Override
     Future<Verdict> submit(Transaction transaction);
+
+    /** The tabs and partnerships in the index. Other implementations read them anew each time. */
+    @Override
+    default IndexedPledges pledges() {
+        return new IndexedPledges();
+    }
 
     /** Reads, uploads or checks files; a refusal is a {@link FileReply}, not a failed future. */
     default Future<FileReply> files(FileRequest request) {

@@ -42,6 +42,7 @@ import org.kindling.peer.shell.file.FileService;
 import org.kindling.peer.shell.net.AddressWatch;
 import org.kindling.peer.shell.net.ConnectionFailure;
 import org.kindling.peer.shell.net.Transport;
+import org.kindling.peer.shell.pledge.IndexedPledges;
 import org.kindling.peer.shell.portmap.PortMapper;
 import org.kindling.peer.shell.seed.SeedClient;
 import org.kindling.peer.shell.seed.SeedOptions;
@@ -93,6 +94,7 @@ public final class PeerNode implements PeerAccess {
     private final CoreLoop loop;
     private final AddressWatch addressWatch;
     private final Collector collector;
+    private final IndexedPledges pledges = new IndexedPledges();
     private final DuplicateNode duplicateNode = new DuplicateNode();
     private volatile Optional<AbsentKey> absentKey = Optional.empty();
     private volatile Optional<WalletsAnswer.Listener> publicListener = Optional.empty();
@@ -249,6 +251,11 @@ public final class PeerNode implements PeerAccess {
             }
         });
         return verdict.future();
+    }
+
+    @Override
+    public IndexedPledges pledges() {
+        return pledges;
     }
 
     @Override

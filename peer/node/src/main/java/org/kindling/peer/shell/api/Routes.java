@@ -31,6 +31,7 @@ import org.kindling.peer.shell.api.file.FileRoutes;
 import org.kindling.peer.shell.api.file.FileTransfers;
 import org.kindling.peer.shell.api.light.FinalStreams;
 import org.kindling.peer.shell.api.light.ProofRoutes;
+import org.kindling.peer.shell.api.pledge.PledgeRoutes;
 import org.kindling.peer.shell.api.request.ApiError;
 import org.kindling.peer.shell.api.request.ApiReply;
 import org.kindling.peer.shell.api.request.Visibility;
@@ -102,6 +103,7 @@ final class Routes {
         reads(new ReadHandlers(peer, finalityTimes));
         members(new MemberRoutes(peer));
         books(new BooksRoutes(peer));
+        pledges(new PledgeRoutes(peer));
         statements(new StatementRoutes(peer));
         files(files);
         capsules(new CapsuleMint());
@@ -205,6 +207,14 @@ final class Routes {
         serve(PeerRoutes.SETTING, context -> books.setting(context, Visibility.ALL));
         serve(PeerRoutes.REQUESTS, context -> books.requests(context, Visibility.ALL));
         serve(PeerRoutes.REQUEST, context -> books.request(context, Visibility.ALL));
+    }
+
+    private void pledges(PledgeRoutes pledges) {
+        serve(PeerRoutes.TABS, context -> pledges.tabs(context, Visibility.ALL));
+        serve(PeerRoutes.TAB, context -> pledges.tab(context, Visibility.ALL));
+        serve(PeerRoutes.PARTNERS, context -> pledges.partners());
+        serve(PeerRoutes.PARTNER, pledges::partner);
+        serve(PeerRoutes.PARTNER_PAYMENTS, context -> pledges.payments(context, Visibility.ALL));
     }
 
     private void statements(StatementRoutes statements) {

@@ -26,6 +26,8 @@ public enum ApiError {
     UNKNOWN_BLOCK(Problem::notFound, "there is no block %s here; the newest is at /v1/head"),
     UNKNOWN_TRANSACTION(Problem::notFound, "transaction %s is neither pending nor in a known block"),
     UNKNOWN_REQUEST(Problem::notFound, "request %s is in no block; /v1/requests lists those that are"),
+    UNKNOWN_TAB(Problem::notFound, "tab %s is in no block, or is not for this reader; /v1/tabs lists the tabs"),
+    UNKNOWN_PARTNER(Problem::notFound, "this ledger has no partner, parent or child '%s'; /v1/partners lists them"),
     UNKNOWN_FILE(
             Problem::notFound,
             "file %s is in no block, is removed, or is not for this reader; /v1/files lists the files"),

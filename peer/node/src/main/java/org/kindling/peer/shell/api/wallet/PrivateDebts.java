@@ -3,12 +3,15 @@ package org.kindling.peer.shell.api.wallet;
 import io.vertx.core.Future;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.kindling.peer.boundary.PeerView;
 import org.kindling.peer.core.books.RequestRegister;
 import org.kindling.peer.core.chain.entry.StateView;
+import org.kindling.peer.core.chain.register.PledgeRegister;
 import org.kindling.peer.core.membership.ReadAccess;
 import org.kindling.peer.shell.PeerAccess;
 import org.kindling.peer.shell.api.request.ApiError;
@@ -19,6 +22,7 @@ import org.kindling.peer.shell.books.IndexedRequests;
 import org.kindling.protocol.BoundedMap;
 import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.ledger.Address;
+import org.kindling.protocol.ledger.Pledge;
 import org.kindling.protocol.membership.Grant;
 
 /** Decides what a session may read, by the state at the head. Confined to one event loop. */
@@ -108,19 +112,44 @@ final class PrivateDebts {
         keys.add(key);
     }
 
-    /** Fails unless this is the account whose balance is part of the totals. */
-    Future<Address> requireTreasury(Address account) {
-        return peer.ask(view -> StateView.of(view::account)
-                .treasury()
-                .map(Address::of)
-                .filter(account::equals)
-                .orElseThrow(ApiError.PRIVATE_DEBTS::rejection));
+    /** Fails unless this is the treasury, whose balance is part of the totals, or an account of an own tab. */
+    Future<Boolean> requireShared(Address account, Visibility visibility) {
+        return peer.ask(view -> StateView.of(view::account).treasury().map(Address::of))
+                .compose(treasury -> treasury.equals(Optional.of(account))
+                        ? Future.succeededFuture(true)
+                        : peer.askIndex(index -> peer.pledges().read(index, PledgeRegister::tabs))
+                                .map(tabs -> newestOwn(tabs, visibility)
+                                        .flatMap(ProvableAddresses::accountsOfTab)
+                                        .anyMatch(account::equals)))
+                .compose(isShared -> isShared
+                        ? Future.succeededFuture(true)
+                        : Future.failedFuture(ApiError.PRIVATE_DEBTS.rejection()));
+    }
+
+    private static Stream<Pledge> newestOwn(List<PledgeRegister.OpenedTab> tabs, Visibility visibility) {
+        return IntStream.range(0, tabs.size())
+                .mapToObj(back -> tabs.get(tabs.size() - 1 - back))
+                .filter(opened -> visibility.shows(opened.tab()))
+                .map(PledgeRegister.OpenedTab::pledge);
     }
 
     /** Fails unless the session may have a proof of each address. */
     Future<Boolean> requireProvable(WalletSessions.Session session, List<Address> asked) {
-        record Known(List<PublicKey> members, List<RequestRegister.Entry> requests) {}
-        return IndexAnswer.of(peer, index -> new Known(members.in(index), requests.in(index)))
+        record Known(
+                List<PublicKey> members,
+                List<RequestRegister.Entry> requests,
+                List<PledgeRegister.OpenedTab> tabs,
+                List<PledgeRegister.Partner> partners) {}
+        return IndexAnswer.of(
+                        peer,
+                        index -> peer.pledges()
+                                .read(
+                                        index,
+                                        pledges -> new Known(
+                                                members.in(index),
+                                                requests.in(index),
+                                                pledges.tabs(),
+                                                pledges.partners())))
                 .compose(known -> peer.ask(view -> {
                     Reader reader = Reader.of(view, session, known.value().members());
                     Visibility visibility = reader.visibility();
@@ -134,9 +163,12 @@ final class PrivateDebts {
                                     known.value().requests().stream()
                                             .map(RequestRegister.Entry::request)
                                             .filter(visibility::shows)
-                                            .flatMap(provable::ofRequest))
+                                            .flatMap(provable::ofRequest),
+                                    known.value().partners().stream().flatMap(provable::ofPartner),
+                                    newestOwn(known.value().tabs(), visibility).flatMap(ProvableAddresses::ofTab))
                             .takeWhile(any -> !left.isEmpty())
-                            .forEach(addresses -> addresses.forEach(left::remove));
+                            .forEach(addresses ->
+                                    addresses.takeWhile(any -> !left.isEmpty()).forEach(left::remove));
                     if (left.isEmpty()) {
                         return true;
                     }

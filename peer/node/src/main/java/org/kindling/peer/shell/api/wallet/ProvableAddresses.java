@@ -6,9 +6,13 @@ import java.util.stream.Stream;
 import org.kindling.peer.core.chain.entry.StateView;
 import org.kindling.peer.core.chain.entry.StoredBooks;
 import org.kindling.peer.core.chain.entry.StoredBytes;
+import org.kindling.peer.core.chain.entry.StoredPartner;
+import org.kindling.peer.core.chain.entry.StoredTabs;
+import org.kindling.peer.core.chain.register.PledgeRegister;
 import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.internal.EntryKind;
 import org.kindling.protocol.ledger.Address;
+import org.kindling.protocol.ledger.Pledge;
 import org.kindling.protocol.ledger.Request;
 
 /**
@@ -56,6 +60,32 @@ record ProvableAddresses(StateView state) {
                                 .map(kind -> kind.at(account, 0)),
                         Stream.of(EntryKind.SIGNERS, EntryKind.NEXT_SIGNERS, EntryKind.FIRST_KEY)
                                 .flatMap(kind -> StoredBytes.addresses(state, word -> kind.at(account, word))))
+                .flatMap(some -> some);
+    }
+
+    /** Its status, its notice and its accounts. */
+    static Stream<Address> ofTab(Pledge tab) {
+        return Stream.of(Stream.of(StoredTabs.entry(tab)), ofNotice(tab), accountsOfTab(tab))
+                .flatMap(some -> some);
+    }
+
+    /** Where its units are, and the sender of its free claims. */
+    static Stream<Address> accountsOfTab(Pledge tab) {
+        return Stream.of(tab.address(), Address.of(tab.collector().publicKey()));
+    }
+
+    private static Stream<Address> ofNotice(Pledge pledge) {
+        return Stream.of(StoredTabs.dueEntry(pledge), EntryKind.PAUSED_BEFORE.at(StoredTabs.dueEntry(pledge), 0));
+    }
+
+    /** Its name, terms, status and totals, its notice, and the silence of a child. */
+    Stream<Address> ofPartner(PledgeRegister.Partner partner) {
+        StoredPartner stored = state.partner(partner.pledge());
+        Address heard = EntryKind.CHILD_HEARD.at(partner.pledge().address(), 0);
+        return Stream.of(
+                        Stream.of(stored.nameEntry(partner.open().name()), heard, EntryKind.PAUSED_BEFORE.at(heard, 0)),
+                        ofNotice(partner.pledge()),
+                        stored.lastingEntries())
                 .flatMap(some -> some);
     }
 

@@ -29,6 +29,7 @@ import org.kindling.peer.shell.api.file.FileRoutes;
 import org.kindling.peer.shell.api.file.FileTransfers;
 import org.kindling.peer.shell.api.light.FinalStreams;
 import org.kindling.peer.shell.api.light.ProofRoutes;
+import org.kindling.peer.shell.api.pledge.PledgeRoutes;
 import org.kindling.peer.shell.api.request.ApiError;
 import org.kindling.peer.shell.api.request.ApiReply;
 import org.kindling.peer.shell.api.request.Parameters;
@@ -90,6 +91,7 @@ final class PublicRoutes {
         reads(new ReadHandlers(peer, finalityTimes));
         members(new MemberRoutes(peer));
         books(new BooksRoutes(peer));
+        pledges(new PledgeRoutes(peer));
         statements(new StatementRoutes(peer));
         files(files);
         proofs(new ProofRoutes(peer, attachments), new WalletClocks(vertx, peer));
@@ -131,7 +133,7 @@ final class PublicRoutes {
                 FROM_MEMORY,
                 (context, visibility) -> visibility.shows(account(context))
                         ? reads.account(context)
-                        : debts.requireTreasury(account(context)).compose(done -> reads.account(context)));
+                        : debts.requireShared(account(context), visibility).compose(done -> reads.account(context)));
         serveMembers(PeerRoutes.HISTORY, FROM_DISK, (context, visibility) -> {
             visibility.require(account(context));
             return reads.history(context);
@@ -171,6 +173,14 @@ final class PublicRoutes {
         serveMembers(PeerRoutes.SETTING, FROM_MEMORY, books::setting);
         serveMembers(PeerRoutes.REQUESTS, FROM_DISK, books::requests);
         serveMembers(PeerRoutes.REQUEST, FROM_DISK, books::request);
+    }
+
+    private void pledges(PledgeRoutes pledges) {
+        serveMembers(PeerRoutes.TABS, FROM_DISK, pledges::tabs);
+        serveMembers(PeerRoutes.TAB, FROM_DISK, pledges::tab);
+        serveMembers(PeerRoutes.PARTNERS, FROM_DISK, (context, any) -> pledges.partners());
+        serveMembers(PeerRoutes.PARTNER, FROM_DISK, (context, any) -> pledges.partner(context));
+        serveMembers(PeerRoutes.PARTNER_PAYMENTS, FROM_DISK, pledges::payments);
     }
 
     private void statements(StatementRoutes statements) {

@@ -1,0 +1,49 @@
+package org.kindling.peer.shell.pledge;
+
+import java.util.Optional;
+import java.util.function.Function;
+import org.kindling.peer.core.chain.register.PledgeRegister;
+import org.kindling.peer.shell.disk.Index;
+import org.kindling.protocol.crypto.Hash;
+import org.kindling.protocol.internal.EntryKind;
+import org.kindling.protocol.ledger.Block;
+import org.kindling.protocol.ledger.Height;
+
+/** The pledges of the indexed chain. Each block is read once, unless the chain changes its branch. Thread-safe. */
+public final class IndexedPledges {
+    private PledgeRegister register = new PledgeRegister();
+
+    /** The last block that had an act. */
+    private Height height = Height.GENESIS;
+
+    private Hash block = Hash.ZERO;
+
+    /**
+     * The register ends before a block that cannot be read, which the index then reports.
+     *
+     * @param query must not keep the register
+     */
+    public synchronized <T> T read(Index index, Function<PledgeRegister, T> query) {
+        if (!height.isGenesis() && !index.contains(height, block)) {
+            register = new PledgeRegister();
+            height = Height.GENESIS;
+            block = Hash.ZERO;
+        }
+        for (Optional<Block> next = after(index); next.isPresent(); next = after(index)) {
+            register.add(next.get());
+            height = next.get().height();
+            block = next.get().id();
+        }
+        return query.apply(register);
+    }
+
+    /** The id of the last block with an act, as of the latest {@link #read}. It changes whenever the register does. */
+    synchronized Hash lastBlock() {
+        return block;
+    }
+
+    private Optional<Block> after(Index index) {
+        Height next = index.nextWith(EntryKind.PLEDGES.at(), height.next());
+        return next.isAbove(index.height()) ? Optional.empty() : index.block(next);
+    }
+}

@@ -4,6 +4,8 @@ import java.util.List;
 import org.kindling.protocol.Bytes;
 import org.kindling.protocol.Check;
 import org.kindling.protocol.crypto.Hash;
+import org.kindling.protocol.ledger.Cheque;
+import org.kindling.protocol.ledger.Tab;
 
 /** One message of the exchange of files between two linked peers. */
 public sealed interface FileStep {
@@ -132,6 +134,21 @@ public sealed interface FileStep {
         }
     }
 
+    /** Pays the receiver for audits that it has passed. It has no answer; a later one replaces it. */
+    record Rent(Tab tab, Cheque cheque) implements FileStep {
+
+        public Rent {
+            Check.argument(
+                    cheque.tab().equals(tab.id()) && !tab.amount().isLessThan(cheque.total()),
+                    "the cheque is of another tab, or exceeds the tab");
+        }
+
+        @Override
+        public <R> R fold(Cases<R> cases) {
+            return cases.rent(this);
+        }
+    }
+
     private static void requirePiece(int piece) {
         Check.argument(piece >= 0 && piece < Content.BYTES_MAX / Content.PIECE_BYTES, "piece %s", piece);
     }
@@ -151,5 +168,7 @@ public sealed interface FileStep {
         R challenge(Challenge step);
 
         R response(Response step);
+
+        R rent(Rent step);
     }
 }

@@ -9,6 +9,8 @@ import org.kindling.protocol.Check;
 import org.kindling.protocol.Fault;
 import org.kindling.protocol.MalformedException;
 import org.kindling.protocol.crypto.Hash;
+import org.kindling.protocol.ledger.Cheque;
+import org.kindling.protocol.ledger.Tab;
 
 /** The one encoding of each {@link FileStep}: a byte for its kind, then its fields, big-endian and without padding. */
 public final class FileStepCodec {
@@ -64,6 +66,7 @@ public final class FileStepCodec {
             case 5 -> new FileStep.Refused(id(in), slice(in), oneOf(REASONS, in));
             case 6 -> new FileStep.Challenge(id(in), in.getLong(), pieces(in));
             case 7 -> new FileStep.Response(in.getLong(), FileEntry.hash(in));
+            case 8 -> rent(in);
             default -> throw new MalformedException(Fault.UNKNOWN_MESSAGE, "step " + kind + " of a file exchange");
         };
     }
@@ -74,6 +77,11 @@ public final class FileStepCodec {
             claims.add(new FileStep.Claim(id(in), oneOf(EXTENTS, in), FileEntry.flag(in), pieces(in)));
         }
         return new FileStep.Have(claims);
+    }
+
+    private static FileStep rent(ByteBuffer in) throws MalformedException {
+        Cheque cheque = Cheque.decode(Bytes.wrap(FileEntry.take(in, Cheque.SIZE)));
+        return new FileStep.Rent(Tab.decode(FileEntry.take(in, in.remaining())), cheque);
     }
 
     private static Content.Id id(ByteBuffer in) {
@@ -150,6 +158,14 @@ public final class FileStepCodec {
             return start(7, Long.BYTES + Hash.SIZE)
                     .putLong(step.nonce())
                     .put(step.digest().toArray());
+        }
+
+        @Override
+        public ByteBuffer rent(FileStep.Rent step) {
+            byte[] tab = step.tab().encoded();
+            return start(8, Cheque.SIZE + tab.length)
+                    .put(step.cheque().encoded().toArray())
+                    .put(tab);
         }
 
         private ByteBuffer start(int kind, int size) {

@@ -17,7 +17,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.kindling.protocol.Bytes;
+import org.kindling.protocol.Samples;
 import org.kindling.protocol.crypto.Hash;
+import org.kindling.protocol.ledger.Amount;
+import org.kindling.protocol.ledger.Cheque;
+import org.kindling.protocol.ledger.Tab;
 
 final class FileCodecsTest {
 
@@ -38,6 +42,14 @@ final class FileCodecsTest {
     void aChangedStepIsRefusedOrHasOneEncoding() {
         Content.Id id = ENTRY.content().id();
         Slice slice = new Slice(2, 7);
+        Tab tab = new Tab(
+                Samples.key(1).publicKey(),
+                Samples.address(2),
+                Samples.key(1).publicKey(),
+                Amount.of(500),
+                Samples.NOW_MILLIS,
+                Tab.NOTICE_MILLIS,
+                /* serial= */ 0);
         assertBothOutcomes(
                 Stream.of(
                                 new FileStep.Greet(/* isReply= */ true),
@@ -50,7 +62,9 @@ final class FileCodecsTest {
                                 new FileStep.Delivery(id, slice, Hash.ZERO.bytes(), Bytes.fromHex("0102")),
                                 new FileStep.Refused(id, slice, FileStep.Refused.Reason.BUSY),
                                 new FileStep.Challenge(id, -1, List.of(0, 4)),
-                                new FileStep.Response(-1, Hash.ZERO))
+                                new FileStep.Response(-1, Hash.ZERO),
+                                new FileStep.Rent(
+                                        tab, Cheque.sign(tab.id(), Amount.of(30), Amount.of(2), Samples.key(1))))
                         .map(FileStepCodec::encode),
                 FileCodecsFuzzTest::isStep);
     }

@@ -12,9 +12,12 @@ import org.kindling.protocol.file.Content;
 import org.kindling.protocol.file.FileStep;
 import org.kindling.protocol.file.Slice;
 import org.kindling.protocol.identity.WalletUrl;
+import org.kindling.protocol.ledger.Amount;
 import org.kindling.protocol.ledger.BlockVotes;
+import org.kindling.protocol.ledger.Cheque;
 import org.kindling.protocol.ledger.RuleSamples;
 import org.kindling.protocol.ledger.SecondRulesSamples;
+import org.kindling.protocol.ledger.Tab;
 import org.kindling.protocol.membership.Carrier;
 import org.kindling.protocol.membership.NetworkSecret;
 import org.kindling.protocol.message.Message;
@@ -69,6 +72,7 @@ final class SampleMessages {
                 new Message.Files(new FileStep.Refused(content, slice, FileStep.Refused.Reason.GIVEN)));
         all.put("files-challenge", new Message.Files(new FileStep.Challenge(content, -2, List.of(0, 9))));
         all.put("files-response", new Message.Files(new FileStep.Response(-2, Hash.sha256(new byte[2]))));
+        all.put("files-rent", new Message.Files(rent()));
         all.put("wallet-url", new Message.ServesWallets(new WalletUrl("https://club.example")));
         all.put(
                 "carries",
@@ -139,5 +143,17 @@ final class SampleMessages {
         all.put("get-blocks", new Message.GetBlocks(List.of(Samples.hash(5))));
         all.put("full-block", new Message.FullBlock(Samples.block()));
         all.put("not-found", new Message.NotFound(List.of(Samples.hash(6))));
+    }
+
+    private static FileStep.Rent rent() {
+        Tab tab = new Tab(
+                Samples.key(1).publicKey(),
+                Samples.address(2),
+                Samples.key(3).publicKey(),
+                Amount.of(500),
+                Samples.NOW_MILLIS,
+                Tab.NOTICE_MILLIS,
+                /* serial= */ 0);
+        return new FileStep.Rent(tab, Cheque.sign(tab.id(), Amount.of(30), Amount.of(2), Samples.key(3)));
     }
 }

@@ -1,6 +1,8 @@
 package org.kindling.peer.boundary.file;
 
+import java.util.List;
 import org.kindling.protocol.Bytes;
+import org.kindling.protocol.file.FileStep;
 
 /** The answer to a {@link FileRequest}. */
 public sealed interface FileReply {
@@ -11,6 +13,9 @@ public sealed interface FileReply {
     record Received(long bytes) implements FileReply {}
 
     record Begun() implements FileReply {}
+
+    /** @param received since the last such reply; their signatures are unchecked */
+    record Cheques(List<FileStep.Rent> received) implements FileReply {}
 
     record Refused(FileRefusal reason) implements FileReply {}
 }

@@ -2,6 +2,8 @@ package org.kindling.peer.boundary.file;
 
 import org.kindling.protocol.Bytes;
 import org.kindling.protocol.file.Content;
+import org.kindling.protocol.file.FileStep;
+import org.kindling.protocol.identity.NodeId;
 
 /** What a local client wants of the files of a peer. The runtime decides who may ask. */
 public sealed interface FileRequest {
@@ -17,4 +19,10 @@ public sealed interface FileRequest {
 
     /** Begins to verify every stored piece, and to audit every holder; answered with {@link FileReply.Begun}. */
     record Check() implements FileRequest {}
+
+    /** Sends a cheque to a linked peer; answered with {@link FileReply.Begun}, or refused as unavailable. */
+    record Pay(NodeId holder, FileStep.Rent rent) implements FileRequest {}
+
+    /** Answered with {@link FileReply.Cheques} once there are any. Only the latest of these requests is answered. */
+    record Collect() implements FileRequest {}
 }

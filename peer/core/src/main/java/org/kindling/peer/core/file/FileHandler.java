@@ -46,6 +46,7 @@ public final class FileHandler {
     private final PieceServer server;
     private final Audits audits;
     private final Scrub scrub;
+    private final RentPost rent;
 
     /** Requests that came while the disk was read for the first time. */
     private final List<FileEvent.Asked> early = new ArrayList<>();
@@ -81,6 +82,7 @@ public final class FileHandler {
                 shelf, partners, announcer, uploadLimit, NodeId.of(setup.key().publicKey()));
         audits = new Audits(shelf, partners, setup.random(), nowMillis);
         scrub = new Scrub(shelf, setup.random());
+        rent = new RentPost(partners, out);
     }
 
     public FileStatus status() {
@@ -137,6 +139,7 @@ public final class FileHandler {
             server.lost(partner);
             audits.lost(partner);
             downloads.lost(partner);
+            rent.lost(partner);
         });
     }
 
@@ -271,7 +274,11 @@ public final class FileHandler {
 
         @Override
         public void asked(FileEvent.Asked event) {
-            if (isScanned || !hasBegun) {
+            if (event.request() instanceof FileRequest.Collect) {
+                rent.collect(event.number());
+            } else if (event.request() instanceof FileRequest.Pay pay) {
+                rent.pay(event.number(), pay);
+            } else if (isScanned || !hasBegun) {
                 answer(event);
             } else {
                 early.add(event);
@@ -353,6 +360,12 @@ public final class FileHandler {
         @Override
         public Optional<Fault> response(FileStep.Response step) {
             audits.responded(from, step, nowMillis);
+            return Optional.empty();
+        }
+
+        @Override
+        public Optional<Fault> rent(FileStep.Rent step) {
+            rent.received(from, step);
             return Optional.empty();
         }
     }

@@ -45,7 +45,15 @@ test('every entry has the address of its kind, and is read there', () => {
     request: ['request', addressOf(KEY), new Uint8Array(32)],
     booked: ['booked', addressOf(KEY), new Uint8Array(32)],
     removals: ['removals', addressOf(KEY), 0],
-    cosigned: ['cosigned', addressOf(KEY), new Uint8Array(32)]
+    cosigned: ['cosigned', addressOf(KEY), new Uint8Array(32)],
+    listing: ['listing', addressOf(KEY), 0],
+    pledges: ['pledges'],
+    child: ['child'],
+    tab: ['tab', addressOf(KEY)],
+    pledgeDue: ['pledge-due', addressOf(KEY)],
+    partner: ['partner', addressOf(KEY)],
+    partnerTotals: ['partner-totals', addressOf(KEY), 0],
+    partnerName: ['partner-name', addressOf(KEY), new Uint8Array(32)]
   };
   const settings = ['limit', 'defaultLimit', 'privateDebts'];
   assert.deepEqual(Object.keys(entries), Object.keys(kinds));

@@ -22,7 +22,8 @@ public final class WalletFiles {
     private static final String WORKER = "worker.js";
     private static final String PACKAGE =
             "addresses books bytes client codec curve errors file-records files index keys mail members messages outbox"
-                    + " payloads peers proofs requests schedules schema state text validators waiting wordlist words";
+                    + " partners payloads peers pledges proofs requests schedules schema state stores tabs text till"
+                    + " validators waiting wordlist words";
     private static final String WALLET =
             "asking attachments books chart contents cosign creation database decisions deeds documents dom fields files"
                     + " handover home language main migration more navigation origin pay picker pictures receive"

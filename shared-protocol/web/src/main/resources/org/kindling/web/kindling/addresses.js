@@ -52,7 +52,21 @@ export const entries = {
   /** @type {(address: Uint8Array, word: number) => Uint8Array} */
   removals: (address, word) => tagged('books', [25], address, [word]).slice(0, SIZE),
   /** @type {(address: Uint8Array, mark: Uint8Array) => Uint8Array} */
-  cosigned: (address, mark) => tagged('books', [27], address, mark).slice(0, SIZE)
+  cosigned: (address, mark) => tagged('books', [27], address, mark).slice(0, SIZE),
+  /** @type {(address: Uint8Array, word: number) => Uint8Array} */
+  listing: (address, word) => tagged('membership', [30], address, [word]).slice(0, SIZE),
+  pledges: () => tagged('pledge', [16]).slice(0, SIZE),
+  child: () => tagged('pledge', [17]).slice(0, SIZE),
+  /** @param {Uint8Array} address of a pledge, as in the following ones */
+  tab: address => tagged('pledge', [18], address, [0]).slice(0, SIZE),
+  /** @param {Uint8Array} address */
+  pledgeDue: address => tagged('pledge', [19], address, [0]).slice(0, SIZE),
+  /** @param {Uint8Array} address */
+  partner: address => tagged('pledge', [20], address, [0]).slice(0, SIZE),
+  /** @type {(address: Uint8Array, word: number) => Uint8Array} */
+  partnerTotals: (address, word) => tagged('pledge', [22], address, [word]).slice(0, SIZE),
+  /** @type {(address: Uint8Array, mark: Uint8Array) => Uint8Array} */
+  partnerName: (address, mark) => tagged('pledge', [31], address, mark).slice(0, SIZE)
 };
 
 /** @type {(prefix: string, words: number[]) => number} */

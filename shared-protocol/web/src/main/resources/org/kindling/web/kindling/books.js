@@ -4,13 +4,22 @@ import {hex} from './bytes.js';
 import {ACCOUNTS_MAX} from './client.js';
 import {check} from './errors.js';
 import {ACTIONS} from './payloads.js';
+import {pledgeMovements} from './pledges.js';
 import {accountIn, hasFeature, stateOf, wordsOf} from './state.js';
 
 /** @import {Fields} from './schema.js' */
 /** @typedef {import('./client.js').Client} Client */
 /**
- * @typedef {{from: Uint8Array, to: Uint8Array, amount: number, purpose: Fields<'Purpose'>, corrects?: Uint8Array}}
- *     Movement `corrects`: the id of the transaction that it pays back
+ * @typedef {object} Movement
+ * @property {Uint8Array} from
+ * @property {Uint8Array} to
+ * @property {number} amount
+ * @property {Fields<'Purpose'>} purpose
+ * @property {Uint8Array} [corrects] the id of the transaction that it pays back
+ * @property {import('./pledges.js').Act} [act] of the tab or partnership that is one of its sides
+ * @property {string} [pledge] the id of that
+ * @property {Fields<'Tab'>} [tab] the terms of that tab
+ * @property {{address: Uint8Array, name: string}} [foreign] the account in the other ledger
  */
 /**
  * @typedef {object} Treasury
@@ -40,8 +49,9 @@ const treasuries = new WeakMap();
  * The rows of a statement that a transaction makes, as in `Movement` of Java. Fees, stakes and rewards are none.
  * @type {(body: Fields<'Body'>) => Movement[]}
  */
-export function movements({sender, transfer, booking, answer, collect, inherit}) {
+export function movements({sender, transfer, booking, answer, collect, inherit, pledging}) {
   const own = addressOf(sender);
+  if (pledging) return pledgeMovements(own, pledging.act);
   const request = collect?.order ?? answer?.request;
   if (request) {
     const periods = collect?.periods ?? Number(ACTIONS[answer?.action ?? 0] === 'accept' && !request.schedule.months);

@@ -131,11 +131,12 @@ export class Client {
    * Proves accounts and transactions as of one recent final block. Transactions that are not final are left out.
    * @param {Uint8Array[]} addresses at most {@link ACCOUNTS_MAX}
    * @param {string[]} [ids] at most {@link TRANSACTIONS_MAX}
+   * @param {{evenIfOld?: boolean}} [options] also takes the last state of a stopped network, which then `isOld`
    */
-  async prove(addresses, ids = []) {
+  async prove(addresses, ids = [], {evenIfOld = false} = {}) {
     checkPeriod(this.charter, this.#trust.slot);
     await this.#compare();
-    return this.ask(peer => this.#proveAt(peer, addresses, ids));
+    return this.ask(peer => this.#proveAt(peer, addresses, ids, evenIfOld));
   }
 
   /** The version of the rules, as of the latest proof. */
@@ -177,8 +178,8 @@ export class Client {
     await within(COMPARISON_WAIT_MILLIS, () => compared).catch(() => undefined);
   }
 
-  /** @type {(peer: Peer, addresses: Uint8Array[], ids: string[]) => Promise<Proven>} */
-  async #proveAt(peer, addresses, ids) {
+  /** @type {(peer: Peer, addresses: Uint8Array[], ids: string[], evenIfOld?: boolean) => Promise<Proven>} */
+  async #proveAt(peer, addresses, ids, evenIfOld) {
     const {charter} = this;
     const trust = this.#trust;
     const idle = entries.idleMillis();
@@ -200,8 +201,9 @@ export class Client {
     if (proven.isFinal && addresses.length) {
       const {slotMillis: slot, checkpointSlots} = present(charter.rules.voting);
       const ageMax = stateOf(proven).idleMillis() + LAG_CHECKPOINTS * checkpointSlots * slot + CLOCK_ERROR_MILLIS;
+      if (Date.now() - proven.timeMillis > ageMax) proven.isOld = true;
       check(
-        Date.now() - proven.timeMillis <= ageMax,
+        evenIfOld || !proven.isOld,
         'stale',
         'No peer has a recent state. The network may be stopped, or the clock of this device is wrong.'
       );
@@ -242,7 +244,7 @@ export class Client {
     const {network, rules} = this.charter;
     const {header} = await this.prove([]);
     const account = await this.ask(peer => peer.json(`/v1/accounts/${this.addressText(addressOf(sender))}`));
-    const isFree = FREE.some(kind => payload[kind]);
+    const isFree = FREE.some(kind => payload[kind]) || payload.pledging?.free;
     const signers = account.keys && {needed: account.keys.needed, keys: account.keys.signers.map(fromHex)};
     const isOwn = !signers || (signers.keys.length === 1 && equal(signers.keys[0], sender));
     const interval = rules.proofOfWork?.blockIntervalMillis ?? present(rules.voting).slotMillis;
@@ -274,13 +276,15 @@ export class Client {
 
   /**
    * Signs once and submits; await each call before the next. An `Outbox` also survives restarts and lost answers.
-   * @param {Partial<Fields<'Body'>>} payload a vote is sent by the key itself, all else by its account
+   * @param {Partial<Fields<'Body'>>} payload a vote or the end of a partnership is sent by the key itself, all else by
+   *     its account
    * @returns {Promise<string>} the id
    */
   async send(payload) {
     const {key, account} = this.#options;
     check(key, 'no-key', 'Connect with a key in order to send.');
-    const sender = payload.cosign || payload.configure ? key.publicKey : (account ?? key.publicKey);
+    const isOwn = payload.cosign || payload.configure || payload.pledging?.free;
+    const sender = isOwn ? key.publicKey : (account ?? key.publicKey);
     const transaction = await signedAsync({body: await this.draft(payload, sender)}, key);
     check(!missingSignatures(transaction), 'wrong-signers', 'Several keys must sign for this account.');
     return this.submit(transaction);

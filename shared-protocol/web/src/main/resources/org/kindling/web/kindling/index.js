@@ -38,6 +38,7 @@ export {
 } from './messages.js';
 export {Outbox, isBeingCancelled, isOpen, transactionOf} from './outbox.js';
 export * as payloads from './payloads.js';
+export * as pledges from './pledges.js';
 export {TRUSTING_PERIOD_MILLIS, verifyProof} from './proofs.js';
 export {isUnanswered, listRequests, requestId, termsOf} from './requests.js';
 export * as schedules from './schedules.js';

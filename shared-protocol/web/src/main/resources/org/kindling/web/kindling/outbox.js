@@ -8,6 +8,7 @@ import {KindlingError} from './errors.js';
 import {missingSignatures, signedAsync, transactionId} from './messages.js';
 import {KINDS} from './payloads.js';
 import {isRefusal} from './peers.js';
+import {depositOf} from './pledges.js';
 import {accountIn, expiryOf, isPast} from './state.js';
 
 /** @import {Fields} from './schema.js' */
@@ -72,14 +73,15 @@ const hasFailedForGood = entry => entry.state === 'expired' || Boolean(entry.isV
 const nonceOf = entry => transactionOf(entry).body.nonce;
 
 /** @param {Fields<'Body'>} body */
-const costOf = ({fee, transfer, booking}) =>
-  ((transfer ?? booking)?.payments ?? []).reduce((sum, {amount}) => sum + amount, fee);
+const costOf = ({fee, transfer, booking, pledging}) =>
+  ((transfer ?? booking)?.payments ?? []).reduce((sum, {amount}) => sum + amount, fee + depositOf(pledging?.act));
 
 /** Whether a transaction of another account or device can make it invalid for good. @param {Entry} entry */
 function canBeOvertaken(entry) {
-  const {answer, cosign, booking, configure} = transactionOf(entry).body;
+  const {answer, cosign, booking, configure, pledging} = transactionOf(entry).body;
   const isWriteOff = booking && KINDS[booking.purpose.kind] === 'write-off';
-  return Boolean(answer ?? cosign?.answer ?? booking?.once ?? configure ?? isWriteOff);
+  const isAboutPledge = pledging && !pledging.act.openTab;
+  return Boolean(answer ?? cosign?.answer ?? booking?.once ?? configure ?? (isWriteOff || isAboutPledge));
 }
 
 /** The payload of a body, as {@link Entry} has it before it is signed. @param {Partial<Fields<'Body'>>} body */
@@ -341,7 +343,8 @@ export class Outbox {
     const payload = transactionOf(entry).body;
     // The clock may have been set back since.
     const hasWaited = Math.abs(Date.now() - entry.timeMillis) > WAITED_MILLIS;
-    const mayHaveTwin = finalNonce > (entry.seenNonce ?? 0) && (payload.transfer ?? payload.booking);
+    const isPayment = payload.transfer ?? payload.booking ?? payload.pledging?.act.send;
+    const mayHaveTwin = finalNonce > (entry.seenNonce ?? 0) && isPayment;
     if (hasWaited && mayHaveTwin) await this.#yieldToTwin(entry);
     const body = await this.#client.draft(payload, fromHex(entry.sender));
     if (entry.sharedExpiry && expiryOf(body.expiry).kind === 'time') body.expiry = entry.sharedExpiry;

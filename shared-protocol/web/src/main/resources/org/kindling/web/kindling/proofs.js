@@ -22,6 +22,7 @@ import {afterCertificate, afterExclusion, blockId, checkTrue, checkTrusted, trus
  * @property {Fields<'Header'>} header of the block as of which all holds
  * @property {boolean} isFinal false without validators: then the block may be of any chain
  * @property {number} timeMillis when that block was the latest
+ * @property {boolean} [isOld] whether a running network would have a later one
  * @property {Map<string, Account>} accounts by address in hex
  * @property {ProvenTransaction[]} transactions
  */

@@ -6,11 +6,20 @@ import {check} from './errors.js';
 /** @typedef {import('./proofs.js').Proven} Proven */
 
 /** The features of the rules that clients ask for, each with the first version that has it. */
-export const FIRST_VERSIONS = {'expiry-by-time': 2, references: 2, 'key-changes': 2, renaming: 2, books: 3, pauses: 3};
+export const FIRST_VERSIONS = {
+  'expiry-by-time': 2,
+  references: 2,
+  'key-changes': 2,
+  renaming: 2,
+  books: 3,
+  pauses: 3,
+  pledges: 3
+};
 
 /** @typedef {keyof typeof FIRST_VERSIONS} Feature */
 
 const ROLE_CODES = 4;
+const STAGE_CODES = 8;
 const MARK_DIGITS = 12;
 const TIME_MIN = 1e12;
 const WORD_BYTES = 6;
@@ -80,6 +89,12 @@ export function stateOf(proven) {
     limit: key => setting(entries.limit(key)),
     defaultLimit: () => setting(entries.defaultLimit()),
     privateDebts: () => setting(entries.privateDebts()),
+    /** How many tabs and partnerships were ever opened. */
+    pledges: () => number(entries.pledges()),
+    /** 1 in a child ledger, and 2 once that has ended. */
+    child: () => number(entries.child()),
+    /** The code of the stage of a tab or a partnership, and its running total. @param {Uint8Array} entry */
+    status: entry => ({stage: number(entry) % STAGE_CODES, total: Math.floor(number(entry) / STAGE_CODES)}),
     /** @param {(word: number) => Uint8Array} at */
     bytes(at) {
       const size = number(at(0));

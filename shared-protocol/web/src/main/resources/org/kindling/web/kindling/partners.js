@@ -1,0 +1,255 @@
+// Other ledgers: payments to partners, parents and children, and the way out of a child that has ended.
+import {addressOf, addressText, entries, parseAddress} from './addresses.js';
+import {fromHex, hex, tagged, utf8} from './bytes.js';
+import {decode} from './codec.js';
+import {check} from './errors.js';
+import {isSimilarName} from './members.js';
+import {isRefusal} from './peers.js';
+import {partnershipId, pledgeAddress} from './pledges.js';
+import {verifyProof} from './proofs.js';
+import {accountIn, hasFeature, stateOf, wordsOf} from './state.js';
+import {checkedReference, printable, shownName, storedName} from './text.js';
+
+/** @import {Client} from './client.js' */
+/** @import {Payload} from './payloads.js' */
+/** @import {Proven} from './proofs.js' */
+/**
+ * @typedef {object} Partner plain JSON; proven up to `noticeEndsMillis`, and the word of a peer from there on
+ * @property {string} id
+ * @property {string} name under which members know the other ledger
+ * @property {'partner' | 'parent' | 'child'} relation what the other ledger is to this one
+ * @property {Exclude<(typeof STAGES)[number], ''>} state
+ * @property {string} fingerprint
+ * @property {number} limit
+ * @property {number} owed what this ledger owes the other; negative if it is owed
+ * @property {number} underWay sent, and neither known to have arrived nor returned
+ * @property {number} sendable
+ * @property {number} noticeEndsMillis 0 unless evidence is awaited
+ * @property {string} network its own name
+ * @property {string} addressPrefix
+ * @property {string} treasury
+ * @property {number} [endsByAnyoneMillis] of a child: from when on its silence lets any member end it
+ * @property {string} [problem] why the latest exchange of that peer has failed
+ */
+/** @typedef {{partner: Partner, address: string, payee: Uint8Array, name: string}} ForeignRecipient */
+/**
+ * @typedef {{transaction: string, state: 'under-way' | 'arrived' | 'returned', payer: string, payee: string,
+ *     payeeName?: string, amount: number, reference?: string, made: string}} ForeignPayment
+ */
+/** @typedef {{pledge: string, payee: string, signature: string, key: string, isPosted: boolean}} Choice */
+
+/** Each by its code. */
+const STAGES = /** @type {const} */ (['', 'waiting', 'open', 'ending', 'decided', 'ended']);
+const PARTNERS_MAX = 256;
+const KEY_BYTES = 32;
+const LINE_BYTES_MAX = KEY_BYTES + 64;
+/** An older proof of another ledger may show the former holder of a name. */
+const MEMBER_AGE_MILLIS_MAX = 7 * 86_400_000;
+
+/** @type {(client: Client, listed: Record<string, any>) => Promise<Partner[]>} none while it is not final */
+async function proved(client, listed) {
+  const terms = decode('Partnership', fromHex(listed.termsHex));
+  const sides = [terms.first, terms.second].map(hex);
+  check(sides.includes(client.fingerprint), 'forged', 'The peer lists a partnership of other ledgers.');
+  const isFirst = sides[0] === client.fingerprint;
+  const relation = terms.silenceMillis ? (isFirst ? 'child' : 'parent') : 'partner';
+  const id = partnershipId(terms);
+  const address = pledgeAddress(id);
+  const [entry, due] = [entries.partner(address), entries.pledgeDue(address)];
+  const named = entries.partnerName(address, tagged('pledge', [6], utf8(listed.name)));
+  const totals = [0, 1, 2, 3].map(word => entries.partnerTotals(address, word));
+  const times = [due, entries.pausedBefore(due), entries.paused(), entries.clock()];
+  const proven = await client.prove([entry, named, ...totals, ...times], [], {evenIfOld: relation === 'parent'});
+  const state = stateOf(proven);
+  const {stage, total: received} = state.status(entry);
+  const stored = STAGES[stage];
+  if (!stored) return [];
+  check(accountIn(proven, named).nonce, 'forged', 'The peer gives another ledger a false name.');
+  const [sent, confirmed, returned, exited] = totals.map(each => accountIn(proven, each).nonce);
+  const noticeEndsMillis = state.prolonged(due);
+  return [
+    {
+      id,
+      name: listed.name,
+      relation,
+      state: stored === 'ending' && noticeEndsMillis && state.clock() >= noticeEndsMillis ? 'decided' : stored,
+      fingerprint: sides[Number(isFirst)],
+      limit: terms.limit,
+      owed: confirmed - received - exited,
+      underWay: sent - confirmed - returned,
+      sendable: stored === 'open' ? (relation === 'parent' ? 0 : terms.limit) + received - sent : 0,
+      noticeEndsMillis,
+      network: printable(listed.network),
+      addressPrefix: listed.addressPrefix,
+      treasury: listed.treasury,
+      ...(listed.endsByAnyone && {endsByAnyoneMillis: Date.parse(listed.endsByAnyone)}),
+      ...(listed.problem && {problem: printable(listed.problem)})
+    }
+  ];
+}
+
+/**
+ * The other ledgers, newest first, also those whose partnership has ended. A child lists its parent even when it has
+ * stopped. A peer can leave one out.
+ * @type {(client: Client) => Promise<Partner[]>}
+ */
+export async function listPartners(client) {
+  if (!hasFeature(await client.version(), 'pledges')) return [];
+  const {partners} = await client.ask(peer => peer.json('/v1/partners'));
+  const all = [];
+  for (const listed of partners.slice(0, PARTNERS_MAX)) all.push(...(await proved(client, listed)));
+  return all;
+}
+
+/** @type {(key: Uint8Array) => (word: number) => Uint8Array} */
+const lineOf = key => word => entries.listing(addressOf(key), word);
+
+/** The name of a key in the list of members, as it is stored. @type {(proven: Proven, key: Uint8Array) => string} */
+function listedName(proven, key) {
+  check(accountIn(proven, lineOf(key)(0)).nonce <= LINE_BYTES_MAX, 'forged', 'The proof has an impossible name.');
+  return new TextDecoder('utf-8', {ignoreBOM: true}).decode(stateOf(proven).bytes(lineOf(key)).slice(KEY_BYTES));
+}
+
+/** @type {(client: Client, partner: Partner, called: string) => Promise<{payee: Uint8Array, name: string}>} */
+const foreignMember = (client, partner, called) =>
+  client.ask(async peer => {
+    const answer = await peer.json(`/v1/partners/${partner.id}/member?${new URLSearchParams({called})}`);
+    const key = fromHex(answer.key);
+    const proven = await verifyProof(fromHex(answer.proofHex), partner.fingerprint);
+    const name = listedName(proven, key);
+    const isMember = proven.isFinal && stateOf(proven).member(key).role && isSimilarName(shownName(name), called);
+    check(isMember, 'forged', 'The proof is not of a member with this name.');
+    check(Date.now() - proven.timeMillis <= MEMBER_AGE_MILLIS_MAX, 'stale', 'The other ledger has no recent state.');
+    return {payee: addressOf(key), name: shownName(name)};
+  });
+
+/**
+ * The account that `NAME@ledger`, `ADDRESS@ledger` or an address with the prefix of another ledger means; nothing for
+ * any other text. A name is verified against the fingerprint of that ledger.
+ * @type {(client: Client, partners: Partner[], text: string) => Promise<ForeignRecipient | undefined>}
+ */
+export async function foreignRecipient(client, partners, text) {
+  const [, who = text.trim(), ledger] = /^(.+?)\s*@([a-z0-9][a-z0-9-]*)$/i.exec(text.trim()) ?? [];
+  /** @param {string} prefix */
+  const isAddressOf = prefix => who.toLowerCase().startsWith(`${prefix}1`) && who.length > prefix.length + 32;
+  if (!ledger && isAddressOf(client.charter.rules.addressPrefix)) return undefined;
+  const meant = partners.filter(each =>
+    ledger ? each.name === ledger.toLowerCase() : isAddressOf(each.addressPrefix)
+  );
+  if (!ledger && !meant.length) return undefined;
+  check(meant.length, 'unknown-partner', `No other ledger is called “${ledger}”.`);
+  const running = meant.filter(each => each.state === 'open');
+  const isOne = new Set(running.map(each => each.fingerprint)).size <= 1;
+  check(isOne, 'ambiguous-partner', 'This can mean several ledgers. Write ADDRESS@ledger.');
+  const partner = running[0] ?? meant[0];
+  const {payee, name} = isAddressOf(partner.addressPrefix)
+    ? {payee: parseAddress(partner.addressPrefix, who), name: ''}
+    : await foreignMember(client, partner, who);
+  return {partner, address: addressText(partner.addressPrefix, payee), payee, name};
+}
+
+/**
+ * The payload of a payment to another ledger, which learns the name of the payer.
+ * @param {Client} client
+ * @param {ForeignRecipient} recipient
+ * @param {number} amount
+ * @param {{reference?: string, account?: Uint8Array}} [options] `account`: the first key of the payer, if that is not
+ *     the sender of the client
+ * @returns {Promise<Payload>}
+ */
+export async function payPartner(client, {partner, payee, name}, amount, {reference = '', account} = {}) {
+  const payer = account ?? client.sender;
+  const {sendable} = partner;
+  check(payer, 'no-key', 'Connect with a key in order to send.');
+  check(Number.isSafeInteger(amount) && amount > 0, 'bad-amount', 'An amount is a whole number above zero.');
+  check(partner.state !== 'waiting', 'partner-waiting', 'The other ledger has not confirmed the partnership yet.');
+  check(partner.state === 'open', 'pledge-closed', 'This partnership has ended.');
+  check(amount <= sendable, 'partner-limit', 'This is beyond the limit. Pay less, or ask the treasurer.', {sendable});
+  const payment = {payer: addressOf(payer), payee, amount, reference: checkedReference(reference)};
+  const payerName = listedName(await client.prove(wordsOf(lineOf(payer), LINE_BYTES_MAX)), payer);
+  const send = {payment: {...payment, payerName}, payeeName: storedName(name)};
+  return {pledging: {act: {pledge: fromHex(partner.id), send}, free: 0}};
+}
+
+/**
+ * Payments to another ledger, newest first, by the word of a peer.
+ * @type {(client: Client, partner: Partner, filter: {account?: string, transaction?: string}) =>
+ *     Promise<ForeignPayment[]>}
+ */
+export const foreignPayments = async (client, partner, filter) =>
+  (await client.ask(peer => peer.json(`/v1/partners/${partner.id}/payments?${new URLSearchParams(filter)}`))).payments;
+
+/**
+ * For the key of an administrator, or of any member after the silence of a child.
+ * @type {(partner: Partner) => Payload}
+ */
+export const endPartner = partner => ({pledging: {act: {pledge: fromHex(partner.id), end: {}}, free: 1}});
+
+/**
+ * Whether this ledger is a child, whether it has ended, and whether its last final state is old.
+ * @param {Client} client
+ */
+export async function childState(client) {
+  if (!hasFeature(await client.version(), 'pledges')) return {isChild: false, hasEnded: false, isStale: false};
+  const proven = await client.prove([entries.child()], [], {evenIfOld: true});
+  const code = stateOf(proven).child();
+  return {isChild: code > 0, hasEnded: code > 1, isStale: Boolean(proven.isOld)};
+}
+
+/** Where the balance of an account of a child goes in its parent. It needs a peer of the child, but no validator. */
+export class Exit {
+  #client;
+  #key;
+  #store;
+  #account;
+
+  /**
+   * @param {Client} client
+   * @param {import('./keys.js').Key} key the one signer of the account
+   * @param {import('./stores.js').ListStore<Choice>} store
+   * @param {{account?: Uint8Array}} [options] its first key, if that is not the sender of the client
+   */
+  constructor(client, key, store, {account = client.sender ?? key.publicKey} = {}) {
+    this.#client = client;
+    this.#key = key;
+    this.#store = store;
+    this.#account = account;
+  }
+
+  /** @returns {Promise<Choice | undefined>} */
+  async choice() {
+    return (await this.#store.read())[0];
+  }
+
+  /**
+   * Signs and stores a choice. The parent pays by the first one that reaches it, so a posted one cannot be withdrawn.
+   * @param {string} address in the parent
+   * @param {Partner} [parent] from an earlier {@link listPartners}; with it, this needs no connection
+   */
+  async choose(address, parent = undefined) {
+    parent ??= (await listPartners(this.#client)).find(each => each.relation === 'parent');
+    check(parent?.relation === 'parent', 'unknown-partner', 'This ledger has no parent.');
+    const payee = parseAddress(parent.addressPrefix, address.trim());
+    const signature = await this.#key.signAsync(tagged('pledge', [5], fromHex(parent.id), this.#account, payee));
+    const choice = {
+      pledge: parent.id,
+      payee: addressText(parent.addressPrefix, payee),
+      key: hex(this.#key.publicKey),
+      signature: hex(signature),
+      isPosted: false
+    };
+    await this.#store.update(() => [choice]);
+  }
+
+  /** Gives the choice to every known peer, and fails if none takes it. Repeat it until the parent has paid. */
+  async flush() {
+    const choice = await this.choice();
+    if (!choice) return;
+    const {payee, key, signature} = choice;
+    const body = {account: hex(this.#account), payee, approvals: [{key, signatureHex: signature}]};
+    const answers = await Promise.allSettled(this.#client.peers.all.map(peer => peer.json('/v1/exit-choices', body)));
+    const failures = answers.flatMap(answer => (answer.status === 'rejected' ? [answer.reason] : []));
+    if (failures.length === answers.length) throw failures.find(isRefusal) ?? failures[0];
+    await this.#store.update(all => all.map(each => (each.signature === signature ? {...each, isPosted: true} : each)));
+  }
+}

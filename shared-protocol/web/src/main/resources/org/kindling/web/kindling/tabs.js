@@ -1,0 +1,382 @@
+// Tabs: units that a payer reserves for one payee, and hands over with cheques, also without a connection.
+import {addressOf, entries} from './addresses.js';
+import {base64, base64Url, bigEndian, concat, equal, fromBase64, fromHex, hex, tagged} from './bytes.js';
+import {ACCOUNTS_MAX, proofPath} from './client.js';
+import {decode, encode} from './codec.js';
+import {KindlingError, check} from './errors.js';
+import {isSigned} from './keys.js';
+import {newSerial} from './payloads.js';
+import {pledgeAddress, tabId} from './pledges.js';
+import {verifyProof} from './proofs.js';
+import {stateOf} from './state.js';
+
+/** @import {Client} from './client.js' */
+/** @import {Payload} from './payloads.js' */
+/** @import {Proven} from './proofs.js' */
+/** @import {Fields} from './schema.js' */
+/** @import {ListStore} from './stores.js' */
+/**
+ * @typedef {object} Tab plain JSON, proven
+ * @property {string} id
+ * @property {string} terms their encoding, in Base64
+ * @property {string} payer
+ * @property {string} payerKey the first key of that account, in hex
+ * @property {string} payee
+ * @property {string} signer the key that signs its cheques, in hex
+ * @property {number} amount
+ * @property {number} paid the total that is settled
+ * @property {number} untilMillis
+ * @property {number} noticeMillis
+ * @property {number} noticeEndsMillis from when on the rest returns to the payer; 0 without a notice
+ * @property {boolean} isClosed
+ * @property {number} provenMillis as of when all this holds
+ */
+/** @typedef {{tab: string, total: number, amount: number, signature: Uint8Array}} Cheque */
+/** @typedef {Tab & {total?: number, cheque?: string, proof?: string}} PayerRecord */
+/** @typedef {PayerRecord & {spent: number, left: number}} PayerTab */
+
+const DAY_MILLIS = 86_400_000;
+/** The usual notice, and the least that a till accepts by default. */
+export const NOTICE_MILLIS = 7 * DAY_MILLIS;
+const NOTICE_MILLIS_MAX = 90 * DAY_MILLIS;
+/** For so long after its end a closed tab is remembered, so that an old proof cannot open it again. */
+const KEPT_MILLIS = 30 * DAY_MILLIS;
+const TOTAL_MAX = 2 ** 50 - 1;
+const OPEN = 1;
+const TABS_PER_PROOF = Math.floor((ACCOUNTS_MAX - 1) / 3);
+const PAGE_TABS = 100;
+const PAGES_MAX = 64;
+
+/** @type {(tab: Tab) => Fields<'Tab'>} */
+export const termsOf = tab => decode('Tab', fromBase64(tab.terms));
+
+/** By the clock of this device. @type {(tab: Tab) => 'open' | 'over' | 'notice' | 'closed'} */
+export const tabState = tab =>
+  tab.isClosed ? 'closed' : tab.noticeEndsMillis ? 'notice' : Date.now() < tab.untilMillis ? 'open' : 'over';
+
+/** @param {number} amount */
+const isAmount = amount => Number.isInteger(amount) && amount > 0 && amount <= TOTAL_MAX;
+
+/**
+ * The payload that opens a tab. The ledger takes it once, however often it is sent.
+ * @param {{payer: Uint8Array, signer?: Uint8Array, payee: Uint8Array, amount: number, untilMillis: number,
+ *     noticeMillis?: number}} terms `payer` is the first key of the account, and by default the `signer`
+ * @returns {Payload}
+ */
+export function openTab({payer, signer = payer, payee, amount, untilMillis, noticeMillis = NOTICE_MILLIS}) {
+  check(isAmount(amount), 'bad-amount', 'An amount is a whole number above zero.');
+  check(!equal(addressOf(payer), payee), 'bad-parties', 'A tab is for another account than that of its payer.');
+  check(untilMillis > Date.now(), 'out-of-range', 'The end of a tab is in the future.');
+  check(noticeMillis >= 1_000 && noticeMillis <= NOTICE_MILLIS_MAX, 'out-of-range', 'A notice lasts up to 90 days.');
+  const terms = {payer, payee, signer, amount, untilMillis, noticeMillis, serial: newSerial()};
+  return {pledging: {act: {openTab: terms}, free: 0}};
+}
+
+/** After its end, the payer or an administrator asks for the rest of a tab. @type {(tab: Tab) => Payload} */
+export const giveNotice = tab => ({pledging: {act: {notice: termsOf(tab)}, free: 0}});
+
+/**
+ * A tab that is not in the ledger counts as closed.
+ * @type {(client: Client, terms: Fields<'Tab'>, proven: Proven) => Tab}
+ */
+function tabIn(client, terms, proven) {
+  const id = tabId(terms);
+  const {stage, total} = stateOf(proven).status(entries.tab(pledgeAddress(id)));
+  return {
+    id,
+    terms: base64(encode('Tab', terms)),
+    payer: client.addressText(addressOf(terms.payer)),
+    payerKey: hex(terms.payer),
+    payee: client.addressText(terms.payee),
+    signer: hex(terms.signer),
+    amount: terms.amount,
+    paid: total,
+    untilMillis: terms.untilMillis,
+    noticeMillis: terms.noticeMillis,
+    noticeEndsMillis: 0,
+    isClosed: stage !== OPEN || !proven.isFinal,
+    provenMillis: proven.timeMillis
+  };
+}
+
+/** @type {(client: Client, all: Fields<'Tab'>[], keepsUnknown?: boolean) => Promise<Tab[]>} */
+async function proveTabs(client, all, keepsUnknown = false) {
+  const tabs = [];
+  for (let from = 0; from < all.length; from += TABS_PER_PROOF) {
+    const part = all.slice(from, from + TABS_PER_PROOF).map(terms => {
+      const address = pledgeAddress(tabId(terms));
+      return {terms, entry: entries.tab(address), due: entries.pledgeDue(address)};
+    });
+    const asked = part.flatMap(({entry, due}) => [entry, due, entries.pausedBefore(due)]);
+    const proven = await client.prove([...asked, entries.paused()]);
+    const state = stateOf(proven);
+    for (const {terms, due} of part.filter(({entry}) => keepsUnknown || state.status(entry).stage)) {
+      tabs.push({...tabIn(client, terms, proven), noticeEndsMillis: state.prolonged(due)});
+    }
+  }
+  return tabs;
+}
+
+/**
+ * The final tabs of which an account is payer or payee, newest first. A peer can leave one out, but cannot invent one
+ * or change its terms or its state.
+ * @param {Client} client
+ * @param {string} account its address
+ * @param {{alive?: boolean}} [filter] `alive: false` adds the closed ones
+ */
+export async function listTabs(client, account, {alive = true} = {}) {
+  const own = client.parseAddress(account);
+  const query = new URLSearchParams({account, count: String(PAGE_TABS), ...(alive && {alive: 'true'})});
+  /** @type {Set<string>} */
+  const listed = new Set();
+  for (let pages = 0; pages < PAGES_MAX; pages++) {
+    /** @type {{tabs: {termsHex: string}[], next?: string}} */
+    const page = await client.ask(peer => peer.json(`/v1/tabs?${query}`));
+    for (const {termsHex} of page.tabs.slice(0, PAGE_TABS)) listed.add(termsHex.toLowerCase());
+    if (!page.next) break;
+    query.set('before', page.next);
+  }
+  const all = Array.from(listed, text => decode('Tab', fromHex(text)));
+  const owned = all.filter(({payer, payee}) => equal(addressOf(payer), own) || equal(payee, own));
+  return (await proveTabs(client, owned)).filter(tab => !alive || !tab.isClosed);
+}
+
+/** Nothing while it is not final. @type {(client: Client, id: string) => Promise<Tab | undefined>} */
+export async function findTab(client, id) {
+  const wanted = hex(fromHex(id));
+  const terms = await client.ask(async peer => {
+    const answered = decode('Tab', fromHex((await peer.json(`/v1/tabs/${wanted}`)).termsHex));
+    check(tabId(answered) === wanted, 'forged', 'The peer has sent the terms of another tab.');
+    return answered;
+  });
+  return (await proveTabs(client, [terms]))[0];
+}
+
+/** @type {(client: Client, bytes: Uint8Array) => Promise<Proven>} */
+const verified = (client, bytes) =>
+  verifyProof(bytes, client.fingerprint, {charter: client.charter, trust: client.save().trust});
+
+/**
+ * The text that shows a tab to a till which has not been online since it was opened.
+ * @type {(client: Client, tab: Tab) => Promise<string>}
+ */
+export function tabProof(client, tab) {
+  const terms = fromBase64(tab.terms);
+  // From the founders on, because the trust of the till is unknown.
+  const path = proofPath({accounts: client.addressText(entries.tab(pledgeAddress(tab.id)))});
+  return client.ask(async peer => {
+    const proof = encode('Proof', {...decode('Proof', await peer.bytes(path)), charter: undefined});
+    const text = `kindling-tab:${base64Url(concat([bigEndian(terms.length, 2), terms, proof]))}`;
+    await readTabProof(client, text);
+    return text;
+  });
+}
+
+/** Verifies a {@link tabProof}, without a connection. @type {(client: Client, text: string) => Promise<Tab>} */
+export async function readTabProof(client, text) {
+  const value = /^kindling-tab:([\w-]{4,})$/.exec(text.replace(/\s/g, ''))?.[1];
+  check(value, 'bad-tab', 'This is no proof of a tab: one begins with kindling-tab:.');
+  try {
+    const bytes = fromBase64(value);
+    const end = 2 + bytes[0] * 256 + bytes[1];
+    return tabIn(client, decode('Tab', bytes.slice(2, end)), await verified(client, bytes.slice(end)));
+  } catch (error) {
+    const isCut = error instanceof TypeError || ['unreadable', 'incomplete'].includes(Object(error).code);
+    throw isCut ? new KindlingError('bad-tab', 'This proof of a tab was cut or changed.') : error;
+  }
+}
+
+/** @param {Omit<Cheque, 'signature'>} cheque */
+const signedPart = ({tab, total, amount}) => concat([fromHex(tab), bigEndian(total, 8), bigEndian(amount, 8)]);
+
+/** @param {Omit<Cheque, 'signature'>} cheque */
+const chequeDigest = cheque => tagged('pledge', [2], signedPart(cheque));
+
+/** @param {Cheque} cheque */
+export const chequeText = cheque => `kindling-cheque:${base64Url(concat([signedPart(cheque), cheque.signature]))}`;
+
+/** Does not check the signature; white space counts nowhere. @type {(text: string) => Cheque} */
+export function parseCheque(text) {
+  const value = /^kindling-cheque:([\w-]{150})$/.exec(text.replace(/\s/g, ''))?.[1];
+  check(value, 'bad-cheque', 'This is no cheque, or it was cut: one has kindling-cheque: and 150 characters.');
+  const bytes = fromBase64(value);
+  const [total, amount] = [32, 40].map(at => parseInt(hex(bytes.slice(at, at + 8)), 16));
+  check(isAmount(total) && isAmount(amount) && amount <= total, 'bad-cheque', 'This cheque has impossible amounts.');
+  return {tab: hex(bytes.slice(0, 32)), total, amount, signature: bytes.slice(48)};
+}
+
+/**
+ * Changes one stored tab in one transaction. What the change throws is thrown, and changes nothing.
+ * @template {Tab} T
+ * @param {ListStore<T>} store
+ * @param {string} id
+ * @param {(tab: T) => T} change
+ * @returns {Promise<T>} once it is stored
+ */
+export async function changeTab(store, id, change) {
+  /** @type {{tab?: T, error?: unknown}} */
+  let outcome = {};
+  await store.update(all => {
+    try {
+      const before = all.find(each => each.id === id);
+      check(before, 'unknown-tab', 'This tab is not known here. Go online, or show the till the proof of the tab.');
+      const tab = change(before);
+      outcome = {tab};
+      return all.map(each => (each === before ? tab : each));
+    } catch (error) {
+      outcome = {error};
+      return all;
+    }
+  });
+  if (!outcome.tab) throw outcome.error;
+  return outcome.tab;
+}
+
+/**
+ * A cheque that the signer of a stored tab has signed.
+ * @type {(store: ListStore<any>, text: string) => Promise<Cheque>}
+ */
+export async function trueCheque(store, text) {
+  const cheque = parseCheque(text);
+  const {signer} = await changeTab(store, cheque.tab, tab => tab);
+  const isTrue = await isSigned(fromHex(signer), chequeDigest(cheque), cheque.signature);
+  check(isTrue, 'forged-cheque', 'This cheque was changed, or is not signed by the payer of its tab.');
+  return cheque;
+}
+
+/**
+ * Stores what is proven of tabs, unless the store has a later state, and forgets those that are long closed.
+ * @template {Tab} T
+ * @param {ListStore<T>} store
+ * @param {Tab[]} proven
+ * @param {(tab: Tab, before?: T) => T} merge
+ */
+export function storeTabs(store, proven, merge) {
+  return store.update(all => {
+    const tabs = new Map(all.map(tab => [tab.id, tab]));
+    for (const tab of proven) {
+      const before = tabs.get(tab.id);
+      if (tab.provenMillis >= (before?.provenMillis ?? 0)) tabs.set(tab.id, merge(tab, before));
+    }
+    return [...tabs.values()].filter(tab => !tab.isClosed || Date.now() < tab.untilMillis + KEPT_MILLIS);
+  });
+}
+
+/**
+ * The present state of an account's open tabs, and of the stored ones that a peer no longer lists.
+ * @type {(client: Client, account: string, stored: Tab[]) => Promise<Tab[]>}
+ */
+export async function presentTabs(client, account, stored) {
+  const tabs = await listTabs(client, account);
+  for (const tab of stored.filter(({id, isClosed}) => !isClosed && !tabs.some(listed => listed.id === id))) {
+    // Under private debts, a fork does not prove a tab that it lacks.
+    const proven = await proveTabs(client, [termsOf(tab)], true).catch(error =>
+      error.code === 'private-debts' ? [] : Promise.reject(error)
+    );
+    tabs.push(...proven);
+  }
+  return tabs;
+}
+
+/** Fails unless cheques of a tab count now. @type {(tab: Tab & {isClosing?: boolean}) => void} */
+export function checkOpen(tab) {
+  check(!tab.isClosed, 'tab-closed', 'This tab is closed. Open a new one.');
+  check(tabState(tab) === 'open', 'tab-over', 'This tab has reached its end. Open a new one.');
+  check(!tab.isClosing, 'tab-closed', 'This tab is being closed. Open a new one.');
+}
+
+/** @type {(tab: PayerRecord) => PayerTab} */
+function withRest(tab) {
+  const spent = Math.max(tab.total ?? 0, tab.paid);
+  return {...tab, spent, left: tab.isClosed ? 0 : tab.amount - spent};
+}
+
+/** The payer's side of its tabs. Only {@link ChequeBook#refresh} needs a connection. */
+export class ChequeBook {
+  #client;
+  #key;
+  #store;
+  #account;
+
+  /**
+   * @param {Client} client
+   * @param {import('./keys.js').Key} key
+   * @param {ListStore<PayerRecord>} store
+   * @param {{account?: Uint8Array}} [options] the first key of the account, if that is not the sender of the client
+   */
+  constructor(client, key, store, {account = client.sender ?? key.publicKey} = {}) {
+    this.#client = client;
+    this.#key = key;
+    this.#store = store;
+    this.#account = account;
+  }
+
+  async tabs() {
+    return (await this.#store.read()).map(withRest);
+  }
+
+  /** Learns the tabs of the account and what is settled, also with an empty store. */
+  async refresh() {
+    const payer = this.#client.addressText(addressOf(this.#account));
+    const stored = await this.#store.read();
+    const own = (await presentTabs(this.#client, payer, stored)).filter(tab => tab.payerKey === hex(this.#account));
+    await storeTabs(this.#store, own, (tab, before) => ({...before, ...tab}));
+    for (const tab of own.filter(({id, isClosed}) => !isClosed && !stored.some(each => each.id === id && each.proof))) {
+      // Not every network can prove its validators from the founders on; a till that is online needs no proof.
+      const proof = await tabProof(this.#client, tab).catch(() => undefined);
+      await changeTab(this.#store, tab.id, now => ({...now, proof}));
+    }
+    return this.tabs();
+  }
+
+  /**
+   * Writes a cheque for one purchase, and stores it before it returns its text.
+   * @param {string} id of the tab
+   * @param {number} amount
+   */
+  async pay(id, amount) {
+    check(isAmount(amount), 'bad-amount', 'An amount is a whole number above zero.');
+    /** @type {Cheque | undefined} */
+    let signed;
+    // A transaction of the store cannot wait for a signature, so it drops one whose total was taken meanwhile.
+    for (;;) {
+      let total = 0;
+      await changeTab(this.#store, id, tab => {
+        const {spent, left} = withRest(tab);
+        checkOpen(tab);
+        check(tab.signer === hex(this.#key.publicKey), 'other-signer', 'Another key signs the cheques of this tab.');
+        check(amount <= left, 'tab-overdrawn', 'This is more than is left on the tab. Open another one.', {left});
+        total = spent + amount;
+        return signed?.total === total ? {...tab, total, cheque: chequeText(signed)} : tab;
+      });
+      if (signed?.total === total) return chequeText(signed);
+      const content = {tab: id, total, amount};
+      signed = {...content, signature: await this.#key.signAsync(chequeDigest(content))};
+    }
+  }
+
+  /**
+   * Forgets the latest cheque, which no till has accepted. If one has, it refuses the next and hands this one back.
+   * @param {string} text
+   * @returns {Promise<boolean>} false if it is not the latest one
+   */
+  async takeBack(text) {
+    const cheque = parseCheque(text);
+    let isLatest = false;
+    await changeTab(this.#store, cheque.tab, tab => {
+      isLatest = tab.cheque === chequeText(cheque);
+      return isLatest ? {...tab, total: cheque.total - cheque.amount, cheque: undefined} : tab;
+    });
+    return isLatest;
+  }
+
+  /**
+   * Continues from the cheque that a till has handed back, in place of the one that it has refused.
+   * @param {string} text
+   */
+  async resume(text) {
+    const cheque = await trueCheque(this.#store, text);
+    const latest = {total: cheque.total, cheque: chequeText(cheque)};
+    return withRest(await changeTab(this.#store, cheque.tab, tab => ({...tab, ...latest})));
+  }
+}

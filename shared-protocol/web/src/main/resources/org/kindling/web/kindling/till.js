@@ -1,0 +1,261 @@
+// The payee's side of tabs: it accepts cheques without a connection, and settles them when it has one.
+import {addressOf} from './addresses.js';
+import {equal, fromHex, tagged} from './bytes.js';
+import {KindlingError, check} from './errors.js';
+import {Key} from './keys.js';
+import {signedAsync} from './messages.js';
+import {isRefusal} from './peers.js';
+import {accountIn} from './state.js';
+import {
+  NOTICE_MILLIS,
+  changeTab,
+  checkOpen,
+  chequeText,
+  parseCheque,
+  presentTabs,
+  readTabProof,
+  storeTabs,
+  tabState,
+  termsOf,
+  trueCheque
+} from './tabs.js';
+
+/** @import {Client} from './client.js' */
+/** @import {Payload} from './payloads.js' */
+/** @import {Tab} from './tabs.js' */
+/**
+ * @typedef {object} Takings
+ * @property {string} [cheque] the latest one
+ * @property {boolean} [isClosing]
+ * @property {number} [sinceMillis] when the oldest cheque that is not settled was accepted
+ * @property {number} [claimedMillis] when a claim that is not final yet was first sent
+ * @property {number} [signedMillis] when it was last sent as a transaction of the account
+ */
+/** @typedef {Tab & Takings} TillRecord */
+/** @typedef {TillRecord & {total: number, unsettled: number, left: number}} TillTab */
+/**
+ * @typedef {object} TillOptions
+ * @property {Uint8Array} [account] the first key of the payee; by default the sender of the client
+ * @property {(payload: Payload, ticket: string) => unknown} [send] sends a transaction of that account, as
+ *     `Outbox#add` does; by default the client does so if it has the key
+ * @property {number} [noticeMillisMin] tabs with a shorter notice are ignored; 7 days by default
+ * @property {number} [settleAfterMillis] a day by default
+ */
+
+const DAY_MILLIS = 86_400_000;
+const MARGIN_MILLIS = 3 * DAY_MILLIS;
+/** After so long a claim that is not final is sent in another way. */
+const PATIENCE_MILLIS = 600_000;
+/** Refusals that mean that another claim of the tab has come first. */
+const OVERTAKEN = ['conflicting-transaction', 'replaced-too-often', 'nonce-used', 'claim-outdated', 'pledge-closed'];
+
+/** The refusal of a cheque whose total is too low. */
+export class ChequeRefusal extends KindlingError {
+  /** @param {string} code @param {string} message @param {string} [latest] */
+  constructor(code, message, latest) {
+    super(code, message);
+    /** The cheque to hand back, from which the payer continues. */
+    this.latest = latest;
+  }
+}
+
+/** @type {(tab: TillRecord) => TillTab} */
+function withTotals(tab) {
+  const total = Math.max(tab.cheque ? parseCheque(tab.cheque).total : 0, tab.paid);
+  return {...tab, total, unsettled: total - tab.paid, left: tab.isClosed ? 0 : tab.amount - total};
+}
+
+/** @type {(tab: Tab, before?: TillRecord) => TillRecord} */
+function merged(tab, before) {
+  if (tab.paid === before?.paid) return {...before, ...tab};
+  return {...before, ...tab, sinceMillis: Date.now(), claimedMillis: undefined, signedMillis: undefined};
+}
+
+/** The clock may have been set back since. @type {(millis: number | undefined, period: number) => boolean} */
+const isOlder = (millis, period) => Math.abs(Date.now() - (millis ?? 0)) >= period;
+
+/** @type {(tab: TillTab, closes: boolean, isFree: boolean) => Payload} */
+function settlement(tab, closes, isFree) {
+  const {total = 0, amount = 0, signature = undefined} = tab.unsettled ? parseCheque(String(tab.cheque)) : {};
+  const settle = {tab: termsOf(tab), paid: tab.paid, total, amount, signature, closes: Number(closes)};
+  return {pledging: {act: {settle}, free: Number(isFree)}};
+}
+
+/** An account has one till. Several of these objects on one store are one till, and never accept a cheque twice. */
+export class Till {
+  #client;
+  #store;
+  #payee;
+  #send;
+  #options;
+
+  /**
+   * @param {Client} client
+   * @param {import('./stores.js').ListStore<TillRecord>} store
+   * @param {TillOptions} [options]
+   */
+  constructor(client, store, options = {}) {
+    const {sender} = client;
+    const account = options.account ?? sender;
+    check(account, 'no-key', 'Connect with the key of the payee, or name its account.');
+    this.#client = client;
+    this.#store = store;
+    this.#payee = addressOf(account);
+    /** @param {Payload} payload */
+    const send = payload => client.send(payload);
+    this.#send = options.send ?? (sender && equal(sender, account) ? send : undefined);
+    this.#options = options;
+  }
+
+  async tabs() {
+    return (await this.#store.read()).map(withTotals);
+  }
+
+  /**
+   * Returns once the cheque is stored; needs no connection.
+   * @param {string} text
+   * @param {number} [price]
+   * @returns {Promise<{tab: TillTab, amount: number, total: number, unseen: number}>} `unseen`: earlier purchases that
+   *     this till had not seen
+   */
+  async accept(text, price = undefined) {
+    const cheque = await trueCheque(this.#store, text);
+    const {total, amount} = cheque;
+    let unseen = 0;
+    const stored = await changeTab(this.#store, cheque.tab, tab => {
+      const known = withTotals(tab);
+      if (tab.cheque === chequeText(cheque)) {
+        throw new ChequeRefusal('cheque-used', 'This cheque was accepted before.', tab.cheque);
+      }
+      checkOpen(tab);
+      check(total <= tab.amount, 'tab-overdrawn', 'This cheque exceeds its tab.', {left: known.left});
+      unseen = total - known.total - amount;
+      if (unseen < 0) {
+        const message = 'This cheque does not follow the latest one. Give that to the payer, or let it go online.';
+        throw new ChequeRefusal('stale-cheque', message, tab.cheque);
+      }
+      const asked = price ?? amount;
+      check(amount === asked, 'wrong-price', 'This cheque is not for the price.', {amount, price: asked});
+      return {...tab, cheque: chequeText(cheque), sinceMillis: known.unsettled ? tab.sinceMillis : Date.now()};
+    });
+    return {tab: withTotals(stored), amount, total, unseen};
+  }
+
+  /**
+   * Learns a tab from its payer; needs no connection.
+   * @param {string} text a `tabProof`
+   */
+  async learn(text) {
+    const tab = await readTabProof(this.#client, text);
+    check(equal(termsOf(tab).payee, this.#payee), 'other-payee', 'This tab is for another account.');
+    check(this.#hasNotice(tab), 'short-notice', 'The notice of this tab is too short for this till.');
+    check(!tab.isClosed, 'tab-closed', 'This tab is closed. Open a new one.');
+    // Such a proof says nothing of a notice, and a closed tab stays closed.
+    await storeTabs(this.#store, [tab], (proven, before) => before ?? merged(proven));
+    const stored = await changeTab(this.#store, tab.id, now => now);
+    checkOpen(stored);
+    return withTotals(stored);
+  }
+
+  /**
+   * Accepts no further cheque of a tab. {@link Till#sync} settles it, and then returns the rest to its payer.
+   * @param {string} id
+   */
+  async close(id) {
+    check(this.#send, 'no-key', 'Connect with the key of the payee in order to close a tab.');
+    await changeTab(this.#store, id, tab => ({...tab, isClosing: true}));
+  }
+
+  /**
+   * Learns tabs, settles those that are due, and closes those that have ended. Call it every minute or so: a step
+   * counts once a later call finds it final. A failure loses nothing.
+   * @param {{all?: boolean}} [options] `all` settles every cheque now
+   */
+  async sync({all = false} = {}) {
+    const stored = await this.#store.read();
+    const present = (await presentTabs(this.#client, this.#client.addressText(this.#payee), stored)).filter(
+      tab => stored.some(({id}) => id === tab.id) || (equal(termsOf(tab).payee, this.#payee) && this.#hasNotice(tab))
+    );
+    await storeTabs(this.#store, present, merged);
+    /** @type {unknown[]} */
+    const failures = [];
+    for (const {id} of present.filter(tab => !tab.isClosed)) {
+      await this.#settle(id, all).catch(error => (isRefusal(error) ? failures.push(error) : Promise.reject(error)));
+    }
+    if (failures.length) throw failures[0];
+    return this.tabs();
+  }
+
+  /** @param {Tab} tab */
+  #hasNotice(tab) {
+    return tab.noticeMillis >= (this.#options.noticeMillisMin ?? NOTICE_MILLIS);
+  }
+
+  /** @param {string} id @param {boolean} isWanted */
+  async #settle(id, isWanted) {
+    // No cheque is accepted between this transaction and the close.
+    const stored = await changeTab(this.#store, id, now =>
+      this.#send && tabState(now) !== 'open' ? {...now, isClosing: true} : now
+    );
+    const tab = withTotals(stored);
+    const isUsedUp = tab.total === tab.amount;
+    const isDue =
+      isWanted ||
+      tab.isClosing ||
+      tab.claimedMillis ||
+      tab.noticeEndsMillis ||
+      Date.now() >= tab.untilMillis - MARGIN_MILLIS ||
+      isOlder(tab.sinceMillis, this.#options.settleAfterMillis ?? DAY_MILLIS);
+    if (tab.isClosed) return;
+    if (isUsedUp || (tab.unsettled && isDue)) await this.#claim(tab, isUsedUp);
+    else if (tab.isClosing) await this.#sendSigned(tab, true);
+  }
+
+  /** @param {TillTab} tab @param {boolean} isUsedUp */
+  async #claim(tab, isUsedUp) {
+    const closes = isUsedUp || Boolean(tab.isClosing);
+    const {claimedMillis} = await changeTab(this.#store, tab.id, now => ({
+      ...now,
+      claimedMillis: now.claimedMillis ?? Date.now()
+    }));
+    if (isOlder(claimedMillis, PATIENCE_MILLIS)) {
+      // The peer may keep the claim to itself, and any member can send rivals with the key of the collector.
+      this.#client.peers.leave(this.#client.peers.all[0]);
+      await this.#sendFree(settlement(tab, isUsedUp, true), tab.id).catch(() => undefined);
+      if (this.#send) return this.#sendSigned(tab, closes);
+    }
+    try {
+      await this.#sendFree(settlement(tab, isUsedUp, true), tab.id);
+    } catch (error) {
+      if (isRefusal(error) && OVERTAKEN.includes(Object(error).code)) return;
+      if (!isRefusal(error) || !this.#send) throw error;
+      await this.#sendSigned(tab, closes);
+    }
+  }
+
+  /** The same transaction all day, as `PledgeClaims` of Java signs it. @param {Payload} claim @param {string} id */
+  async #sendFree(claim, id) {
+    const collector = new Key(tagged('pledge', [255], fromHex(id)));
+    const sender = collector.publicKey;
+    const {nonce} = accountIn(await this.#client.prove([addressOf(sender)]), addressOf(sender));
+    const {network, rules} = this.#client.charter;
+    const expiry = (Math.floor(Date.now() / DAY_MILLIS) + 2) * DAY_MILLIS;
+    const body = {...claim, network, branch: rules.branch, sender, nonce, fee: 0, expiry};
+    await this.#client.submit(await signedAsync({body}, collector));
+  }
+
+  /**
+   * Repeating it is harmless, because a claim names the total that was paid.
+   * @type {(tab: TillTab, closes: boolean) => Promise<void>}
+   */
+  async #sendSigned(tab, closes) {
+    if (!isOlder(tab.signedMillis, PATIENCE_MILLIS)) return;
+    const ticket = [tab.id, tab.paid, closes, Math.floor(Date.now() / DAY_MILLIS)].join('-');
+    try {
+      await this.#send?.(settlement(tab, closes, false), ticket);
+    } catch (error) {
+      if (!['claim-outdated', 'pledge-closed'].includes(Object(error).code)) throw error;
+    }
+    await changeTab(this.#store, tab.id, now => (now.paid === tab.paid ? {...now, signedMillis: Date.now()} : now));
+  }
+}

@@ -11,6 +11,10 @@ import org.kindling.api.ledger.AccountAnswer;
 import org.kindling.api.ledger.TransactionAnswer;
 import org.kindling.client.file.FileSigner;
 import org.kindling.client.file.SharedFiles;
+import org.kindling.client.partner.PartnerPeer;
+import org.kindling.client.partner.Partners;
+import org.kindling.client.tab.TabSender;
+import org.kindling.client.tab.Tabs;
 import org.kindling.client.wallet.Wallet;
 import org.kindling.files.FileHash;
 import org.kindling.protocol.Check;
@@ -102,11 +106,36 @@ public final class KindlingClient {
 
     /** Signs the records of {@link #files} with this wallet alone. */
     public FileSigner fileSigner(Wallet wallet) throws IOException {
-        PublicKey owner = read(() -> peer.account(address(wallet)))
+        return new FileSigner(
+                firstKey(wallet), record -> Optional.of(send(wallet, record).id()));
+    }
+
+    private PublicKey firstKey(Wallet wallet) throws IOException {
+        return read(() -> peer.account(address(wallet)))
                 .keys()
                 .map(AccountAnswer.Keys::firstKey)
                 .orElse(wallet.publicKey());
-        return new FileSigner(owner, record -> Optional.of(send(wallet, record).id()));
+    }
+
+    /** Tabs without a key: enough for a till to learn of them, and to settle as long as that is free. */
+    public Tabs tabs() {
+        return new Tabs(new TrustedTabPeer(this, retryTimeout));
+    }
+
+    /** Tabs that this wallet opens, settles and closes. */
+    public Tabs tabs(Wallet wallet) throws IOException {
+        return tabs().with(new TabSender(
+                firstKey(wallet), wallet.publicKey(), act -> send(wallet, act).id()));
+    }
+
+    /** Other ledgers, and the payloads that concern them. */
+    public Partners partners() {
+        return new Partners(new PartnerPeer() {
+            @Override
+            public <T> T call(Call<T> call) throws IOException {
+                return read(() -> call.on(peer));
+            }
+        });
     }
 
     /** The rules of the network, as they were when the client connected. */

@@ -27,6 +27,9 @@ import org.kindling.client.TransactionSender;
 import org.kindling.client.TransactionSigner;
 import org.kindling.client.file.FileSigner;
 import org.kindling.client.file.SharedFiles;
+import org.kindling.client.partner.Partners;
+import org.kindling.client.tab.TabSender;
+import org.kindling.client.tab.Tabs;
 import org.kindling.client.wallet.Wallet;
 import org.kindling.protocol.Check;
 import org.kindling.protocol.MalformedException;
@@ -130,6 +133,17 @@ public final class VerifiedClient {
     /** Debts, limits and requests. */
     public VerifiedBooks books() {
         return new VerifiedBooks(this, peers);
+    }
+
+    /** Tabs that the wallet of this client opens, settles and closes. */
+    public Tabs tabs() {
+        return new Tabs(new ProvenTabPeer(this, peers))
+                .with(new TabSender(peers.account(), wallet.publicKey(), this::send));
+    }
+
+    /** Other ledgers. It is proven which ledger and which member a name means; totals are the word of a peer. */
+    public Partners partners() {
+        return new Partners(new ProvenPartnerPeer(this, peers));
     }
 
     /** Documents and receipts, each with a proven record. In a network with members they are for members only. */

@@ -1,0 +1,148 @@
+package org.kindling.client.tab;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+import org.kindling.client.tab.ChequeRefused.Reason;
+import org.kindling.client.wallet.Wallet;
+import org.kindling.protocol.Bytes;
+import org.kindling.protocol.Check;
+import org.kindling.protocol.crypto.Hash;
+import org.kindling.protocol.ledger.Address;
+import org.kindling.protocol.ledger.Amount;
+import org.kindling.protocol.ledger.Cheque;
+import org.kindling.protocol.ledger.Tab;
+import org.kindling.protocol.proof.ProofCodec;
+
+/**
+ * Signs the cheques of one payer without a connection. {@link Tabs} opens its tabs.
+ *
+ * <p>Hand over the cheques of a tab one after the other: a till refuses one that a later one has overtaken.
+ */
+public final class ChequeBook extends TabStore {
+    private static final String KIND = "cheque book";
+
+    private ChequeBook(Path file, @Nullable Address payer) throws IOException {
+        super(file, KIND, payer);
+    }
+
+    private ChequeBook(ChequeBook same, Clock clock) {
+        super(same, clock);
+    }
+
+    /** Opens the cheque book of an account, and creates its file if that does not exist. */
+    public static ChequeBook open(Path file, Address payer) throws IOException {
+        return new ChequeBook(file, payer);
+    }
+
+    /** @throws java.nio.file.NoSuchFileException if there is no cheque book yet */
+    public static ChequeBook open(Path file) throws IOException {
+        return new ChequeBook(file, null);
+    }
+
+    public ChequeBook withClock(Clock other) {
+        return new ChequeBook(this, other);
+    }
+
+    /**
+     * Signs a cheque, and returns when it is on disk. Of the payee's tabs that cover the price, it takes the one that
+     * ends first.
+     *
+     * @throws ChequeRefused if there is none
+     */
+    public Cheque pay(Wallet wallet, Address payee, long price) throws IOException {
+        return journal.apply(() -> {
+            List<HeldTab> tabs = narrowed(all(), tab -> tab.terms().payee().equals(payee), Reason.UNKNOWN_TAB);
+            tabs = narrowed(tabs, HeldTab::isOpen, Reason.CLOSED);
+            tabs = narrowed(tabs, tab -> tab.isUsable(clock.millis()), Reason.OVER);
+            tabs = narrowed(tabs, tab -> tab.terms().signer().equals(wallet.publicKey()), Reason.OTHER_SIGNER);
+            tabs = narrowed(tabs, tab -> tab.left() >= price, Reason.OVERDRAWN);
+            return sign(
+                    wallet,
+                    Collections.min(
+                            tabs, Comparator.comparingLong(tab -> tab.terms().untilMillis())),
+                    price);
+        });
+    }
+
+    /** As {@link #pay(Wallet, Address, long)}, from the tab with this id. */
+    public Cheque pay(Wallet wallet, Hash id, long price) throws IOException {
+        return journal.apply(() -> {
+            HeldTab tab = known(id);
+            requireUsable(tab);
+            ChequeRefused.require(tab.terms().signer().equals(wallet.publicKey()), Reason.OTHER_SIGNER);
+            ChequeRefused.require(tab.left() >= price, Reason.OVERDRAWN);
+            return sign(wallet, tab, price);
+        });
+    }
+
+    private static List<HeldTab> narrowed(List<HeldTab> tabs, Predicate<HeldTab> fits, Reason otherwise)
+            throws ChequeRefused {
+        List<HeldTab> fitting = tabs.stream().filter(fits).toList();
+        ChequeRefused.require(!fitting.isEmpty(), otherwise);
+        return fitting;
+    }
+
+    private Cheque sign(Wallet wallet, HeldTab tab, long price) {
+        Check.argument(price > 0, "a price is more than zero");
+        long total = tab.total() + price;
+        Cheque cheque = Cheque.sign(tab.id(), Amount.of(total), Amount.of(price), wallet.key());
+        store(tab.with(cheque, total, clock.millis()));
+        return cheque;
+    }
+
+    /**
+     * Takes back a cheque that was not handed over, or was refused; otherwise the next one pays for it too. A till that
+     * has accepted it refuses the next one as stale. Repeating this changes nothing.
+     */
+    public HeldTab takeBack(Cheque cheque) throws IOException {
+        return journal.apply(() -> {
+            HeldTab tab = known(cheque.tab());
+            ChequeRefused.require(
+                    tab.latest().equals(Optional.of(cheque))
+                            && tab.status().paid() < cheque.total().units(),
+                    Reason.NOT_LATEST);
+            return store(tab.with(cheque, cheque.total().minus(cheque.amount()).units(), tab.sinceMillis()));
+        });
+    }
+
+    /** Continues from a till's {@link ChequeRefused#latest latest} cheque, and so takes back the refused one. */
+    public HeldTab resume(Cheque latest) throws IOException {
+        return journal.apply(
+                () -> store(verified(latest).with(latest, latest.total().units(), clock.millis())));
+    }
+
+    /** For a till that has not been online since the tab was opened. */
+    public Optional<TabProof> proof(Hash id) throws IOException {
+        return journal.apply(() -> {
+            Tab terms = known(id).terms();
+            return read(
+                    proofKey(id),
+                    in -> new TabProof(terms, ProofCodec.decode(in.bytes().toArray())));
+        });
+    }
+
+    void keep(TabProof proof) throws IOException {
+        journal.apply(() -> {
+            Bytes encoded = Bytes.wrap(ProofCodec.encode(proof.proof()));
+            journal.put(proofKey(proof.tab().id()), new Fields().add(encoded).bytes());
+            return proof;
+        });
+    }
+
+    @Override
+    boolean holds(Tab tab) {
+        return Address.of(tab.payer()).equals(account());
+    }
+
+    @Override
+    long sinceSettlement(HeldTab tab) {
+        return tab.sinceMillis();
+    }
+}

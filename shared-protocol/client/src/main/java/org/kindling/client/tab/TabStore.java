@@ -1,0 +1,258 @@
+package org.kindling.client.tab;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.kindling.protocol.Bytes;
+import org.kindling.protocol.MalformedException;
+import org.kindling.protocol.crypto.Hash;
+import org.kindling.protocol.crypto.PublicKey;
+import org.kindling.protocol.crypto.SignatureRule;
+import org.kindling.protocol.ledger.Address;
+import org.kindling.protocol.ledger.Cheque;
+import org.kindling.protocol.ledger.Slot;
+import org.kindling.protocol.ledger.Tab;
+import org.kindling.protocol.ledger.Validators;
+import org.kindling.protocol.proof.Charter;
+import org.kindling.protocol.proof.LedgerProof;
+import org.kindling.protocol.proof.ProofCodec;
+import org.kindling.protocol.proof.Trust;
+
+/**
+ * The tabs of one account in a file that only its owner may read. Thread-safe, with nothing to close. Several processes
+ * can use the file: each change locks it, and is on disk when its method returns.
+ */
+public abstract sealed class TabStore permits Till, ChequeBook {
+    /** A closed tab stays so long after its end. Rationale: before the end, an old proof would open it again. */
+    private static final long KEPT_MILLIS = Duration.ofDays(90).toMillis();
+
+    private static final Bytes OWNER = Bytes.of((byte) 'o');
+    private static final Bytes TRUST = Bytes.of((byte) 'v');
+    private static final Bytes TAB = Bytes.of((byte) 't');
+    private static final Bytes NAME = Bytes.of((byte) 'n');
+    private static final Bytes PROOF = Bytes.of((byte) 'p');
+
+    final Journal journal;
+    final Clock clock;
+    private final Address account;
+
+    interface Decoder<T> {
+        T read(Fields.Reader in) throws MalformedException;
+    }
+
+    /** What a final state says of a tab. */
+    record Seen(Tab terms, Tab.Status status, boolean isUnderNotice) {}
+
+    TabStore(TabStore same, Clock clock) {
+        this.journal = same.journal;
+        this.account = same.account;
+        this.clock = clock;
+    }
+
+    /** @param wanted null to take the account from a file that exists */
+    TabStore(Path file, String kind, @Nullable Address wanted) throws IOException {
+        if (wanted == null && !Files.exists(file)) {
+            throw new NoSuchFileException(file.toString());
+        }
+        Journal opened = new Journal(file);
+        Bytes label = Bytes.wrap(kind.getBytes(StandardCharsets.US_ASCII));
+        Bytes owner = opened.apply(() -> {
+            if (wanted != null && opened.value(OWNER).isEmpty()) {
+                opened.put(OWNER, label.concat(wanted.bytes()));
+            }
+            return opened.value(OWNER).orElseThrow(() -> new NoSuchFileException(file.toString()));
+        });
+        if (!owner.startsWith(label) || owner.size() != label.size() + Address.SIZE) {
+            throw new IOException("'" + file + "' is no " + kind + "; use another file");
+        }
+        this.journal = opened;
+        this.clock = Clock.systemUTC();
+        this.account = new Address(owner.slice(label.size(), owner.size()));
+        if (wanted != null && !wanted.equals(account)) {
+            throw new IOException("'" + file + "' is the " + kind + " of another account; use another file");
+        }
+    }
+
+    public Address account() {
+        return account;
+    }
+
+    /** Its tabs, in the order in which it learnt of them. */
+    public List<HeldTab> tabs() throws IOException {
+        return journal.apply(this::all);
+    }
+
+    public Optional<HeldTab> tab(Hash id) throws IOException {
+        return journal.apply(() -> find(id));
+    }
+
+    /** The network of the last {@link Tabs#refresh}, with its unit; empty before the first. */
+    public Optional<Charter> charter() throws IOException {
+        return journal.apply(this::trust).map(Trust::charter);
+    }
+
+    /** Keeps the names of accounts for the time without a connection. */
+    public void remember(Map<Address, String> names) throws IOException {
+        journal.apply(() -> {
+            names.forEach((address, name) ->
+                    journal.put(NAME.concat(address.bytes()), Bytes.wrap(name.getBytes(StandardCharsets.UTF_8))));
+            return names;
+        });
+    }
+
+    /** Empty unless it was remembered. */
+    public Optional<String> name(Address address) throws IOException {
+        return journal.apply(() -> journal.value(NAME.concat(address.bytes())))
+                .map(name -> new String(name.toArray(), StandardCharsets.UTF_8));
+    }
+
+    /** Whether a tab belongs here. */
+    abstract boolean holds(Tab tab);
+
+    /** The {@link HeldTab#sinceMillis} after a settlement. */
+    abstract long sinceSettlement(HeldTab tab);
+
+    /** Within one network, a state that is older than the known one changes nothing. */
+    void learn(Trust.Proven first, List<Seen> tabs) throws IOException {
+        journal.apply(() -> {
+            Charter charter = first.next().charter();
+            Optional<Trust> known = trust();
+            Map<Hash, HeldTab> held = new HashMap<>();
+            all().forEach(tab -> held.put(tab.id(), tab));
+            boolean isSame = known.map(trust -> trust.charter().equals(charter)).orElse(true);
+            if (!isSame
+                    && held.values().stream().anyMatch(HeldTab::isOpen)
+                    && tabs.stream()
+                            .noneMatch(seen -> held.containsKey(seen.terms().id()) && rank(seen.status()) > 0)) {
+                throw new IOException("the peer's network " + charter.rules().name() + " has none of the tabs in this"
+                        + " store; use a peer of their network, or another store for this one");
+            }
+            if (!isSame
+                    || known.filter(trust -> trust.slot().isAfter(first.next().slot()))
+                            .isEmpty()) {
+                journal.put(TRUST, encoded(first));
+            }
+            for (Seen seen : tabs) {
+                HeldTab before = held.get(seen.terms().id());
+                if (before == null
+                        ? rank(seen.status()) > 0
+                        : !isSame || rank(seen.status()) >= rank(before.status())) {
+                    update(before == null ? HeldTab.of(seen.terms(), seen.status()) : before, seen, isSame);
+                }
+            }
+            held.values().stream()
+                    .filter(tab -> !tab.isOpen() && clock.millis() - tab.terms().untilMillis() > KEPT_MILLIS)
+                    .forEach(tab -> List.of(TAB, PROOF)
+                            .forEach(kind -> journal.put(kind.concat(tab.id().bytes()), Bytes.EMPTY)));
+            return tabs;
+        });
+    }
+
+    private void update(HeldTab tab, Seen seen, boolean isSameNetwork) {
+        store(tab.proven(
+                seen.status(),
+                seen.isUnderNotice() || (isSameNetwork && tab.isUnderNotice()),
+                seen.status().paid() > tab.status().paid() ? sinceSettlement(tab) : tab.sinceMillis()));
+    }
+
+    /** Rises with each act of a tab. */
+    private static long rank(Tab.Status status) {
+        return switch (status.stage()) {
+            case UNKNOWN -> 0;
+            case OPEN -> 1 + status.paid();
+            case CLOSED -> Long.MAX_VALUE;
+        };
+    }
+
+    // The following methods are for use within a change of the journal.
+
+    final List<HeldTab> all() throws IOException {
+        List<HeldTab> all = new ArrayList<>();
+        for (Bytes key : journal.keys()) {
+            if (key.startsWith(TAB)) {
+                read(key, HeldTab::decode).ifPresent(all::add);
+            }
+        }
+        return all;
+    }
+
+    final Optional<HeldTab> find(Hash id) throws IOException {
+        return read(TAB.concat(id.bytes()), HeldTab::decode);
+    }
+
+    final HeldTab known(Hash id) throws IOException {
+        return find(id).filter(tab -> tab.status().stage() != Tab.Stage.UNKNOWN)
+                .orElseThrow(() -> new ChequeRefused(ChequeRefused.Reason.UNKNOWN_TAB));
+    }
+
+    /** The tab of a cheque that is truly signed, and within its amount. */
+    final HeldTab verified(Cheque cheque) throws IOException {
+        HeldTab tab = known(cheque.tab());
+        ChequeRefused.require(
+                cheque.isTrulySigned(tab.terms().signer(), SignatureRule.best()), ChequeRefused.Reason.FORGED);
+        ChequeRefused.require(!tab.terms().amount().isLessThan(cheque.total()), ChequeRefused.Reason.OVERDRAWN);
+        return tab;
+    }
+
+    final void requireUsable(HeldTab tab) throws ChequeRefused {
+        ChequeRefused.require(tab.isOpen() && !tab.isClosing(), ChequeRefused.Reason.CLOSED);
+        ChequeRefused.require(tab.isUsable(clock.millis()), ChequeRefused.Reason.OVER);
+    }
+
+    final HeldTab store(HeldTab tab) {
+        journal.put(TAB.concat(tab.id().bytes()), tab.encoded());
+        return tab;
+    }
+
+    static Bytes proofKey(Hash tab) {
+        return PROOF.concat(tab.bytes());
+    }
+
+    final Optional<Trust> trust() throws IOException {
+        return read(TRUST, TabStore::decodeTrust);
+    }
+
+    final <T> Optional<T> read(Bytes key, Decoder<T> decoder) throws IOException {
+        Optional<Bytes> value = journal.value(key);
+        try {
+            return value.isEmpty() ? Optional.empty() : Optional.of(decoder.read(new Fields.Reader(value.get())));
+        } catch (MalformedException | IllegalArgumentException e) {
+            throw journal.damaged();
+        }
+    }
+
+    /** A charter is encoded only as part of a proof. */
+    private static Bytes encoded(Trust.Proven proven) {
+        Trust trust = proven.next();
+        LedgerProof charter = new LedgerProof(
+                Optional.of(trust.charter()), List.of(), Optional.empty(), proven.header(), List.of(), List.of());
+        Fields out = new Fields()
+                .add(Bytes.wrap(ProofCodec.encode(charter)))
+                .add(trust.electorate().bytes())
+                .add(trust.slot().value());
+        trust.validators()
+                .ifPresent(set -> set.keys().forEach(key -> out.add(key.bytes()).add(set.weightOf(key))));
+        return out.bytes();
+    }
+
+    private static Trust decodeTrust(Fields.Reader in) throws MalformedException {
+        Charter charter = ProofCodec.decode(in.bytes().toArray()).charter().orElseThrow(IllegalArgumentException::new);
+        Hash electorate = new Hash(in.bytes());
+        Slot slot = Slot.of(in.number());
+        Map<PublicKey, Long> weights = new HashMap<>();
+        while (in.hasMore()) {
+            weights.put(new PublicKey(in.bytes()), in.number());
+        }
+        return new Trust(charter, electorate, Optional.of(Validators.of(weights)), slot);
+    }
+}

@@ -1,0 +1,289 @@
+package org.kindling.client.tab;
+
+import java.io.IOException;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.kindling.api.ApiRoute;
+import org.kindling.api.PeerRoutes;
+import org.kindling.api.pledge.TabAnswer;
+import org.kindling.api.pledge.TabsAnswer;
+import org.kindling.client.http.Backoff;
+import org.kindling.protocol.Check;
+import org.kindling.protocol.MalformedException;
+import org.kindling.protocol.crypto.Hash;
+import org.kindling.protocol.internal.EntryKind;
+import org.kindling.protocol.ledger.Account;
+import org.kindling.protocol.ledger.Address;
+import org.kindling.protocol.ledger.Amount;
+import org.kindling.protocol.ledger.Payload;
+import org.kindling.protocol.ledger.PledgeAct;
+import org.kindling.protocol.ledger.Tab;
+import org.kindling.protocol.proof.Charter;
+import org.kindling.protocol.proof.LedgerProof;
+import org.kindling.protocol.proof.ProofCodec;
+import org.kindling.protocol.proof.Trust;
+
+/**
+ * What tabs need a connection for: opening, settling and closing. They need version 3 of the rules, and validators.
+ *
+ * <p>Immutable and thread-safe. Repeating a call that was interrupted is harmless, except that {@link #open} reserves
+ * again: after a failure, {@link #refresh} shows whether the tab exists.
+ */
+public final class Tabs {
+    private static final SecureRandom RANDOM = new SecureRandom();
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
+    private static final int PAGE = 500;
+
+    /** Rationale: a peer that invents tabs must not keep a client reading. */
+    private static final int PAGES_MAX = 200;
+
+    /** Each tab has two entries, and one of each proof tells whether that is current. */
+    private static final int TABS_IN_PROOF = (LedgerProof.ACCOUNTS_MAX - 1) / 2;
+
+    private final TabPeer peer;
+    private final @Nullable TabSender sender;
+    private final Duration timeout;
+
+    interface Condition {
+        boolean holds() throws IOException;
+    }
+
+    /** Without a sender: it can refresh, and settle as long as that is free. */
+    public Tabs(TabPeer peer) {
+        this(peer, null, TIMEOUT);
+    }
+
+    private Tabs(TabPeer peer, @Nullable TabSender sender, Duration timeout) {
+        this.peer = peer;
+        this.sender = sender;
+        this.timeout = timeout;
+    }
+
+    /** Can also open, give notice, settle when that is not free, and close the tabs of which this is the payee. */
+    public Tabs with(TabSender other) {
+        return new Tabs(peer, other, timeout);
+    }
+
+    /** Waits so long for finality; the default is two minutes. */
+    public Tabs withTimeout(Duration time) {
+        return new Tabs(peer, sender, time);
+    }
+
+    /** A {@link Tab#serial}. */
+    public static long newSerial() {
+        return RANDOM.nextLong() & Amount.MAX_UNITS;
+    }
+
+    /** Reserves units for a payee, with the usual notice, and returns when the tab is final and in the book. */
+    public HeldTab open(ChequeBook book, Address payee, long units, Instant until) throws IOException {
+        TabSender payer = requireSender();
+        return open(
+                book,
+                new Tab(
+                        payer.account(),
+                        payee,
+                        payer.key(),
+                        Amount.of(units),
+                        until.toEpochMilli(),
+                        Tab.NOTICE_MILLIS,
+                        newSerial()));
+    }
+
+    /** The same with any terms. */
+    public HeldTab open(ChequeBook book, Tab terms) throws IOException {
+        Check.argument(book.holds(terms), "the cheque book is of another account");
+        Check.argument(terms.untilMillis() > book.clock.millis(), "the end of the tab has passed");
+        refresh(book);
+        Hash id = requireSender().send().of(Payload.Pledging.of(new PledgeAct.OpenTab(terms)));
+        if (!await(timeout, () -> seen(List.of(terms)).get(0).status().stage() != Tab.Stage.UNKNOWN)) {
+            throw notFinal(id);
+        }
+        refresh(book, List.of(terms));
+        return book.tab(terms.id()).orElseThrow(() -> notFinal(id));
+    }
+
+    /** After the end of a tab, begins the time after which its rest returns; for the payer, or an administrator. */
+    public Hash giveNotice(Tab terms) throws IOException {
+        return requireSender().send().of(Payload.Pledging.of(new PledgeAct.Notice(terms)));
+    }
+
+    /**
+     * The tabs of which an address is payer or payee, newest first, as a peer tells them without a proof.
+     *
+     * @param isOnlyAlive whether to leave out the closed ones
+     */
+    public List<TabAnswer> list(String account, boolean isOnlyAlive) throws IOException {
+        ApiRoute.Target<Void, TabsAnswer> first = PeerRoutes.TABS
+                .at()
+                .with("account", account)
+                .with("alive", isOnlyAlive)
+                .with("count", PAGE);
+        TabsAnswer page = peer.read(first);
+        List<TabAnswer> found = new ArrayList<>(page.tabs());
+        for (int pages = 1; page.next().isPresent() && pages < PAGES_MAX; pages++) {
+            page = peer.read(first.with("before", page.next().get().hex()));
+            found.addAll(page.tabs());
+        }
+        return found;
+    }
+
+    /** Brings a till or a cheque book up to the final state, also an empty or a restored one, and returns its tabs. */
+    public List<HeldTab> refresh(TabStore store) throws IOException {
+        refresh(store, List.of());
+        return store.tabs();
+    }
+
+    /** The trust is older than the list. Rationale: a till refuses the proofs of tabs that are older than its trust. */
+    private Charter refresh(TabStore store, List<Tab> expected) throws IOException {
+        Trust.Proven first = peer.prove(List.of());
+        Charter charter = first.next().charter();
+        Set<Tab> wanted = new LinkedHashSet<>();
+        store.tabs().forEach(tab -> wanted.add(tab.terms()));
+        try {
+            for (TabAnswer tab : list(store.account().text(charter.rules().addressPrefix()), /* isOnlyAlive= */ true)) {
+                Optional.of(tab.terms()).filter(store::holds).ifPresent(wanted::add);
+            }
+            wanted.addAll(expected);
+            store.learn(first, seen(List.copyOf(wanted)));
+            if (store instanceof ChequeBook book) {
+                for (HeldTab tab : book.tabs()) {
+                    if (tab.isUsable(book.clock.millis())) {
+                        book.keep(proof(tab.terms(), charter));
+                    }
+                }
+            }
+        } catch (MalformedException e) {
+            throw new IOException("the peer has sent a damaged tab: " + e.getMessage(), e);
+        }
+        return charter;
+    }
+
+    /** With the steps from the founders on, since the trust of the till is not known. */
+    private TabProof proof(Tab tab, Charter charter) throws IOException, MalformedException {
+        return new TabProof(
+                tab,
+                ProofCodec.decode(peer.read(PeerRoutes.PROOF
+                        .at()
+                        .with(
+                                "electorate",
+                                Trust.inFounders(charter).electorate().hex())
+                        .with(
+                                "accounts",
+                                TabProof.entry(tab).text(charter.rules().addressPrefix())))));
+    }
+
+    List<TabStore.Seen> seen(List<Tab> tabs) throws IOException {
+        List<TabStore.Seen> seen = new ArrayList<>();
+        for (int from = 0; from < tabs.size(); from += TABS_IN_PROOF) {
+            List<Tab> part = tabs.subList(from, Math.min(tabs.size(), from + TABS_IN_PROOF));
+            Map<Address, Account> proven = peer.prove(part.stream()
+                            .flatMap(tab -> Stream.of(TabProof.entry(tab), notice(tab)))
+                            .toList())
+                    .accounts();
+            part.forEach(tab -> seen.add(new TabStore.Seen(
+                    tab,
+                    Tab.Status.of(Objects.requireNonNull(proven.get(TabProof.entry(tab)))
+                            .nonce()),
+                    Objects.requireNonNull(proven.get(notice(tab))).nonce() > 0)));
+        }
+        return seen;
+    }
+
+    private static Address notice(Tab tab) {
+        return EntryKind.PLEDGE_DUE.at(tab.pledge().address(), 0);
+    }
+
+    /** Refreshes a till, settles all its cheques, and waits until that is final. It closes as {@link #settleDue}. */
+    public List<Settlement> settle(Till till) throws IOException {
+        return settle(till, tab -> true);
+    }
+
+    /**
+     * As {@link #settle}, for the tabs that are used up, within three days of their end, or have an old cheque. It
+     * closes those that are used up, and with the payee as its sender those that are over.
+     */
+    public List<Settlement> settleDue(Till till) throws IOException {
+        return settle(till, till::isDue);
+    }
+
+    /** Calls {@link #settleDue} in the background. */
+    public Settler keepSettling(Till till, Duration interval, Settler.Listener listener) {
+        Check.argument(interval.toMillis() > 0, "an interval is positive, not %s", interval);
+        return new Settler(this, till, interval, listener).start();
+    }
+
+    /** Accepts no further cheques of these tabs, settles them, and returns their rests; the payee must be the sender. */
+    public List<Settlement> close(Till till, Collection<Hash> ids) throws IOException {
+        Check.argument(isPayee(till), "only the payee can close a tab before its notice is over");
+        refresh(till);
+        for (Hash id : ids) {
+            till.beginClosing(id);
+        }
+        return settle(till, tab -> false);
+    }
+
+    /** For a payee with several signers: accepts no further cheques of a tab, and returns what closes it. */
+    public Payload closing(Till till, Hash id) throws IOException {
+        HeldTab tab = till.beginClosing(id);
+        return Payload.Pledging.of(SettlementRound.act(tab, peer.read(PeerRoutes.TAB.at(id.hex())), true));
+    }
+
+    private List<Settlement> settle(Till till, Predicate<HeldTab> isDue) throws IOException {
+        SettlementRound round = new SettlementRound(peer, sender, refresh(till, List.of()));
+        for (HeldTab tab : till.tabs()) {
+            if (!tab.isOpen()) {
+                continue;
+            }
+            if (tab.left() == 0 || (isPayee(till) && !tab.isUsable(till.clock.millis()))) {
+                round.send(till.beginClosing(tab.id()), /* closes= */ true);
+            } else if (tab.unsettled() > 0 && isDue.test(tab)) {
+                round.send(tab, /* closes= */ false);
+            }
+        }
+        if (!round.awaited().isEmpty()) {
+            await(timeout, () -> seen(round.awaited()).stream().allMatch(round::isDone));
+            refresh(till);
+        }
+        return round.results(till);
+    }
+
+    private boolean isPayee(Till till) {
+        return sender != null && Address.of(sender.account()).equals(till.account());
+    }
+
+    private TabSender requireSender() {
+        if (sender == null) {
+            throw new IllegalStateException("this needs a wallet: use tabs(wallet)");
+        }
+        return sender;
+    }
+
+    static IOException notFinal(Hash transaction) {
+        return new IOException("transaction " + transaction.hex() + " is not final yet; it may still become so");
+    }
+
+    /** False if the time is over first. */
+    static boolean await(Duration time, Condition condition) throws IOException {
+        long startNanos = System.nanoTime();
+        Backoff backoff = new Backoff(Duration.ofMillis(100), Duration.ofMillis(500));
+        while (!condition.holds()) {
+            if (Duration.ofNanos(System.nanoTime() - startNanos).compareTo(time) >= 0) {
+                return false;
+            }
+            backoff.pause();
+        }
+        return true;
+    }
+}

@@ -1,0 +1,168 @@
+package org.kindling.client.tab;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.kindling.client.tab.ChequeRefused.Reason;
+import org.kindling.protocol.MalformedException;
+import org.kindling.protocol.crypto.Hash;
+import org.kindling.protocol.ledger.Address;
+import org.kindling.protocol.ledger.Cheque;
+import org.kindling.protocol.ledger.Tab;
+import org.kindling.protocol.proof.ProofRefused;
+import org.kindling.protocol.proof.Trust;
+
+/**
+ * Accepts the cheques of one payee without a connection. {@link Tabs} tells it of new tabs, and settles.
+ *
+ * <p>An account has one till: two files would each accept the same cheque.
+ */
+public final class Till extends TabStore {
+    private static final String KIND = "till";
+    private static final long LAST_DAYS_MILLIS = Duration.ofDays(3).toMillis();
+
+    private final Duration noticeMin;
+    private final Duration unsettledMax;
+
+    /**
+     * A purchase that is paid.
+     *
+     * @param tab with this purchase
+     * @param earlier what the cheque also pays: purchases that this till had not seen
+     */
+    public record Sale(HeldTab tab, long amount, long earlier) {}
+
+    private Till(Path file, @Nullable Address payee) throws IOException {
+        super(file, KIND, payee);
+        this.noticeMin = Duration.ofMillis(Tab.NOTICE_MILLIS);
+        this.unsettledMax = Duration.ofDays(1);
+    }
+
+    private Till(Till same, Clock clock, Duration noticeMin, Duration unsettledMax) {
+        super(same, clock);
+        this.noticeMin = noticeMin;
+        this.unsettledMax = unsettledMax;
+    }
+
+    /** Opens the till of an account, and creates its file if that does not exist. */
+    public static Till open(Path file, Address payee) throws IOException {
+        return new Till(file, payee);
+    }
+
+    /** @throws java.nio.file.NoSuchFileException if there is no till yet */
+    public static Till open(Path file) throws IOException {
+        return new Till(file, null);
+    }
+
+    /** The same till, for tabs that leave it at least this time to settle after their end; the default is 7 days. */
+    public Till withNoticeMin(Duration time) {
+        return new Till(this, clock, time, unsettledMax);
+    }
+
+    /** The same till, whose cheques are due at this age; the default is a day. */
+    public Till withUnsettledMax(Duration time) {
+        return new Till(this, clock, noticeMin, time);
+    }
+
+    public Till withClock(Clock other) {
+        return new Till(this, other, noticeMin, unsettledMax);
+    }
+
+    /**
+     * Accepts a cheque of any amount, and returns when it is on disk. Concurrent calls share a sync.
+     *
+     * @throws ChequeRefused with the reason
+     */
+    public Sale accept(Cheque cheque) throws IOException {
+        return accept(cheque, cheque.amount().units());
+    }
+
+    /** As {@link #accept(Cheque, long)}, for the text of a cheque. */
+    public Sale accept(String text, long price) throws IOException {
+        try {
+            return accept(Cheque.parse(text), price);
+        } catch (MalformedException e) {
+            throw new ChequeRefused(Reason.UNREADABLE, e);
+        }
+    }
+
+    /** As {@link #accept(Cheque)}, for exactly this price. */
+    public Sale accept(Cheque cheque, long price) throws IOException {
+        return journal.apply(() -> {
+            HeldTab tab = verified(cheque);
+            requireUsable(tab);
+            requireNotice(tab.terms());
+            long earlier =
+                    cheque.total().units() - tab.total() - cheque.amount().units();
+            if (earlier < 0) {
+                throw ChequeRefused.stale(tab);
+            }
+            ChequeRefused.require(cheque.amount().units() == price, Reason.WRONG_PRICE);
+            long since = tab.unsettled() > 0 ? tab.sinceMillis() : clock.millis();
+            return new Sale(store(tab.with(cheque, cheque.total().units(), since)), price, earlier);
+        });
+    }
+
+    /**
+     * Learns of a tab from its payer. That needs one earlier {@link Tabs#refresh}, which tells the till its validators.
+     *
+     * @throws ChequeRefused with the reason
+     */
+    public HeldTab admit(TabProof proof) throws IOException {
+        Tab terms = proof.tab();
+        ChequeRefused.require(holds(terms), Reason.OTHER_PAYEE);
+        requireNotice(terms);
+        return journal.apply(() -> {
+            Optional<HeldTab> known = find(terms.id());
+            HeldTab tab = known.isPresent() && known.get().status().stage() != Tab.Stage.UNKNOWN
+                    ? known.get()
+                    : proven(known.orElse(HeldTab.of(terms, Tab.Status.of(0))), proof);
+            requireUsable(tab);
+            return store(tab);
+        });
+    }
+
+    /** The trust stays as it is. Rationale: a later one would refuse the older proofs of other payers. */
+    private HeldTab proven(HeldTab tab, TabProof proof) throws IOException {
+        Trust trust = trust().filter(known -> !known.isExpired(clock.millis()))
+                .orElseThrow(() -> new ChequeRefused(Reason.UNPROVEN));
+        try {
+            Tab.Status status = proof.verify(trust);
+            ChequeRefused.require(status.stage() != Tab.Stage.UNKNOWN, Reason.UNPROVEN);
+            return tab.proven(status, /* hasNotice= */ false, tab.sinceMillis());
+        } catch (ProofRefused e) {
+            throw new ChequeRefused(Reason.UNPROVEN, e);
+        }
+    }
+
+    private void requireNotice(Tab terms) throws ChequeRefused {
+        ChequeRefused.require(terms.noticeMillis() >= noticeMin.toMillis(), Reason.SHORT_NOTICE);
+    }
+
+    /** Whether the cheques of a tab should be settled now. */
+    boolean isDue(HeldTab tab) {
+        long now = clock.millis();
+        return tab.left() == 0
+                || !tab.isUsable(now + LAST_DAYS_MILLIS)
+                || now < tab.sinceMillis()
+                || now - tab.sinceMillis() >= unsettledMax.toMillis();
+    }
+
+    /** Accepts no further cheque of a tab, and returns it with the last one. */
+    HeldTab beginClosing(Hash id) throws IOException {
+        return journal.apply(() -> store(known(id).closing()));
+    }
+
+    @Override
+    boolean holds(Tab tab) {
+        return tab.payee().equals(account());
+    }
+
+    @Override
+    long sinceSettlement(HeldTab tab) {
+        return clock.millis();
+    }
+}

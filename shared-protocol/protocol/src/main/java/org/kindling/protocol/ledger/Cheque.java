@@ -2,6 +2,8 @@ package org.kindling.protocol.ledger;
 
 import java.nio.ByteBuffer;
 import java.util.Base64;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.kindling.protocol.Bytes;
 import org.kindling.protocol.Check;
 import org.kindling.protocol.Fault;
@@ -24,6 +26,7 @@ public record Cheque(Hash tab, Amount total, Amount amount, Signature signature)
     /** Its text begins with this; URL-safe Base64 of the encoding follows. */
     public static final String PREFIX = "kindling-cheque:";
 
+    private static final Pattern TEXT = Pattern.compile(PREFIX + "([\\w-]{150})");
     private static final int SIGNED = SIZE - Signature.SIZE;
 
     public Cheque {
@@ -78,16 +81,16 @@ public record Cheque(Hash tab, Amount total, Amount amount, Signature signature)
     }
 
     /**
-     * Reads a {@link #text}; white space counts nowhere.
+     * Finds a {@link #text}, also in a link; white space counts nowhere.
      *
      * @throws MalformedException if it is no cheque, or was cut
      */
     public static Cheque parse(String text) throws MalformedException {
-        String bare = text.replaceAll("\\s", "");
-        if (!bare.matches(PREFIX + "[\\w-]{150}")) {
+        Matcher found = TEXT.matcher(text.replaceAll("\\s", ""));
+        if (!found.find()) {
             throw new MalformedException(
                     Fault.UNREADABLE, "this is no cheque, or it was cut: one has " + PREFIX + " and 150 characters");
         }
-        return decode(Bytes.wrap(Base64.getUrlDecoder().decode(bare.substring(PREFIX.length()))));
+        return decode(Bytes.wrap(Base64.getUrlDecoder().decode(found.group(1))));
     }
 }

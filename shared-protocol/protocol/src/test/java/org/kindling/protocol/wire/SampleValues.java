@@ -20,6 +20,7 @@ import org.kindling.protocol.internal.EntryKind;
 import org.kindling.protocol.ledger.BlockHeader;
 import org.kindling.protocol.ledger.Certificate;
 import org.kindling.protocol.ledger.CertificateCodec;
+import org.kindling.protocol.ledger.Cheque;
 import org.kindling.protocol.ledger.LedgerCodec;
 import org.kindling.protocol.ledger.LedgerReader;
 import org.kindling.protocol.ledger.NetworkSpec;
@@ -29,12 +30,15 @@ import org.kindling.protocol.ledger.Request;
 import org.kindling.protocol.ledger.RuleSamples;
 import org.kindling.protocol.ledger.Seal;
 import org.kindling.protocol.ledger.SecondRulesSamples;
+import org.kindling.protocol.ledger.Tab;
 import org.kindling.protocol.ledger.ThirdRulesSamples;
 import org.kindling.protocol.ledger.Transaction;
 import org.kindling.protocol.ledger.TwoVotes;
 import org.kindling.protocol.membership.KeysCodec;
 import org.kindling.protocol.membership.MembershipSamples;
 import org.kindling.protocol.proof.LedgerProof;
+import org.kindling.protocol.proof.Letter;
+import org.kindling.protocol.proof.PledgeSamples;
 import org.kindling.protocol.proof.ProofCodec;
 import org.kindling.protocol.proof.ProofSamples;
 import org.kindling.protocol.traversal.SignalCodec;
@@ -66,6 +70,7 @@ final class SampleValues {
         ThirdRulesSamples.payloads().forEach((name, one) -> values.add(transaction("transaction-" + name, name, one)));
         values.add(
                 transaction("inherited-books", "a part of a fork under version 3", ThirdRulesSamples.inheritedBooks()));
+        values.addAll(pledges());
         Request order = ThirdRulesSamples.ORDER;
         values.add(new EncodedValue(
                         "request",
@@ -78,6 +83,36 @@ final class SampleValues {
                         EntryKind.REQUEST.at(order.from(), order.id()).bytes().hex())
                 .with("collector", order.collector().publicKey().hex())
                 .with("second-period", Long.toString(order.schedule().beginMillis(1))));
+        return values;
+    }
+
+    private static List<EncodedValue> pledges() {
+        List<EncodedValue> values = new ArrayList<>();
+        PledgeSamples.acts()
+                .forEach(
+                        (word, one) -> values.add(transaction("transaction-pledging-" + word, "the act " + word, one)));
+        Tab tab = PledgeSamples.TAB;
+        values.add(new EncodedValue(
+                        "tab",
+                        "ledger.proto TabMessage: key 1 reserves for key 2, and key 3 signs",
+                        tab.encoded(),
+                        bytes -> Tab.decode(bytes).encoded())
+                .with("id", tab.id().hex())
+                .with("address", tab.pledge().address().bytes().hex())
+                .with("collector", tab.pledge().collector().publicKey().hex()));
+        values.add(new EncodedValue(
+                        "cheque",
+                        "of that tab: 250 more, 750 in all",
+                        PledgeSamples.CHEQUE.encoded().toArray(),
+                        bytes -> Cheque.decode(Bytes.of(bytes)).encoded().toArray())
+                .with("text", PledgeSamples.CHEQUE.text()));
+        values.add(new EncodedValue(
+                        "letter",
+                        "proof.proto LetterMessage, with every field",
+                        PledgeSamples.letter().encoded(),
+                        bytes -> Letter.decode(bytes).encoded())
+                .with("partnership", PledgeSamples.open().pledge().id().hex())
+                .with("introduction", PledgeSamples.introduction().text()));
         return values;
     }
 

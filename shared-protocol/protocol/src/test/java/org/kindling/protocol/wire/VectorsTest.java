@@ -6,9 +6,10 @@ import java.io.IOException;
 import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -19,6 +20,8 @@ import org.kindling.protocol.internal.PayloadKind;
 import org.kindling.protocol.ledger.LedgerReader;
 import org.kindling.protocol.ledger.Payload;
 import org.kindling.protocol.ledger.PayloadV2;
+import org.kindling.protocol.ledger.PledgeAct;
+import org.kindling.protocol.proof.PledgeSamples;
 
 class VectorsTest {
     static List<EncodedValue> values() {
@@ -51,7 +54,7 @@ class VectorsTest {
 
     @Test
     void everyPayloadHasAVector() throws MalformedException {
-        List<PayloadKind> kinds = new ArrayList<>();
+        Set<PayloadKind> kinds = new LinkedHashSet<>();
         for (EncodedValue value : values()) {
             if (value.name().startsWith("transaction-")) {
                 kinds.add(PayloadKind.of(LedgerReader.transaction(bytesIn(value.text()))));
@@ -64,6 +67,15 @@ class VectorsTest {
                 .hasSize(Payload.class.getPermittedSubclasses().length
                         - 1
                         + PayloadV2.class.getPermittedSubclasses().length);
+    }
+
+    @Test
+    void everyActOfAPledgeHasAVector() {
+        assertThat(PledgeSamples.acts().values().stream()
+                        .map(each ->
+                                ((Payload.Pledging) each.body().payload()).act().getClass())
+                        .distinct())
+                .hasSameSizeAs(PledgeAct.Cases.class.getMethods());
     }
 
     private static byte[] bytesIn(String file) {

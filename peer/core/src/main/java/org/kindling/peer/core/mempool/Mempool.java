@@ -23,12 +23,14 @@ import org.kindling.protocol.Fault;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.internal.Feature;
 import org.kindling.protocol.internal.PayloadKind;
+import org.kindling.protocol.internal.Payloads;
 import org.kindling.protocol.ledger.Account;
 import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Block;
 import org.kindling.protocol.ledger.Expiry;
 import org.kindling.protocol.ledger.Height;
 import org.kindling.protocol.ledger.NetworkSpec;
+import org.kindling.protocol.ledger.Payload;
 import org.kindling.protocol.ledger.Transaction;
 import org.kindling.protocol.membership.MembershipRules;
 
@@ -140,9 +142,10 @@ public final class Mempool {
         return isCrowded ? Optional.of(Fault.NONCE_GAP) : Optional.empty();
     }
 
-    /** Whether a waiting transaction of the sender books or answers the same; this one would only leave a gap. */
+    /** Whether a waiting transaction of the sender makes this one void, which would only leave a gap. */
     private Optional<Fault> repetitionFault(WaitingTransaction entry, StateTrie state, Height next) {
-        if (entry.transaction().body().payload().statedPurpose().isEmpty()) {
+        Payload payload = entry.transaction().body().payload();
+        if (payload.statedPurpose().isEmpty() && Payloads.pledgeAct(payload).isEmpty()) {
             return Optional.empty();
         }
         StakesInBlock after = new StakesInBlock(payloads, state, next, Integer.MAX_VALUE);

@@ -17,10 +17,12 @@ import org.kindling.peer.core.chain.StakeChainFixture;
 import org.kindling.peer.core.chain.state.ActiveRules;
 import org.kindling.peer.core.chain.state.StateTransition;
 import org.kindling.peer.core.chain.trie.StateTrie;
+import org.kindling.peer.core.validation.VerifiedTransaction;
 import org.kindling.protocol.Fault;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.KeyPair;
 import org.kindling.protocol.crypto.PublicKey;
+import org.kindling.protocol.crypto.SignatureRule;
 import org.kindling.protocol.ledger.AccountKeys;
 import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Amount;
@@ -69,6 +71,7 @@ final class ClubFixture {
     private final NetworkSpec spec;
     private final StakeChainFixture chain;
     private List<KeyPair> voters = VALIDATORS;
+    private Runnable watcher = () -> {};
     private long slot;
 
     ClubFixture() {
@@ -76,7 +79,11 @@ final class ClubFixture {
     }
 
     ClubFixture(RuleSet rules, int adminsNeeded) {
-        this(spec(rules, adminsNeeded));
+        this("club", rules, adminsNeeded);
+    }
+
+    ClubFixture(String name, RuleSet rules, int adminsNeeded) {
+        this(spec(name, rules, adminsNeeded));
         KeyPair invitation = BlockFixture.key("invitation");
         Grant.Content grant = new Grant.Content(spec.id(), invitation.publicKey(), MemberRole.MEMBER, 3, LAST, "");
         for (KeyPair member : List.of(ANNA, BEN, CLEO)) {
@@ -92,10 +99,10 @@ final class ClubFixture {
         this.chain = new StakeChainFixture(spec, VALIDATORS, REWARDS, 0);
     }
 
-    private static NetworkSpec spec(RuleSet rules, int adminsNeeded) {
+    private static NetworkSpec spec(String name, RuleSet rules, int adminsNeeded) {
         NetworkSpec like = StakeChainFixture.spec(Voting.Stall.WAIT, VALIDATORS);
         return new NetworkSpec(
-                        "club",
+                        name,
                         FOUNDED.atStartOfDay().toInstant(ZoneOffset.UTC).toEpochMilli(),
                         "kd",
                         like.rulesId(),
@@ -175,7 +182,14 @@ final class ClubFixture {
 
     Block grow() {
         slot++;
-        return chain.grow(voters.toArray(KeyPair[]::new));
+        Block block = chain.grow(voters.toArray(KeyPair[]::new));
+        watcher.run();
+        return block;
+    }
+
+    /** Calls this after each further block. */
+    void watch(Runnable afterBlock) {
+        watcher = afterBlock;
     }
 
     /** One block in each of so many slots. */
@@ -248,6 +262,9 @@ final class ClubFixture {
     }
 
     private Optional<Fault> send(Transaction transaction) {
+        if (!VerifiedTransaction.isTrulySigned(transaction, SignatureRule.best())) {
+            return Optional.of(Fault.TRANSACTION_FORGED);
+        }
         StateTransition.Result result =
                 new StateTransition(spec).apply(state(), chain.chain().height().next(), REWARDS, List.of(transaction));
         if (result instanceof StateTransition.Result.Refused refused) {

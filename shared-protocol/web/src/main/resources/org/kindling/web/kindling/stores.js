@@ -1,6 +1,6 @@
 // Durable stores for a till, a cheque book or an exit, which several processes or tabs of a browser can share.
 import {hex, random} from './bytes.js';
-import {KindlingError} from './errors.js';
+import {KindlingError, check} from './errors.js';
 
 /**
  * @template T plain JSON
@@ -82,9 +82,12 @@ export function fileStore(fs, directory) {
   function latest() {
     for (;;) {
       const version = Math.max(0, ...names().flatMap(file => (VERSION.test(file) ? parseInt(file) : [])));
+      const path = `${directory}/${version}.json`;
       try {
-        return {version, text: version ? String(fs.readFileSync(`${directory}/${version}.json`, 'utf8')) : '[]'};
+        const text = version ? String(fs.readFileSync(path, 'utf8')) : '[]';
+        return {version, text, all: JSON.parse(text)};
       } catch (error) {
+        check(!(error instanceof SyntaxError), 'cannot-store', `${path} is damaged. Restore it from a backup.`);
         rethrowUnless(error, 'ENOENT');
       }
     }
@@ -99,8 +102,8 @@ export function fileStore(fs, directory) {
     const draft = hex(random(8)) + DRAFT;
     const handle = fs.openSync(`${directory}/${draft}`, 'wx', 0o600);
     try {
-      const {version, text} = latest();
-      const changed = JSON.stringify(change(JSON.parse(text)));
+      const {version, text, all} = latest();
+      const changed = JSON.stringify(change(all));
       if (changed === text) return true;
       fs.writeFileSync(handle, changed);
       fs.fsyncSync(handle);
@@ -123,7 +126,7 @@ export function fileStore(fs, directory) {
 
   if (fs.mkdirSync(directory, {recursive: true, mode: 0o700})) syncDirectory(`${directory}/..`);
   return {
-    read: () => JSON.parse(latest().text),
+    read: () => latest().all,
     async update(change) {
       while (!attempt(change));
     }

@@ -1,0 +1,134 @@
+import assert from 'node:assert/strict';
+import {test} from 'node:test';
+import {Client, addressOf, addressText, encode, entries, fromHex, hex, movements, pledges} from 'kindling-client';
+import {Exit, childState, endPartner, foreignRecipient, listPartners, payPartner} from 'kindling-client/partners';
+import {concat, tagged, utf8} from '../../main/resources/org/kindling/web/kindling/bytes.js';
+import {isSigned} from '../../main/resources/org/kindling/web/kindling/keys.js';
+import {wordsOf} from '../../main/resources/org/kindling/web/kindling/state.js';
+import {Ledger, textOf} from '../support/ledger.js';
+import {refusal} from '../support/network.js';
+import {ANNA, BEN, Club, DAY, memoryStore} from '../support/pledges.js';
+
+const BEN_ABROAD = addressText('ch', addressOf(BEN.publicKey));
+
+/** Lists a member, and returns the entries that show it. */
+function enlist(ledger, {publicKey}, name, role = 1) {
+  const line = concat([publicKey, utf8(name)]);
+  const words = wordsOf(word => entries.listing(addressOf(publicKey), word), line.length);
+  words.forEach((entry, i) =>
+    ledger.entries.set(hex(entry), i ? parseInt(hex(line.slice(6 * i - 6, 6 * i)), 16) : line.length)
+  );
+  ledger.entries.set(hex(entries.role(publicKey)), role);
+  ledger.append();
+  return [...words, entries.role(publicKey)];
+}
+
+/** A club that has sent 300 units to the ledger `chess`, and received 50. With a silence, that is its parent. */
+function partnered(context, silenceMillis = 0) {
+  const club = new Club(context);
+  const other = new Ledger();
+  const [first, second] = [other, club.ledger].map(ledger => fromHex(ledger.saved([]).fingerprint));
+  const terms = {first, second, limit: 1_000, noticeMillis: 14 * DAY, silenceMillis};
+  const id = pledges.partnershipId(terms);
+  const address = pledges.pledgeAddress(id);
+  club.ledger.entries
+    .set(hex(entries.partner(address)), 50 * 8 + 2)
+    .set(hex(entries.partnerTotals(address, 0)), 300)
+    .set(hex(entries.partnerTotals(address, 1)), 200)
+    .set(hex(entries.partnerName(address, tagged('pledge', [6], utf8('chess')))), 1);
+  club.produce();
+  const listed = {name: 'chess', network: 'Chess', addressPrefix: 'ch', termsHex: hex(encode('Partnership', terms))};
+  club.routes['/v1/partners'] = () => ({partners: [listed]});
+  const showMember = (ledger, name, role) => {
+    const proof = encode('Proof', {...ledger.proof(enlist(ledger, BEN, name, role), []), charter: ledger.charter});
+    club.routes[`/v1/partners/${id}/member`] = () => ({key: hex(BEN.publicKey), proofHex: hex(proof)});
+  };
+  return {club, client: club.client(ANNA), other, id, terms, listed, showMember};
+}
+
+test('the terms, the name and the totals of a partnership are proven', async context => {
+  const {client, terms, listed} = partnered(context);
+  const [{relation, state, owed, underWay, sendable}] = await listPartners(client);
+  assert.deepEqual([relation, state, owed, underWay, sendable], ['partner', 'open', 150, 100, 750]);
+
+  listed.name = 'choir';
+  await assert.rejects(listPartners(client), {code: 'forged'});
+  listed.termsHex = hex(encode('Partnership', {...terms, first: new Uint8Array(32)}));
+  assert.deepEqual(await listPartners(client), []);
+});
+
+test('a payment goes to the member that the other ledger has under that name', async context => {
+  const {club, client, other, id, showMember} = partnered(context);
+  enlist(club.ledger, ANNA, 'Anna');
+  showMember(other, 'Bén');
+  const recipient = await foreignRecipient(client, await listPartners(client), ' ben@Chess');
+  const payload = await payPartner(client, recipient, 750, {reference: 'Board'});
+
+  const [{to, amount, purpose, foreign}] = movements({sender: ANNA.publicKey, ...payload});
+  assert.deepEqual([to, amount, purpose.reference], [pledges.pledgeAddress(id), 750, 'Board']);
+  assert.deepEqual(foreign, {address: addressOf(BEN.publicKey), name: 'Bén'});
+  assert.equal(payload.pledging.act.send.payment.payerName, 'Anna');
+  await assert.rejects(payPartner(client, recipient, 751), {code: 'partner-limit', values: {sendable: 750}});
+});
+
+test('another name, a former member, an old proof and a proof of another ledger are refused', async context => {
+  const {club, client, other, showMember} = partnered(context);
+  const partners = await listPartners(client);
+  for (const [ledger, name, role, code] of [
+    [other, 'Bea', 1, 'forged'],
+    [other, 'Ben', 4, 'forged'],
+    [club.ledger, 'Ben', 1, 'other-network'],
+    [other, 'Ben', 1, 'stale']
+  ]) {
+    showMember(ledger, name, role);
+    if (code === 'stale') club.pass(8 * DAY);
+    await assert.rejects(foreignRecipient(client, partners, 'Ben@chess'), {code});
+  }
+});
+
+test('an address needs no peer, and a text for this ledger is left alone', async context => {
+  const {club, client} = partnered(context);
+  const partners = await listPartners(client);
+  const meant = async text => (await foreignRecipient(client, partners, text))?.address;
+  club.isOffline = true;
+
+  assert.deepEqual(
+    await Promise.all([BEN_ABROAD, `${BEN_ABROAD}@chess`, textOf(BEN), 'Ben', 'ch1'].map(meant)),
+    [BEN_ABROAD, BEN_ABROAD, undefined, undefined, undefined]
+  );
+  await assert.rejects(meant('Ben@choir'), {code: 'unknown-partner'});
+  await assert.rejects(meant(`${BEN_ABROAD}x`), {code: 'bad-address'});
+});
+
+test('the end of a partnership is sent by the key itself, for whatever account it signs', async context => {
+  const {club} = partnered(context);
+  const client = new Client(club.client().save(), {key: ANNA, account: BEN.publicKey});
+
+  await client.send(endPartner((await listPartners(client))[0]));
+
+  const [body] = club.waiting.values();
+  assert.deepEqual([pledges.actOf(body), body.sender, body.pledging.free], ['end', ANNA.publicKey, 1]);
+});
+
+test('in a child without validators, a choice is signed, kept, and posted until a peer takes it', async context => {
+  const {club, client, id} = partnered(context, 30 * DAY);
+  club.ledger.entries.set(hex(entries.child()), 1);
+  club.produce();
+  club.pass(45 * DAY);
+  assert.deepEqual(await childState(client), {isChild: true, hasEnded: false, isStale: true});
+  await assert.rejects(client.account(textOf(ANNA)), {code: 'stale'});
+  const store = memoryStore();
+  await new Exit(client, ANNA, store).choose(BEN_ABROAD);
+
+  const exit = new Exit(client, ANNA, store);
+  club.routes['/v1/exit-choices'] = () => refusal('busy', 503);
+  await assert.rejects(exit.flush(), {code: 'busy'});
+  assert.equal((await exit.choice()).isPosted, false);
+  let posted;
+  club.routes['/v1/exit-choices'] = (url, body) => (url.host === 'two.test' ? (posted = body) : refusal('busy', 503));
+  await exit.flush();
+
+  const digest = tagged('pledge', [5], fromHex(id), ANNA.publicKey, addressOf(BEN.publicKey));
+  assert.ok(await isSigned(ANNA.publicKey, digest, fromHex(posted.approvals[0].signatureHex)));
+  assert.deepEqual([posted.payee, (await exit.choice()).isPosted], [BEN_ABROAD, true]);
+});

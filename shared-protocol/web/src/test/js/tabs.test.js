@@ -1,0 +1,272 @@
+import assert from 'node:assert/strict';
+import {test} from 'node:test';
+import {Client, KindlingError, Outbox, addressOf, encode, entries, fromHex, hex, isOpen, pledges} from 'kindling-client';
+import {ChequeBook, chequeText, findTab, listTabs, openTab, parseCheque, tabState} from 'kindling-client/tabs';
+import {Till} from 'kindling-client/till';
+import {bigEndian, tagged} from '../../main/resources/org/kindling/web/kindling/bytes.js';
+import {seeded, seeds, textOf} from '../support/ledger.js';
+import {ANNA, BAR, BEN, Club, DAY, memoryStore} from '../support/pledges.js';
+
+/** A payer and a till that both know a tab. */
+async function atTheBar(context, options) {
+  const club = new Club(context);
+  const id = club.openTab();
+  const store = memoryStore();
+  const book = new ChequeBook(club.client(ANNA), ANNA, memoryStore());
+  const till = new Till(club.client(BAR), store, options);
+  await book.refresh();
+  await till.sync();
+  return {club, id, book, till, store};
+}
+
+/** A cheque that no cheque book would write. */
+function written(tab, total, amount, signer = ANNA) {
+  const digest = tagged('pledge', [2], fromHex(tab), bigEndian(total, 8), bigEndian(amount, 8));
+  return chequeText({tab, total, amount, signature: signer.sign(digest)});
+}
+
+test('a till without a connection accepts cheques, and settles them all with one free claim', async context => {
+  const {club, id, book, till} = await atTheBar(context);
+  club.isOffline = true;
+  for (const price of [250, 100, 30]) assert.equal((await till.accept(await book.pay(id, price), price)).amount, price);
+  club.isOffline = false;
+
+  await till.sync();
+  assert.deepEqual(club.claims(), []);
+  club.produce({millis: DAY});
+  await till.sync();
+  await till.sync();
+  assert.deepEqual(club.claims(), [{paid: 0, total: 380, closes: false, isFree: true}]);
+
+  club.setTab(id, 380);
+  const [[{unsettled, left}], [payers]] = [await till.sync(), await book.refresh()];
+  assert.deepEqual([unsettled, left, payers.left, club.claims()], [0, 620, 620, []]);
+});
+
+test('replayed, altered, overdrawn and foreign cheques are refused, and change nothing', async context => {
+  const {id, book, till} = await atTheBar(context);
+  const [first, second] = [await book.pay(id, 100), await book.pay(id, 50)];
+  assert.equal((await till.accept(second)).unseen, 100);
+  const before = await till.tabs();
+
+  for (const [text, refusal] of [
+    [second, {code: 'cheque-used', latest: second}],
+    [first, {code: 'stale-cheque', latest: second}],
+    [written(id, 200, 100), {code: 'stale-cheque'}],
+    [chequeText({...parseCheque(second), total: 200}), {code: 'forged-cheque'}],
+    [written(id, 200, 50, BEN), {code: 'forged-cheque'}],
+    [written(id, 1_001, 50), {code: 'tab-overdrawn'}],
+    [written(id, 151, 1), {code: 'wrong-price', values: {amount: 1, price: 50}}],
+    [written('ab'.repeat(32), 50, 50), {code: 'unknown-tab'}],
+    [written(id, 50, 51), {code: 'bad-cheque'}],
+    [second.slice(0, -1), {code: 'bad-cheque'}]
+  ]) {
+    await assert.rejects(till.accept(text, 50), refusal);
+  }
+  assert.deepEqual(await till.tabs(), before);
+  await assert.rejects(book.pay(id, 851), {code: 'tab-overdrawn', values: {left: 850}});
+});
+
+test('two tills on one store accept a cheque once, and two payments at once get different totals', async context => {
+  const {club, id, book, till, store} = await atTheBar(context);
+  const cheques = await Promise.all([book.pay(id, 10), book.pay(id, 10)]);
+  assert.deepEqual(cheques.map(text => parseCheque(text).total).sort(), [10, 20]);
+
+  const both = await Promise.allSettled([till, new Till(club.client(BAR), store)].map(one => one.accept(cheques[0])));
+  assert.deepEqual(both.map(each => each.reason?.code ?? 'accepted').sort(), ['accepted', 'cheque-used']);
+});
+
+test('a till confirms nothing that it could not store', async context => {
+  const {id, book, till, store} = await atTheBar(context);
+  const cheque = await book.pay(id, 10);
+  const {update} = store;
+  store.update = async change => {
+    const all = await store.read();
+    if (JSON.stringify(change(all)) !== JSON.stringify(all)) throw new Error('disk full');
+  };
+  await assert.rejects(till.accept(cheque), /disk full/);
+
+  store.update = update;
+  assert.equal((await till.accept(cheque)).total, 10);
+});
+
+test('a restored payer continues from the cheque that the till hands back, if it is its own', async context => {
+  const {club, id, book, till} = await atTheBar(context);
+  await till.accept(await book.pay(id, 300));
+  const restored = new ChequeBook(club.client(ANNA), ANNA, memoryStore());
+  await restored.refresh();
+
+  const {code, latest} = await till.accept(await restored.pay(id, 500)).catch(error => error);
+  assert.equal(code, 'stale-cheque');
+  await assert.rejects(restored.resume(written(id, 900, 1, BAR)), {code: 'forged-cheque'});
+  await restored.resume(latest);
+  const {total, unseen} = await till.accept(await restored.pay(id, 500));
+  assert.deepEqual([total, unseen], [800, 0]);
+});
+
+test('a restored till refuses what is settled, and gets the rest with the next cheque', async context => {
+  const {club, id, book} = await atTheBar(context);
+  const settled = await book.pay(id, 100);
+  club.setTab(id, 100);
+  await book.pay(id, 40);
+  const restored = new Till(club.client(BAR), memoryStore());
+  await restored.sync();
+
+  await assert.rejects(restored.accept(settled), {code: 'stale-cheque', latest: undefined});
+  const {unseen, tab} = await restored.accept(await book.pay(id, 5));
+  assert.deepEqual([unseen, tab.unsettled], [40, 45]);
+});
+
+test('a cheque that is taken back costs nothing, and does no harm if the till has seen it', async context => {
+  const {id, book, till} = await atTheBar(context);
+  const unseen = await book.pay(id, 70);
+  assert.deepEqual([await book.takeBack(unseen), await book.takeBack(unseen)], [true, false]);
+  const seen = await book.pay(id, 20);
+  assert.equal((await till.accept(seen)).total, 20);
+
+  await book.takeBack(seen);
+  await assert.rejects(till.accept(await book.pay(id, 30)), {code: 'stale-cheque', latest: seen});
+});
+
+test('a till learns a tab from its payer without a connection, but no false or closed one', async context => {
+  const {club, book, till} = await atTheBar(context);
+  const ids = [{}, {payee: addressOf(BEN.publicKey)}, {noticeMillis: DAY}].map(changes => club.openTab(changes));
+  const tabs = await book.refresh();
+  const [proof, ofBen, hasty] = ids.map(id => tabs.find(tab => tab.id === id).proof);
+  club.isOffline = true;
+
+  await assert.rejects(till.learn(ofBen), {code: 'other-payee'});
+  await assert.rejects(till.learn(hasty), {code: 'short-notice'});
+  const trust = {electorate: 'ab'.repeat(32), weights: {[hex(BEN.publicKey)]: 1}, slot: 0};
+  const stranger = new Client({...club.client().save(), trust}, {key: BAR});
+  await assert.rejects(new Till(stranger, memoryStore()).learn(proof), {code: 'untrusted'});
+  await till.learn(proof);
+  await till.accept(await book.pay(ids[0], 10));
+  assert.equal((await till.learn(proof)).total, 10);
+
+  club.isOffline = false;
+  club.setTab(ids[0], 10, true);
+  assert.equal((await till.sync()).length, 2);
+  await assert.rejects(till.learn(proof), KindlingError);
+  await assert.rejects(till.accept(await book.pay(ids[0], 10)), {code: 'tab-closed'});
+});
+
+test('a damaged cheque or proof of a tab is refused, or means the same', async context => {
+  const {club, id, book} = await atTheBar(context);
+  const [[{proof}], cheque] = [await book.tabs(), await book.pay(id, 10)];
+  const client = club.client(BAR);
+  for (const seed of seeds(150)) {
+    const random = seeded(seed);
+    const damaged = text => {
+      const characters = [...text];
+      const inserted = Array.from({length: random(3)}, () => 'Az9_-= é'[random(8)]);
+      characters.splice(random(text.length), random(3), ...inserted);
+      return characters.join('');
+    };
+    const till = new Till(client, memoryStore());
+    const refused = error => assert.ok(error instanceof KindlingError, `seed ${seed}: ${error.stack}`);
+    await till.learn(damaged(proof)).then(tab => assert.equal(tab.id, id, `seed ${seed}`), refused);
+    await till.learn(proof);
+    await till.accept(damaged(cheque)).then(({tab}) => assert.equal(tab.cheque, cheque, `seed ${seed}`), refused);
+  }
+});
+
+test('a cheque is read as it is written, whatever its amounts and its line breaks', () => {
+  for (const random of seeds(200).map(seeded)) {
+    const total = 1 + random(2 ** 25) * random(2 ** 25);
+    const bytes = length => Uint8Array.from({length}, () => random(256));
+    const cheque = {tab: hex(bytes(32)), total, amount: 1 + random(Math.min(total, 2 ** 32)), signature: bytes(64)};
+    assert.deepEqual(parseCheque(chequeText(cheque).replace(RegExp(`.{${1 + random(80)}}`, 'g'), '$&\r\n ')), cheque);
+  }
+});
+
+test('a peer can neither invent a tab nor pass off that of others', async context => {
+  const {club, id} = await atTheBar(context);
+  club.openTab({payer: BEN.publicKey});
+  club.tabs.push({...club.tabs[0], amount: 9_000});
+  club.routes[`/v1/tabs/${id}`] = () => ({termsHex: hex(encode('Tab', club.tabs[1]))});
+
+  const listed = await listTabs(club.client(ANNA), textOf(ANNA), {alive: false});
+  assert.deepEqual(listed.map(tab => [tab.id, tabState(tab)]), [[id, 'open']]);
+  await assert.rejects(findTab(club.client(ANNA), id), {code: 'forged'});
+});
+
+test('a tab that is used up is closed for free at once', async context => {
+  const {club, id, book, till} = await atTheBar(context);
+  await till.accept(await book.pay(id, 1_000));
+  await till.sync();
+  assert.deepEqual(club.claims(), [{paid: 0, total: 1_000, closes: true, isFree: true}]);
+});
+
+test('the last days settle at once, and the end closes, also if the peer hides the tab', async context => {
+  const {club, id, book, till} = await atTheBar(context);
+  club.tabs = [];
+  club.produce({millis: 27 * DAY});
+  await till.accept(await book.pay(id, 10));
+  const late = await book.pay(id, 10);
+  await till.sync();
+  assert.deepEqual(club.claims(), [{paid: 0, total: 10, closes: false, isFree: true}]);
+
+  club.pass(3 * DAY);
+  club.setTab(id, 10);
+  await assert.rejects(till.accept(late), {code: 'tab-over'});
+  await assert.rejects(book.pay(id, 10), {code: 'tab-over'});
+  await till.sync();
+  await till.sync();
+  assert.deepEqual(club.claims(), [{paid: 10, total: 0, closes: true, isFree: false}]);
+});
+
+test('a till that closes accepts nothing more, and settles before it returns the rest', async context => {
+  const sent = [];
+  const {club, id, book, till} = await atTheBar(context, {send: payload => sent.push(payload.pledging.act.settle)});
+  await till.accept(await book.pay(id, 10));
+  await till.close(id);
+  await assert.rejects(till.accept(await book.pay(id, 10)), {code: 'tab-closed'});
+
+  await till.sync();
+  assert.deepEqual([club.claims().length, sent], [1, []]);
+  club.setTab(id, 10);
+  await till.sync();
+  assert.deepEqual(sent.map(({paid, closes}) => [paid, closes]), [[10, 1]]);
+});
+
+test('a notice is seen, with the pauses of the ledger', async context => {
+  const {club, id, till} = await atTheBar(context);
+  club.ledger.entries.set(hex(entries.pledgeDue(pledges.pledgeAddress(id))), 5_000).set(hex(entries.paused()), 70);
+  club.produce();
+  const [tab] = await till.sync();
+  assert.deepEqual([tabState(tab), tab.noticeEndsMillis], ['notice', 5_070]);
+});
+
+for (const trouble of ['refused', 'never final']) {
+  test(`a free claim that is ${trouble} is sent as a transaction of the payee, once`, async context => {
+    const {club, id, book, till} = await atTheBar(context);
+    await till.accept(await book.pay(id, 10));
+    club.faultOfBody = body => (trouble === 'refused' && body.pledging.free ? 'free-claims-used-up' : undefined);
+    club.routes[`/v1/accounts/${textOf(BAR)}`] = () => ({nextNonce: club.waiting.size});
+    await till.sync({all: true});
+    if (trouble === 'never final') {
+      club.pass(600_000);
+      club.ledger.append();
+    }
+
+    await till.sync();
+    await till.sync();
+    const signed = club.claims().filter(claim => !claim.isFree);
+    assert.deepEqual(signed, [{paid: 0, total: 10, closes: false, isFree: false}]);
+  });
+}
+
+test('an outbox opens a tab once, although an answer is lost', async context => {
+  const club = new Club(context);
+  let stored = [];
+  const outbox = new Outbox(club.client(ANNA), ANNA, {read: () => stored, write: next => (stored = next)});
+  const terms = {payer: ANNA.publicKey, payee: addressOf(BAR.publicKey), amount: 5, untilMillis: Date.now() + DAY};
+  outbox.add(openTab(terms));
+  club.faultOf = url => (url.pathname === '/v1/txs' ? 'lost-answer' : undefined);
+  await assert.rejects(outbox.flush(), {code: 'unreachable'});
+  club.faultOf = () => undefined;
+
+  for (let round = 0; round < 3; round++) await outbox.flush().then(() => club.produce());
+  assert.deepEqual([stored.filter(isOpen), club.ledger.final.map(({body}) => pledges.actOf(body))], [[], ['openTab']]);
+});

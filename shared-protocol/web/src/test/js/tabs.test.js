@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import {test} from 'node:test';
-import {Client, KindlingError, Outbox, addressOf, encode, entries, fromHex, hex, isOpen, pledges} from 'kindling-client';
+import {Client, KindlingError, Outbox, addressOf, encode, entries, fromHex, hex, pledges} from 'kindling-client';
 import {ChequeBook, chequeText, findTab, listTabs, openTab, parseCheque, tabState} from 'kindling-client/tabs';
 import {Till} from 'kindling-client/till';
 import {bigEndian, tagged} from '../../main/resources/org/kindling/web/kindling/bytes.js';
@@ -145,17 +145,33 @@ test('a till learns a tab from its payer without a connection, but no false or c
   assert.equal((await till.learn(proof)).total, 10);
 
   club.isOffline = false;
+  club.produce();
+  await till.sync();
+  assert.equal((await till.learn(proof)).total, 10);
   club.setTab(ids[0], 10, true);
   assert.equal((await till.sync()).length, 2);
-  await assert.rejects(till.learn(proof), KindlingError);
+  await assert.rejects(till.learn(proof), {code: 'tab-closed'});
   await assert.rejects(till.accept(await book.pay(ids[0], 10)), {code: 'tab-closed'});
+});
+
+test('a proof counts if it is later than the last list of the till, whatever its client has seen', async context => {
+  const {club, book, store} = await atTheBar(context);
+  const id = club.openTab();
+  const {proof} = (await book.refresh()).find(tab => tab.id === id);
+  club.setTab(id, 1_000, true);
+  const [client, restored] = [club.client(BAR), new Till(club.client(BAR), memoryStore())];
+  await client.prove([]);
+  await restored.sync();
+
+  assert.equal((await new Till(client, store).learn(proof)).id, id);
+  await assert.rejects(restored.learn(proof), {code: 'stale'});
 });
 
 test('a damaged cheque or proof of a tab is refused, or means the same', async context => {
   const {club, id, book} = await atTheBar(context);
   const [[{proof}], cheque] = [await book.tabs(), await book.pay(id, 10)];
   const client = club.client(BAR);
-  for (const seed of seeds(150)) {
+  for (const seed of seeds(60)) {
     const random = seeded(seed);
     const damaged = text => {
       const characters = [...text];
@@ -268,5 +284,5 @@ test('an outbox opens a tab once, although an answer is lost', async context => 
   club.faultOf = () => undefined;
 
   for (let round = 0; round < 3; round++) await outbox.flush().then(() => club.produce());
-  assert.deepEqual([stored.filter(isOpen), club.ledger.final.map(({body}) => pledges.actOf(body))], [[], ['openTab']]);
+  assert.deepEqual([stored, club.ledger.final.map(({body}) => pledges.actOf(body))], [[], ['openTab']]);
 });

@@ -1,6 +1,10 @@
 // A program that uses the packed package; .ci/package compiles, bundles and runs it.
 import {Client, Key, KindlingError, Outbox, hex, keyOfWords, newWords, parseAmount, signedAsync} from 'kindling-client';
 import {decode, encode, files} from 'kindling-client';
+import {Exit, foreignRecipient, listPartners, payPartner} from 'kindling-client/partners';
+import {browserStore} from 'kindling-client/stores';
+import {ChequeBook, parseCheque} from 'kindling-client/tabs';
+import {Till, type TillTab} from 'kindling-client/till';
 import type {Entry, Message, ProvenFile, ProvenTransaction, Saved, Store, Unit} from 'kindling-client';
 
 /** Only compiled. */
@@ -20,6 +24,18 @@ export async function shop(saved: Saved, key: Key, store: Store, body: Message):
   // @ts-expect-error An amount is a number.
   await client.pay('address', '25.50');
   return store.read();
+}
+
+/** Only compiled. */
+export async function bar(client: Client, key: Key): Promise<TillTab[]> {
+  const [book, till] = [new ChequeBook(client, key, browserStore('book')), new Till(client, browserStore('till'))];
+  const [{id, left}] = await book.refresh();
+  const cheque: string = await book.pay(id, left);
+  (await till.accept(cheque, parseCheque(cheque).amount)).unseen satisfies number;
+  const anna = await foreignRecipient(client, await listPartners(client), 'Anna@chess');
+  if (anna) await client.send(await payPartner(client, anna, 100, {reference: 'Board'}));
+  await new Exit(client, key, browserStore('exit')).flush();
+  return till.sync({all: true});
 }
 
 async function main() {

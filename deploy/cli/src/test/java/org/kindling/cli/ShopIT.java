@@ -27,7 +27,7 @@ import org.kindling.protocol.ledger.Transaction;
 import org.kindling.protocol.proof.WalletLink;
 import org.kindling.tracker.Patience;
 
-/** The shop of docs/javascript.md, run by Node. Needs {@code npm install} in shared-protocol/web. */
+/** The programs of docs/javascript.md, run by Node. Needs {@code npm install} in shared-protocol/web. */
 @Tag("ui")
 final class ShopIT {
     private static final Path ROOT = Path.of("..", "..").toAbsolutePath().normalize();
@@ -59,14 +59,14 @@ final class ShopIT {
             install();
             List<String> paid = new ArrayList<>();
 
-            shop = start(words, link);
+            shop = start("shop", words, link);
             for (int round = 0; round < ROUNDS; round++) {
                 int before = paid.size();
                 pay(club, wallet.address(), paid);
                 Patience.until("the shop is at work", () -> booked().size() > before);
                 if (round < 3) {
                     killShop();
-                    shop = start(words, link);
+                    shop = start("shop", words, link);
                 } else if (round == 3) {
                     club.peer("second").kill();
                 }
@@ -77,22 +77,73 @@ final class ShopIT {
         }
     }
 
+    @Test
+    void chargesEachRequestOnceAcrossAKillAndALostChequeBook() throws Exception {
+        try (TestNetwork club = Networks.forWallets(directory, "127.0.0.1")) {
+            String kiosk = member(club, "Kiosk");
+            String anna = member(club, "Anna");
+            String link = club.me().run("wallet link").ok().out();
+            Treasurer.pay(club, "Anna=10", "Deposit");
+            Address payee = Wallet.open(directory.resolve("Kiosk.wallet")).address();
+            String address = payee.text(club.spec().addressPrefix());
+            install();
+
+            for (int round = 0; round < 2; round++) {
+                shop = start("kiosk", kiosk, link);
+                Patience.until("the kiosk listens", () -> log("kiosk").contains("\n"));
+                String url = log("kiosk").lines().findFirst().orElseThrow();
+                start("customer", anna, link, address, url).waitFor();
+                assertThat(log("customer")).isEqualTo("Sunny, 21 degrees\n");
+                killShop();
+                Files.move(directory.resolve("cheques"), directory.resolve("lost-" + round));
+            }
+
+            Files.writeString(
+                    directory.resolve("settle.mjs"),
+                    Files.readString(directory.resolve("kiosk.mjs")).replace("sync()", "sync({all: true})"));
+            shop = start("settle", kiosk, link);
+            PeerClient peer = PeerClient.of(Path.of(club.path("me")));
+            Patience.until(
+                    "both requests are settled", () -> peer.account(payee).balance() == 4);
+        }
+    }
+
+    /** Returns its words. */
+    private String member(TestNetwork club, String name) throws Exception {
+        String words = club.run("wallet new ~/%s.wallet --words --json", name)
+                .json()
+                .path("words")
+                .asText();
+        WalletLink link = WalletLink.parse(Treasurer.invitation(club, name, "member"));
+        VerifiedClient.connect(link, Wallet.open(directory.resolve(name + ".wallet")))
+                .join();
+        club.awaitRole(name + ".wallet", "member");
+        return words;
+    }
+
+    private String log(String program) throws IOException {
+        return Files.readString(directory.resolve(program + ".log"));
+    }
+
     private void install() throws IOException {
         String page = Files.readString(ROOT.resolve("docs/javascript.md"));
-        int from = page.indexOf("// shop.mjs");
-        Files.writeString(directory.resolve("shop.mjs"), page.substring(from, page.indexOf("```", from)));
+        for (String program : List.of("shop.mjs", "kiosk.mjs", "customer.mjs")) {
+            int from = page.indexOf("// " + program);
+            Files.writeString(directory.resolve(program), page.substring(from, page.indexOf("```", from)));
+        }
         Files.createSymbolicLink(
                 Files.createDirectory(directory.resolve("node_modules")).resolve("kindling-client"),
                 ROOT.resolve("shared-protocol/web"));
         Files.createFile(directory.resolve("book.jsonl"));
     }
 
-    private Process start(String words, String link) throws IOException {
-        ProcessBuilder node = new ProcessBuilder("node", "shop.mjs")
+    private Process start(String program, String words, String link, String... arguments) throws IOException {
+        ProcessBuilder node = new ProcessBuilder("node", program + ".mjs")
                 .directory(directory.toFile())
                 .redirectErrorStream(true)
-                .redirectOutput(directory.resolve("shop.log").toFile());
-        node.environment().putAll(Map.of("WORDS", words, "LINK", link));
+                .redirectOutput(directory.resolve(program + ".log").toFile());
+        node.command().addAll(List.of(arguments));
+        node.environment().putAll(Map.of("WORDS", words, "LINK", link, "PORT", "0"));
         return node.start();
     }
 
@@ -114,9 +165,7 @@ final class ShopIT {
     }
 
     private List<String> booked() throws IOException {
-        assertThat(shop.isAlive())
-                .as(Files.readString(directory.resolve("shop.log")))
-                .isTrue();
+        assertThat(shop.isAlive()).as(log("shop")).isTrue();
         return Pattern.compile("\"id\":\"(\\w{64})\".*\\n")
                 .matcher(Files.readString(directory.resolve("book.jsonl")))
                 .results()

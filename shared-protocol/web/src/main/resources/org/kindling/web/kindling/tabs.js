@@ -152,10 +152,6 @@ export async function findTab(client, id) {
   return (await proveTabs(client, [terms]))[0];
 }
 
-/** @type {(client: Client, bytes: Uint8Array) => Promise<Proven>} */
-const verified = (client, bytes) =>
-  verifyProof(bytes, client.fingerprint, {charter: client.charter, trust: client.save().trust});
-
 /**
  * The text that shows a tab to a till which has not been online since it was opened.
  * @type {(client: Client, tab: Tab) => Promise<string>}
@@ -172,14 +168,20 @@ export function tabProof(client, tab) {
   });
 }
 
-/** Verifies a {@link tabProof}, without a connection. @type {(client: Client, text: string) => Promise<Tab>} */
-export async function readTabProof(client, text) {
+/**
+ * Verifies a {@link tabProof}, without a connection. A tab that is known needs none, so its proof may be old.
+ * @type {(client: Client, text: string, known?: Tab[], trust?: import('./validators.js').Trust) => Promise<Tab>}
+ */
+export async function readTabProof(client, text, known = [], trust = client.save().trust) {
   const value = /^kindling-tab:([\w-]{4,})$/.exec(text.replace(/\s/g, ''))?.[1];
   check(value, 'bad-tab', 'This is no proof of a tab: one begins with kindling-tab:.');
   try {
     const bytes = fromBase64(value);
     const end = 2 + bytes[0] * 256 + bytes[1];
-    return tabIn(client, decode('Tab', bytes.slice(2, end)), await verified(client, bytes.slice(end)));
+    const terms = decode('Tab', bytes.slice(2, end));
+    const id = tabId(terms);
+    const verify = () => verifyProof(bytes.slice(end), client.fingerprint, {charter: client.charter, trust});
+    return known.find(tab => tab.id === id) ?? tabIn(client, terms, await verify());
   } catch (error) {
     const isCut = error instanceof TypeError || ['unreadable', 'incomplete'].includes(Object(error).code);
     throw isCut ? new KindlingError('bad-tab', 'This proof of a tab was cut or changed.') : error;

@@ -22,6 +22,7 @@ import {
 
 /** @import {Client} from './client.js' */
 /** @import {Payload} from './payloads.js' */
+/** @import {ListStore} from './stores.js' */
 /** @import {Tab} from './tabs.js' */
 /**
  * @typedef {object} Takings
@@ -32,6 +33,7 @@ import {
  * @property {number} [signedMillis] when it was last sent as a transaction of the account
  */
 /** @typedef {Tab & Takings} TillRecord */
+/** @typedef {{fingerprint: string, slot: number}} Listed the till has seen the tabs that were final in this slot */
 /** @typedef {TillRecord & {total: number, unsettled: number, left: number}} TillTab */
 /**
  * @typedef {object} TillOptions
@@ -59,6 +61,9 @@ export class ChequeRefusal extends KindlingError {
   }
 }
 
+/** @type {(record: TillRecord | Listed) => record is TillRecord} */
+const isTab = record => 'id' in record;
+
 /** @type {(tab: TillRecord) => TillTab} */
 function withTotals(tab) {
   const total = Math.max(tab.cheque ? parseCheque(tab.cheque).total : 0, tab.paid);
@@ -84,6 +89,8 @@ function settlement(tab, closes, isFree) {
 /** An account has one till. Several of these objects on one store are one till, and never accept a cheque twice. */
 export class Till {
   #client;
+  #records;
+  /** The tabs among them. @type {ListStore<TillRecord>} */
   #store;
   #payee;
   #send;
@@ -91,7 +98,7 @@ export class Till {
 
   /**
    * @param {Client} client
-   * @param {import('./stores.js').ListStore<TillRecord>} store
+   * @param {ListStore<TillRecord | Listed>} store
    * @param {TillOptions} [options]
    */
   constructor(client, store, options = {}) {
@@ -99,7 +106,11 @@ export class Till {
     const account = options.account ?? sender;
     check(account, 'no-key', 'Connect with the key of the payee, or name its account.');
     this.#client = client;
-    this.#store = store;
+    this.#records = store;
+    this.#store = {
+      read: async () => (await store.read()).filter(isTab),
+      update: change => store.update(all => [...all.filter(each => !isTab(each)), ...change(all.filter(isTab))])
+    };
     this.#payee = addressOf(account);
     /** @param {Payload} payload */
     const send = payload => client.send(payload);
@@ -146,11 +157,15 @@ export class Till {
    * @param {string} text a `tabProof`
    */
   async learn(text) {
-    const tab = await readTabProof(this.#client, text);
+    const {fingerprint, trust} = this.#client.save();
+    const [listed] = await this.#records.read();
+    // An unknown tab with an older proof has been closed. The client may have been online later than the till.
+    const {slot} = listed && !isTab(listed) && listed.fingerprint === fingerprint ? listed : trust;
+    const tab = await readTabProof(this.#client, text, await this.#store.read(), {...trust, slot});
     check(equal(termsOf(tab).payee, this.#payee), 'other-payee', 'This tab is for another account.');
     check(this.#hasNotice(tab), 'short-notice', 'The notice of this tab is too short for this till.');
     check(!tab.isClosed, 'tab-closed', 'This tab is closed. Open a new one.');
-    // Such a proof says nothing of a notice, and a closed tab stays closed.
+    // Another process may have stored it meanwhile, with a notice or as closed.
     await storeTabs(this.#store, [tab], (proven, before) => before ?? merged(proven));
     const stored = await changeTab(this.#store, tab.id, now => now);
     checkOpen(stored);
@@ -173,10 +188,13 @@ export class Till {
    */
   async sync({all = false} = {}) {
     const stored = await this.#store.read();
+    const {trust} = await this.#client.prove([]);
     const present = (await presentTabs(this.#client, this.#client.addressText(this.#payee), stored)).filter(
       tab => stored.some(({id}) => id === tab.id) || (equal(termsOf(tab).payee, this.#payee) && this.#hasNotice(tab))
     );
     await storeTabs(this.#store, present, merged);
+    const listed = {fingerprint: this.#client.fingerprint, slot: trust.slot};
+    await this.#records.update(records => [listed, ...records.filter(isTab)]);
     /** @type {unknown[]} */
     const failures = [];
     for (const {id} of present.filter(tab => !tab.isClosed)) {

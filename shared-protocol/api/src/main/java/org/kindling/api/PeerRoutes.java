@@ -20,6 +20,8 @@ import org.kindling.api.file.FileAnswer;
 import org.kindling.api.file.FileSpaceAnswer;
 import org.kindling.api.file.FilesAnswer;
 import org.kindling.api.file.FilesSummary;
+import org.kindling.api.file.RentAnswer;
+import org.kindling.api.file.RentRequest;
 import org.kindling.api.file.UploadAnswer;
 import org.kindling.api.ledger.AccountAnswer;
 import org.kindling.api.ledger.BlockAnswer;
@@ -143,13 +145,26 @@ public final class PeerRoutes {
             .answering("application/octet-stream")
             .withToken();
 
-    /** Takes the letter of another ledger, and answers with that of this one. */
-    public static final ApiRoute<byte[], byte[]> LETTERS =
-            change(Method.POST, "/v1/letters", byte[].class, byte[].class).answering("application/octet-stream");
+    /**
+     * Takes the letter of another ledger, and answers with that of this one. With {@code after}, the mark of an earlier
+     * answer, it waits for news, and is empty if there are none.
+     */
+    public static final ApiRoute<byte[], byte[]> LETTERS = change(
+                    Method.POST, "/v1/letters", byte[].class, byte[].class)
+            .asking("after")
+            .answering("application/octet-stream");
+
+    /** For a peer of another ledger, with the password of the partnership as its bearer token: a member of this one. */
+    public static final ApiRoute<Void, ForeignMemberAnswer> LETTERS_MEMBER =
+            get("/v1/letters/member", ForeignMemberAnswer.class, "called");
 
     /** In a child ledger: keeps a choice, and passes it to the parent once that pays. */
     public static final ApiRoute<ExitChoice, ExitChoice> EXIT_CHOICE =
             change(Method.POST, "/v1/exit-choices", ExitChoice.class, ExitChoice.class);
+
+    /** Sends a cheque to a linked peer that holds files. */
+    public static final ApiRoute<RentRequest, RentAnswer> RENT =
+            change(Method.POST, "/v1/rent-cheques", RentRequest.class, RentAnswer.class);
 
     public static final ApiRoute<Void, StatementAnswer> STATEMENT =
             get("/v1/statement", StatementAnswer.class, "account", "since", "until", "zone");

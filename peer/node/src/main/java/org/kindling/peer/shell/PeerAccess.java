@@ -21,6 +21,7 @@ import org.kindling.peer.shell.disk.RecentDiskReports;
 import org.kindling.peer.shell.net.ConnectionFailure;
 import org.kindling.peer.shell.pledge.IndexedPledges;
 import org.kindling.peer.shell.pledge.OwnLedger;
+import org.kindling.peer.shell.pledge.PostOffice;
 import org.kindling.protocol.identity.NodeId;
 import org.kindling.protocol.ledger.NetworkSpec;
 import org.kindling.protocol.ledger.Transaction;
@@ -64,6 +65,11 @@ public interface PeerAccess extends OwnLedger {
     @Override
     default IndexedPledges pledges() {
         return new IndexedPledges();
+    }
+
+    /** What exchanges letters with other ledgers. Empty in other implementations. */
+    default Optional<PostOffice> postOffice() {
+        return Optional.empty();
     }
 
     /** Reads, uploads or checks files; a refusal is a {@link FileReply}, not a failed future. */

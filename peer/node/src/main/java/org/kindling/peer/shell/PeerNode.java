@@ -17,6 +17,7 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.kindling.api.wallet.WalletsAnswer;
 import org.kindling.peer.boundary.Fact;
@@ -37,13 +38,16 @@ import org.kindling.peer.shell.diagnosis.NatWarning;
 import org.kindling.peer.shell.diagnosis.NoMember;
 import org.kindling.peer.shell.disk.Index;
 import org.kindling.peer.shell.disk.IndexProgress;
+import org.kindling.peer.shell.disk.log.SmallFile;
 import org.kindling.peer.shell.disk.store.OpenDirectory;
 import org.kindling.peer.shell.file.FileService;
 import org.kindling.peer.shell.net.AddressWatch;
 import org.kindling.peer.shell.net.ConnectionFailure;
 import org.kindling.peer.shell.net.Transport;
 import org.kindling.peer.shell.pledge.IndexedPledges;
+import org.kindling.peer.shell.pledge.PostOffice;
 import org.kindling.peer.shell.portmap.PortMapper;
+import org.kindling.peer.shell.rent.RentTill;
 import org.kindling.peer.shell.seed.SeedClient;
 import org.kindling.peer.shell.seed.SeedOptions;
 import org.kindling.peer.shell.tracker.SignallingClient;
@@ -94,6 +98,8 @@ public final class PeerNode implements PeerAccess {
     private final CoreLoop loop;
     private final AddressWatch addressWatch;
     private final Collector collector;
+    private final PostOffice postOffice;
+    private final RentTill rent;
     private final IndexedPledges pledges = new IndexedPledges();
     private final DuplicateNode duplicateNode = new DuplicateNode();
     private volatile Optional<AbsentKey> absentKey = Optional.empty();
@@ -165,8 +171,16 @@ public final class PeerNode implements PeerAccess {
         this.waits = new EventWaits(openDirectory.spec().blockIntervalMillis());
         this.loop = new CoreLoop(context, limits, clock, actionExecutor, this::breakDown, waits, transport::flush);
         this.addressWatch = new AddressWatch(facilities.vertx(), AddressWatch::ofThisMachine, this::addressesChanged);
-        this.collector =
-                new Collector(facilities.vertx(), this, () -> clock.now().toEpochMilli());
+        LongSupplier nowMillis = () -> clock.now().toEpochMilli();
+        this.collector = new Collector(facilities.vertx(), this, nowMillis);
+        this.postOffice = new PostOffice(
+                context,
+                this,
+                facilities.wayOut(),
+                name -> new SmallFile(directory.resolve(name), openDirectory.reports()),
+                nowMillis);
+        this.rent = new RentTill(
+                facilities.vertx(), new RentTill.Peer(this::ask, this::files, this::submit), directory, nowMillis);
         transport.onSameKey(this::sameKeyProven);
     }
 
@@ -256,6 +270,11 @@ public final class PeerNode implements PeerAccess {
     @Override
     public IndexedPledges pledges() {
         return pledges;
+    }
+
+    @Override
+    public Optional<PostOffice> postOffice() {
+        return Optional.of(postOffice);
     }
 
     @Override
@@ -375,6 +394,7 @@ public final class PeerNode implements PeerAccess {
                 isClosingDown = true;
                 addressWatch.stop();
                 collector.stop();
+                postOffice.stop();
                 signerRecorder.ifPresent(SignerRecorder::cancel);
                 loop.stop();
                 pendingSubmissions.end();
@@ -443,6 +463,8 @@ public final class PeerNode implements PeerAccess {
         facilities.vertx().setPeriodic(NatWarning.CHECK_MILLIS, this::warnOfNat);
         addressWatch.start();
         collector.start();
+        postOffice.start();
+        rent.start();
     }
 
     /** Asks the router to forward the listening port, until the peer ends. */
@@ -512,6 +534,9 @@ public final class PeerNode implements PeerAccess {
         } else if (fact instanceof Fact.TipChanged changed) {
             disk.follow(changed.block());
             files.follow(changed.block());
+            postOffice.wake();
+        } else if (fact instanceof VotingFact.Finalised) {
+            postOffice.wake();
         } else if (fact instanceof VotingFact.TwinHeard) {
             LOG.error("{} {}", node.shortHex(), Production.doppelganger(spec()));
         } else if (fact instanceof VotingFact.HistoryMissing history && history.isMissing()) {
@@ -566,6 +591,7 @@ public final class PeerNode implements PeerAccess {
         isClosingDown = true;
         addressWatch.stop();
         collector.stop();
+        postOffice.stop();
         signerRecorder.ifPresent(SignerRecorder::cancel);
         signalling.close();
         Future<?> withdrawn = Future.join(seeds.close(), unmapPort(), closeFiles());
@@ -581,7 +607,8 @@ public final class PeerNode implements PeerAccess {
     }
 
     private Future<Void> closeFiles() {
-        return files.close(new PeerStopped("the peer has stopped"));
+        return Future.join(files.close(new PeerStopped("the peer has stopped")), rent.close())
+                .mapEmpty();
     }
 
     private Future<Void> unlock() {

@@ -29,8 +29,10 @@ import org.kindling.peer.shell.api.file.Attachments;
 import org.kindling.peer.shell.api.file.FileAudience;
 import org.kindling.peer.shell.api.file.FileRoutes;
 import org.kindling.peer.shell.api.file.FileTransfers;
+import org.kindling.peer.shell.api.file.RentRoutes;
 import org.kindling.peer.shell.api.light.FinalStreams;
 import org.kindling.peer.shell.api.light.ProofRoutes;
+import org.kindling.peer.shell.api.pledge.LetterRoutes;
 import org.kindling.peer.shell.api.pledge.PledgeRoutes;
 import org.kindling.peer.shell.api.request.ApiError;
 import org.kindling.peer.shell.api.request.ApiReply;
@@ -54,6 +56,7 @@ import org.kindling.protocol.identity.CapsuleFile;
 import org.kindling.protocol.identity.IdentityCodec;
 import org.kindling.protocol.identity.IpAddress;
 import org.kindling.protocol.ledger.LedgerCodec;
+import org.kindling.protocol.proof.Letter;
 
 /** The routes of the API and their handlers. */
 final class Routes {
@@ -104,6 +107,7 @@ final class Routes {
         members(new MemberRoutes(peer));
         books(new BooksRoutes(peer));
         pledges(new PledgeRoutes(peer));
+        letters(new LetterRoutes(peer));
         statements(new StatementRoutes(peer));
         files(files);
         capsules(new CapsuleMint());
@@ -217,6 +221,15 @@ final class Routes {
         serve(PeerRoutes.PARTNER_PAYMENTS, context -> pledges.payments(context, Visibility.ALL));
     }
 
+    private void letters(LetterRoutes letters) {
+        serve(PeerRoutes.PARTNER_MEMBER, letters::foreignMember);
+        serve(PeerRoutes.PARTNER_LETTER, letters::letter);
+        serve(PeerRoutes.EXIT_CHOICE, context -> letters.choose(context, Visibility.ALL));
+        serve(PeerRoutes.LETTERS_MEMBER, letters::ownMember);
+        route(PeerRoutes.LETTERS, gate::admitOwner, Letter.BYTES_MAX)
+                .handler(context -> letters.exchange(context, /* isOperator= */ true));
+    }
+
     private void statements(StatementRoutes statements) {
         serve(PeerRoutes.STATEMENT, statements::statement);
         serve(PeerRoutes.STATEMENT_CSV, statements::csv);
@@ -229,6 +242,7 @@ final class Routes {
         serve(PeerRoutes.FILE, context -> files.file(context, FileAudience.OPERATOR));
         serve(PeerRoutes.FILE_SPACE, context -> files.space(context, FileAudience.OPERATOR));
         serve(PeerRoutes.CHECK_FILES, context -> files.check());
+        serve(PeerRoutes.RENT, context -> RentRoutes.pay(peer, context, PeerRoutes.RENT));
         route(PeerRoutes.FILE_CONTENT).handler(context -> transfers.download(context, FileTransfers.Client.OPERATOR));
         route(PeerRoutes.FILE_UPLOAD, gate::admitOwner)
                 .handler(context -> transfers.upload(context, FileTransfers.Client.OPERATOR));
@@ -282,6 +296,10 @@ final class Routes {
 
     /** @param admission checks the token, if the route needs it, before the body is read */
     private Route route(ApiRoute<?, ?> route, Handler<RoutingContext> admission) {
+        return route(route, admission, BODY_BYTES_MAX);
+    }
+
+    private Route route(ApiRoute<?, ?> route, Handler<RoutingContext> admission, int bodyBytesMax) {
         HttpMethod method = HttpMethod.valueOf(route.method().name());
         String[] query = route.query().toArray(String[]::new);
         if (route.needsToken()) {
@@ -289,7 +307,7 @@ final class Routes {
         }
         Route admitted = paths.route(method, route.routerPath(), query);
         return method.equals(HttpMethod.POST)
-                ? admitted.handler(BodyHandler.create(false).setBodyLimit(BODY_BYTES_MAX))
+                ? admitted.handler(BodyHandler.create(false).setBodyLimit(bodyBytesMax))
                 : admitted;
     }
 }

@@ -28,7 +28,8 @@ public interface OwnLedger {
         return ask(view -> view.head().height())
                 .compose(head -> askIndex(index -> {
                     if (head.isAbove(index.height())) {
-                        throw new PostFailure(PostFailure.Reason.INDEXING, "the index lacks block " + head.value());
+                        throw new PostFailure(
+                                PostFailure.Reason.BUSY, "the index lacks block " + head.value() + "; try again later");
                     }
                     return pledges().read(index, question);
                 }));

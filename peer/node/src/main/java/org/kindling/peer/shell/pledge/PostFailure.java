@@ -1,20 +1,20 @@
 package org.kindling.peer.shell.pledge;
 
-/** Why a letter is not written, taken or answered. */
+/** Why a letter is not written, taken or answered. The message has a remedy. */
 public final class PostFailure extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
+    /** The API has an error of the same name for each, by which another peer tells them apart. */
     public enum Reason {
         /** This peer lacks blocks in its index. */
-        INDEXING,
-        /** It cannot prove a final block now. */
-        NOT_FINAL,
+        BUSY,
+        NO_FINAL_STATE,
         /** Its ledger has no such partnership, or the password is another. */
         UNKNOWN_PARTNERSHIP,
         /** No peer of the other ledger has given a usable answer. */
-        UNREACHABLE,
-        /** The other ledger has no such member, or several. */
+        PARTNER_UNREACHABLE,
         UNKNOWN_MEMBER,
+        AMBIGUOUS_MEMBER,
         CHOICE_REFUSED
     }
 
@@ -23,6 +23,14 @@ public final class PostFailure extends RuntimeException {
     PostFailure(Reason reason, String message) {
         super(message, null, false, false);
         this.reason = reason;
+    }
+
+    static PostFailure notFinal() {
+        return new PostFailure(Reason.NO_FINAL_STATE, "this peer cannot prove a final block now");
+    }
+
+    static PostFailure unknownPartnership() {
+        return new PostFailure(Reason.UNKNOWN_PARTNERSHIP, "the letter belongs to another partnership");
     }
 
     public Reason reason() {

@@ -10,6 +10,7 @@ import org.kindling.peer.core.chain.entry.StoredPartner;
 import org.kindling.peer.core.chain.entry.StoredTabs;
 import org.kindling.peer.core.chain.register.PledgeRegister;
 import org.kindling.peer.core.chain.register.SentPayments;
+import org.kindling.peer.shell.pledge.PostOffice;
 import org.kindling.protocol.Bytes;
 import org.kindling.protocol.identity.WalletUrl;
 import org.kindling.protocol.ledger.Address;
@@ -21,7 +22,6 @@ import org.kindling.protocol.membership.MemberName;
 import org.kindling.protocol.proof.Charter;
 
 /** Tabs and partnerships in the words of the API. */
-@SuppressWarnings("OptionalUsedAsFieldOrParameterType")
 final class PledgeAnswers {
     private PledgeAnswers() {}
 
@@ -48,11 +48,7 @@ final class PledgeAnswers {
     }
 
     static PartnerAnswer partner(
-            StateView state,
-            String prefix,
-            PledgeRegister.Partner partner,
-            Optional<Instant> lastContact,
-            Optional<String> problem) {
+            StateView state, String prefix, PledgeRegister.Partner partner, PostOffice.Contact contact) {
         StoredPartner stored = state.partner(partner.pledge());
         PledgeAct.Open open = partner.open();
         Charter other = partner.trusted().charter().orElseThrow();
@@ -84,8 +80,8 @@ final class PledgeAnswers {
                 ifSet(stored.dueMillis()),
                 ifSet(hasRunningChild ? stored.heardMillis() + stored.silenceMillis() : 0),
                 partner.contact().urls().stream().map(WalletUrl::text).toList(),
-                lastContact,
-                problem,
+                contact.last(),
+                contact.problem(),
                 Instant.ofEpochMilli(partner.timeMillis()),
                 Bytes.wrap(open.terms().encoded()).hex());
     }

@@ -5,6 +5,7 @@ import io.vertx.ext.web.RoutingContext;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
@@ -26,6 +27,7 @@ import org.kindling.peer.shell.api.request.ApiError;
 import org.kindling.peer.shell.api.request.IndexAnswer;
 import org.kindling.peer.shell.api.request.Parameters;
 import org.kindling.peer.shell.api.request.Visibility;
+import org.kindling.peer.shell.pledge.PostOffice;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Partnership;
@@ -95,18 +97,26 @@ public final class PledgeRoutes {
     }
 
     public Future<PartnersAnswer> partners() {
-        return read(PledgeRegister::partners, (state, all) -> {
-            List<PartnerAnswer> answers = new ArrayList<>();
-            all.stream()
-                    .filter(partner -> isInState(state, partner))
-                    .forEach(partner -> answers.add(0, answer(state, partner)));
-            return new PartnersAnswer(answers);
-        });
+        return contacts()
+                .compose(contacts -> read(PledgeRegister::partners, (state, all) -> {
+                    List<PartnerAnswer> answers = new ArrayList<>();
+                    all.stream()
+                            .filter(partner -> isInState(state, partner))
+                            .forEach(partner -> answers.add(0, answer(state, partner, contacts)));
+                    return new PartnersAnswer(answers);
+                }));
     }
 
     public Future<PartnerAnswer> partner(RoutingContext context) {
         String name = context.pathParam("name");
-        return read(register -> find(register, name), (state, found) -> answer(state, require(state, found, name)));
+        return contacts()
+                .compose(contacts -> read(
+                        register -> find(register, name),
+                        (state, found) -> answer(state, require(state, found, name), contacts)));
+    }
+
+    private Future<Map<Pledge, PostOffice.Contact>> contacts() {
+        return peer.postOffice().map(PostOffice::contacts).orElseGet(() -> Future.succeededFuture(Map.of()));
     }
 
     /** The partnership that the path names. */
@@ -140,8 +150,10 @@ public final class PledgeRoutes {
                 .toList();
     }
 
-    private PartnerAnswer answer(StateView state, PledgeRegister.Partner partner) {
-        return PledgeAnswers.partner(state, prefix, partner, Optional.empty(), Optional.empty());
+    private PartnerAnswer answer(
+            StateView state, PledgeRegister.Partner partner, Map<Pledge, PostOffice.Contact> contacts) {
+        return PledgeAnswers.partner(
+                state, prefix, partner, contacts.getOrDefault(partner.pledge(), PostOffice.Contact.NONE));
     }
 
     private static Optional<PledgeRegister.Partner> find(PledgeRegister register, String name) {

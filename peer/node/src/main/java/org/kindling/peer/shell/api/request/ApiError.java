@@ -28,6 +28,13 @@ public enum ApiError {
     UNKNOWN_REQUEST(Problem::notFound, "request %s is in no block; /v1/requests lists those that are"),
     UNKNOWN_TAB(Problem::notFound, "tab %s is in no block, or is not for this reader; /v1/tabs lists the tabs"),
     UNKNOWN_PARTNER(Problem::notFound, "this ledger has no partner, parent or child '%s'; /v1/partners lists them"),
+    UNKNOWN_MEMBER(Problem::notFound, "%s"),
+    AMBIGUOUS_MEMBER(detail -> new Problem(409, "ambiguous-member", "The name is ambiguous", detail), "%s"),
+    UNKNOWN_PARTNERSHIP(
+            detail -> new Problem(403, "unknown-partnership", "Unknown partnership", detail),
+            "this ledger has no partnership with these terms and this password; check that this is a peer of the other club, and that its treasurer has accepted the introduction"),
+    PARTNER_UNREACHABLE(Problem::unavailable, "%s"),
+    CHOICE_REFUSED(detail -> new Problem(422, "choice-refused", "Refused", detail), "the choice is not kept: %s"),
     UNKNOWN_FILE(
             Problem::notFound,
             "file %s is in no block, is removed, or is not for this reader; /v1/files lists the files"),

@@ -42,7 +42,7 @@ record ProvableAddresses(StateView state) {
         return Stream.of(EntryKind.MEMBER.at(key), EntryKind.RENAMED.at(key));
     }
 
-    /** The balance, the credit and the keys. */
+    /** The balance, the credit, the keys, and the name that a payment to another ledger carries. */
     Stream<Address> ofAccount(PublicKey firstKey) {
         Address account = Address.of(firstKey);
         return Stream.of(
@@ -58,7 +58,7 @@ record ProvableAddresses(StateView state) {
                                         EntryKind.RECOVERY_DELAY,
                                         EntryKind.RECOVERY_DUE)
                                 .map(kind -> kind.at(account, 0)),
-                        Stream.of(EntryKind.SIGNERS, EntryKind.NEXT_SIGNERS, EntryKind.FIRST_KEY)
+                        Stream.of(EntryKind.SIGNERS, EntryKind.NEXT_SIGNERS, EntryKind.FIRST_KEY, EntryKind.LISTING)
                                 .flatMap(kind -> StoredBytes.addresses(state, word -> kind.at(account, word))))
                 .flatMap(some -> some);
     }

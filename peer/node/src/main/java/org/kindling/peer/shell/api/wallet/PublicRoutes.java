@@ -1,6 +1,7 @@
 package org.kindling.peer.shell.api.wallet;
 
 import io.vertx.core.Future;
+import io.vertx.core.Handler;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerResponse;
@@ -29,6 +30,7 @@ import org.kindling.peer.shell.api.file.FileRoutes;
 import org.kindling.peer.shell.api.file.FileTransfers;
 import org.kindling.peer.shell.api.light.FinalStreams;
 import org.kindling.peer.shell.api.light.ProofRoutes;
+import org.kindling.peer.shell.api.pledge.LetterRoutes;
 import org.kindling.peer.shell.api.pledge.PledgeRoutes;
 import org.kindling.peer.shell.api.request.ApiError;
 import org.kindling.peer.shell.api.request.ApiReply;
@@ -87,11 +89,13 @@ final class PublicRoutes {
         router.get().method(HttpMethod.HEAD).handler(new WalletPage()::answer);
         serveAnyone(SessionRoutes.CHALLENGE, FILE, context -> Future.succeededFuture(sessions.challenge(context)));
         serveAnyone(SessionRoutes.SIGN_IN, FROM_MEMORY, sessions::signIn);
+        LetterRoutes letters = new LetterRoutes(peer);
+        letters(letters);
         router.route("/v1/*").handler(this::admitMember);
         reads(new ReadHandlers(peer, finalityTimes));
         members(new MemberRoutes(peer));
         books(new BooksRoutes(peer));
-        pledges(new PledgeRoutes(peer));
+        pledges(new PledgeRoutes(peer), letters);
         statements(new StatementRoutes(peer));
         files(files);
         proofs(new ProofRoutes(peer, attachments), new WalletClocks(vertx, peer));
@@ -175,7 +179,17 @@ final class PublicRoutes {
         serveMembers(PeerRoutes.REQUEST, FROM_DISK, books::request);
     }
 
-    private void pledges(PledgeRoutes pledges) {
+    /** For the peers of other ledgers, which have a password instead of a session. */
+    private void letters(LetterRoutes letters) {
+        serveAnyone(PeerRoutes.LETTERS_MEMBER, FROM_DISK * FROM_DISK, letters::ownMember);
+        route(PeerRoutes.LETTERS, FROM_MEMORY, letters.reader(BODY_BYTES_MAX))
+                .handler(context -> letters.exchange(context, /* isOperator= */ false));
+    }
+
+    private void pledges(PledgeRoutes pledges, LetterRoutes letters) {
+        serveMembers(
+                PeerRoutes.PARTNER_MEMBER, FROM_DISK * FROM_DISK, (context, any) -> letters.foreignMember(context));
+        serveMembers(PeerRoutes.EXIT_CHOICE, FROM_DISK * FROM_DISK, letters::choose);
         serveMembers(PeerRoutes.TABS, FROM_DISK, pledges::tabs);
         serveMembers(PeerRoutes.TAB, FROM_DISK, pledges::tab);
         serveMembers(PeerRoutes.PARTNERS, FROM_DISK, (context, any) -> pledges.partners());
@@ -350,15 +364,20 @@ final class PublicRoutes {
     }
 
     private Route route(ApiRoute<?, ?> route, double points) {
+        return route(route, points, BodyHandler.create(false).setBodyLimit(BODY_BYTES_MAX));
+    }
+
+    /** A body that is larger than usual costs no more than the usual largest one. */
+    private Route route(ApiRoute<?, ?> route, double points, Handler<RoutingContext> bodyReader) {
         Route added = paths.route(
                 HttpMethod.valueOf(route.method().name()),
                 route.routerPath(),
                 route.query().toArray(String[]::new));
         if (route.method() == ApiRoute.Method.POST) {
-            added.handler(BodyHandler.create(false).setBodyLimit(BODY_BYTES_MAX));
+            added.handler(bodyReader);
         }
         return added.handler(context -> {
-            double size = Math.max(0, context.body().length()) / BODY_BYTES_PER_POINT
+            double size = Math.min(BODY_BYTES_MAX, Math.max(0, context.body().length())) / BODY_BYTES_PER_POINT
                     + context.request().uri().length() / URI_CHARACTERS_PER_POINT;
             if (charge(context, points + size)) {
                 context.next();

@@ -1,0 +1,183 @@
+package org.kindling.peer.shell.pledge;
+
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.Vertx;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpClient;
+import io.vertx.core.http.HttpClientOptions;
+import io.vertx.core.http.HttpClientRequest;
+import io.vertx.core.http.HttpClientResponse;
+import io.vertx.core.http.HttpMethod;
+import io.vertx.core.http.PoolOptions;
+import io.vertx.core.http.RequestOptions;
+import io.vertx.core.net.ProxyOptions;
+import io.vertx.core.net.ProxyType;
+import io.vertx.core.net.SocketAddress;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.kindling.api.ApiRoute;
+import org.kindling.api.json.Json;
+import org.kindling.api.json.MalformedJsonException;
+import org.kindling.api.problem.ProblemDetails;
+import org.kindling.peer.shell.net.WayOut;
+import org.kindling.protocol.Printable;
+import org.kindling.protocol.Slug;
+import org.kindling.protocol.crypto.Hash;
+import org.kindling.protocol.identity.Endpoint;
+import org.kindling.protocol.identity.WalletUrl;
+import org.kindling.protocol.proof.Letter;
+
+/** Requests to the public listeners of other ledgers. Redirects are not followed; time and size are bounded. */
+final class PartnerHttp {
+    private static final int CONNECT_MILLIS = 5_000;
+
+    /** Less than the time after which a listener closes an idle connection. */
+    private static final int KEEP_ALIVE_SECONDS = 20;
+
+    private static final int CONNECTIONS_PER_HOST_MAX = 32;
+    private static final int CODE_CHARACTERS_MAX = 40;
+
+    private final Vertx vertx;
+    private final WayOut wayOut;
+    private @Nullable HttpClient client;
+    private boolean isClosed;
+
+    PartnerHttp(Vertx vertx, WayOut wayOut) {
+        this.vertx = vertx;
+        this.wayOut = wayOut;
+    }
+
+    /** An answer with another status than 200. */
+    static final class Refusal extends RuntimeException {
+        private static final long serialVersionUID = 1L;
+
+        private final String code;
+
+        private Refusal(int status, String code) {
+            super("it answers with status " + status + (code.isEmpty() ? "" : " (" + code + ")"), null, false, false);
+            this.code = code;
+        }
+
+        private static Refusal of(int status, byte[] body) {
+            try {
+                return new Refusal(
+                        status,
+                        Printable.of(
+                                Json.read(body, ProblemDetails.class).reason().orElse(""), CODE_CHARACTERS_MAX));
+            } catch (MalformedJsonException noProblem) {
+                return new Refusal(status, "");
+            }
+        }
+
+        static boolean is(Throwable failure, PostFailure.Reason reason) {
+            return failure instanceof Refusal refusal && refusal.code.equals(Slug.of(reason));
+        }
+    }
+
+    /** @return the body of the answer */
+    Future<byte[]> call(WalletUrl url, ApiRoute.Target<?, ?> target, Hash password, byte[] body, long timeoutMillis) {
+        URI origin = URI.create(url.text());
+        if (isClosed || origin.getHost() == null) {
+            return Future.failedFuture(isClosed ? "the peer is leaving" : "it names no valid host");
+        }
+        boolean isTls = origin.getScheme().equals("https");
+        Endpoint server = new Endpoint(
+                origin.getHost().replaceAll("[\\[\\]]", ""),
+                origin.getPort() >= 0 ? origin.getPort() : isTls ? 443 : 80);
+        RequestOptions options = new RequestOptions()
+                .setMethod(HttpMethod.valueOf(target.route().method().name()))
+                .setSsl(isTls)
+                .setHost(server.host())
+                .setPort(server.port())
+                .setURI(target.uri())
+                .setFollowRedirects(false)
+                .setConnectTimeout(CONNECT_MILLIS)
+                .putHeader("Authorization", "Bearer " + password.hex())
+                .putHeader("Content-Type", "application/octet-stream");
+        Promise<byte[]> answer = Promise.promise();
+        long timer = vertx.setTimer(timeoutMillis, over -> answer.tryFail("no answer in time"));
+        Endpoint hop = wayOut.firstHop(server);
+        wayOut.names()
+                .resolve(vertx, hop.host())
+                .compose(addresses -> open(options, addresses, hop.port()))
+                .onSuccess(request -> send(request, body, answer))
+                .onFailure(answer::tryFail);
+        return answer.future().onComplete(done -> vertx.cancelTimer(timer));
+    }
+
+    /** Tries the addresses in turn. */
+    private Future<HttpClientRequest> open(RequestOptions options, List<InetAddress> addresses, int port) {
+        RequestOptions first = new RequestOptions(options);
+        if (wayOut.isProxied()) {
+            first.setProxyOptions(new ProxyOptions()
+                    .setType(ProxyType.SOCKS5)
+                    .setHost(addresses.get(0).getHostAddress())
+                    .setPort(port));
+        } else {
+            first.setServer(SocketAddress.inetSocketAddress(new InetSocketAddress(addresses.get(0), port)));
+        }
+        return client().request(first)
+                .recover(failure -> addresses.size() == 1
+                        ? Future.failedFuture(failure)
+                        : open(options, addresses.subList(1, addresses.size()), port));
+    }
+
+    private HttpClient client() {
+        if (isClosed) {
+            throw new IllegalStateException("the peer is leaving");
+        }
+        if (client == null) {
+            client = vertx.createHttpClient(
+                    new HttpClientOptions().setConnectTimeout(CONNECT_MILLIS).setKeepAliveTimeout(KEEP_ALIVE_SECONDS),
+                    new PoolOptions().setHttp1MaxSize(CONNECTIONS_PER_HOST_MAX));
+        }
+        return client;
+    }
+
+    private static void send(HttpClientRequest request, byte[] body, Promise<byte[]> answer) {
+        request.exceptionHandler(answer::tryFail);
+        answer.future().onFailure(failure -> {
+            if (!(failure instanceof Refusal)) {
+                request.connection().close();
+            }
+        });
+        request.send(Buffer.buffer(body))
+                .onSuccess(response -> read(response, answer))
+                .onFailure(answer::tryFail);
+    }
+
+    private static void read(HttpClientResponse response, Promise<byte[]> answer) {
+        Buffer all = Buffer.buffer();
+        response.exceptionHandler(answer::tryFail)
+                .handler(part -> {
+                    if (all.length() + part.length() > Letter.BYTES_MAX) {
+                        answer.tryFail("its answer is too long");
+                    } else {
+                        all.appendBuffer(part);
+                    }
+                })
+                .endHandler(end -> {
+                    if (response.statusCode() == 200) {
+                        answer.tryComplete(all.getBytes());
+                    } else {
+                        answer.tryFail(Refusal.of(response.statusCode(), all.getBytes()));
+                    }
+                });
+    }
+
+    /** Why a call has failed, for people. */
+    String inWords(Throwable failure) {
+        return wayOut.inWords(failure);
+    }
+
+    void close() {
+        isClosed = true;
+        if (client != null) {
+            client.close();
+        }
+    }
+}

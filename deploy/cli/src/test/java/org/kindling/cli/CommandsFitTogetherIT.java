@@ -84,6 +84,8 @@ final class CommandsFitTogetherIT {
     private static final Set<String> WITH_FEWER_FORMS = Set.of(
             // No peer is asked.
             "wallet sign --to",
+            // Needs a child; it reads its recipient as 'treasury deposit' does.
+            "child exit --to",
             // Read before the ledger is open, and stored for later starts.
             "peer --reward-to",
             "host --reward-to",
@@ -105,6 +107,10 @@ final class CommandsFitTogetherIT {
     private static final Map<String, String> WITH_PEER = Map.ofEntries(
             Map.entry("block", "head"),
             Map.entry("capsule", ""),
+            Map.entry("child create", "camp ~/guest.wallet --out ~/camp"),
+            Map.entry("child end", "camp " + TREASURY),
+            Map.entry("child exit", "camp --copy ~/camp"),
+            Map.entry("child list", ""),
             Map.entry("confirm date", "2001-01-01"),
             Map.entry("confirm first-start", ""),
             Map.entry("credit list", ""),
@@ -140,6 +146,14 @@ final class CommandsFitTogetherIT {
             Map.entry("order list", ""),
             Map.entry("order new", TREASURY + " --to Ben=1" + PERIODS),
             Map.entry("order stop", TREASURY + " 00000000"),
+            Map.entry("partner add", "rowing " + TREASURY + " ~/offer.txt --limit 5"),
+            Map.entry("partner carry", "rowing --out ~/never.letter"),
+            Map.entry("partner end", "rowing " + TREASURY),
+            Map.entry("partner list", ""),
+            Map.entry("partner locate", "rowing " + TREASURY),
+            Map.entry("partner offer", "--limit 5"),
+            Map.entry("partner payments", "rowing"),
+            Map.entry("partner settle", "rowing " + TREASURY),
             Map.entry("peers", ""),
             Map.entry("peers add", "127.0.0.1:1"),
             Map.entry("peers ban", "192.0.2.9"),
@@ -208,6 +222,9 @@ final class CommandsFitTogetherIT {
                 .asText();
         succeed("wallet set-keys ~/shared.wallet --signer ~/shared.wallet --signer Ben --needed 2 --wait final");
         succeed("wallet send ~/shared.wallet --to Cleo=1 --save ~/request.txt");
+        Files.writeString(
+                directory.resolve("offer.txt"),
+                succeed("partner offer --limit 5").out());
         club.run("wallet sign ~/me --to ~/Cleo=1 --nonce 0 --network ~/club --save ~/signed.txt")
                 .ok();
     }

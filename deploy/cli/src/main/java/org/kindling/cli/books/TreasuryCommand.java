@@ -4,6 +4,8 @@ import java.time.Duration;
 import java.util.List;
 import org.kindling.api.books.BooksAnswer;
 import org.kindling.api.json.JsonInline;
+import org.kindling.api.pledge.PartnerAnswer;
+import org.kindling.cli.option.LedgerWords;
 import org.kindling.cli.option.PeerOption;
 import org.kindling.cli.support.Durations;
 import org.kindling.cli.support.KeysText;
@@ -42,7 +44,11 @@ public final class TreasuryCommand implements Runnable {
 
     /** @param replaced the signers that their members no longer use for their own accounts */
     private record Output(
-            @JsonInline BooksAnswer.Treasury treasury, int needed, List<PublicKey> signers, List<PublicKey> replaced) {}
+            @JsonInline BooksAnswer.Treasury treasury,
+            int needed,
+            List<PublicKey> signers,
+            List<PublicKey> replaced,
+            List<PartnerAnswer> ledgers) {}
 
     @Override
     public void run() {
@@ -63,11 +69,23 @@ public final class TreasuryCommand implements Runnable {
                         + " key belongs to a removed member; to admit it: kindling member promote " + key.hex()
                         + " --role member --admin-key FILE"));
         if (printer.isJson()) {
-            printer.json(new Output(treasury, signers.needed(), signers.keys(), replaced));
+            printer.json(new Output(
+                    treasury,
+                    signers.needed(),
+                    signers.keys(),
+                    replaced,
+                    club.words().ledgers()));
             return;
         }
         printer.line("the club owes its members " + club.text(treasury.owedToMembers()));
         printer.line("members owe the club " + club.text(treasury.owedByMembers()));
+        club.words().ledgers().stream()
+                .filter(other -> other.state() != PartnerAnswer.State.ENDED
+                        || other.relation() == PartnerAnswer.Relation.PARTNER && other.owed() != 0)
+                .forEach(other -> printer.line(LedgerWords.debt(
+                                other, club.words().unit())
+                        + (other.state() == PartnerAnswer.State.ENDED ? " as of the end of that partnership" : "")
+                        + (other.underWay() > 0 ? "; " + club.text(other.underWay()) + " is under way to it" : "")));
         printer.line("");
         printer.line("account   " + club.words().label(treasury.address()));
         printer.line("signers   " + club.describe(signers));

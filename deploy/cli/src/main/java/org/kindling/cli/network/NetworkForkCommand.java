@@ -181,7 +181,8 @@ final class NetworkForkCommand implements Runnable {
             case STAKE -> "the stakes of " + owner + ", which return to its balance";
             case GUILT -> "the proof that " + owner + " has voted twice";
             case PARTNERSHIPS ->
-                "the partners and child ledgers of " + owner + "; 'kindling partner list' shows how they end";
+                "the partners and child ledgers of " + owner
+                        + "; 'kindling partner list' and 'kindling child list' show how they end";
         };
     }
 
@@ -228,6 +229,10 @@ final class NetworkForkCommand implements Runnable {
                 + (fork.membership().isOn() ? ", and " + Count.of(result.members(), "member") : ""));
         if (Feature.BOOKS.isIn(fork.firstRules())) {
             printer.line("          and the treasury, debts, limits, settings, removals, requests and orders");
+        }
+        if (Feature.PLEDGES.isIn(fork.firstRules())) {
+            printer.line("          and open tabs, whose cheques stay good; partnerships and children end, because");
+            printer.line("          the other ledgers do not trust the new validators");
         }
         printLeftBehind(fork, result);
         printer.line("keys      " + out + "; wallets of the old network work in this one, too");

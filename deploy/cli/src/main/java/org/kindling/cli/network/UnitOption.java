@@ -27,6 +27,14 @@ public final class UnitOption {
                     "Digits after the decimal point of amounts; they can never be changed (default: 2 with 'init', otherwise 0).")
     private @Nullable Integer decimals;
 
+    /** For a network that must have the unit of another one. */
+    public static UnitOption of(Unit unit) {
+        UnitOption same = new UnitOption();
+        same.symbol = unit.symbol();
+        same.decimals = unit.decimals();
+        return same;
+    }
+
     /** With cents, unless the decimals are given. */
     UnitOption forClub() {
         UnitOption club = new UnitOption();

@@ -8,14 +8,19 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import org.kindling.api.PeerRoutes;
 import org.kindling.api.chain.NetworkAnswer;
 import org.kindling.api.member.MemberAnswer;
 import org.kindling.api.member.People;
+import org.kindling.api.pledge.PartnerAnswer;
+import org.kindling.api.pledge.PartnersAnswer;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.ExitCode;
 import org.kindling.cli.support.Memberships;
 import org.kindling.client.PeerClient;
+import org.kindling.client.http.ProblemException;
 import org.kindling.protocol.Unit;
+import org.kindling.protocol.internal.Feature;
 import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Amount;
 import org.kindling.protocol.ledger.Payment;
@@ -27,10 +32,14 @@ public final class LedgerWords {
     private final String prefix;
     private final Unit unit;
     private final Supplier<SoFar<People>> source;
+    private final Supplier<List<PartnerAnswer>> others;
+    private @Nullable List<PartnerAnswer> ledgers;
     private @Nullable SoFar<People> known;
     private @Nullable Map<String, MemberAnswer> byAddress;
 
-    private LedgerWords(String prefix, Unit unit, Supplier<SoFar<People>> source) {
+    private LedgerWords(
+            String prefix, Unit unit, Supplier<List<PartnerAnswer>> others, Supplier<SoFar<People>> source) {
+        this.others = others;
         this.prefix = prefix;
         this.unit = unit;
         this.source = source;
@@ -38,7 +47,7 @@ public final class LedgerWords {
 
     /** Asks the peer for the members only when a name is needed. */
     public static LedgerWords of(PeerClient peer, NetworkAnswer network) {
-        return new LedgerWords(network.addressPrefix(), network.amounts(), () -> {
+        return new LedgerWords(network.addressPrefix(), network.amounts(), () -> ledgers(peer, network), () -> {
             try {
                 return Memberships.hasMembers(network)
                         ? SoFar.members(peer)
@@ -57,7 +66,50 @@ public final class LedgerWords {
 
     /** Without a peer there are no names. */
     public static LedgerWords offline(String prefix, Unit unit) {
-        return new LedgerWords(prefix, unit, () -> NO_MEMBERS);
+        return new LedgerWords(prefix, unit, List::of, () -> NO_MEMBERS);
+    }
+
+    /** A peer of an earlier release lacks the route. */
+    private static List<PartnerAnswer> ledgers(PeerClient peer, NetworkAnswer network) {
+        try {
+            return Memberships.hasMembers(network) && Feature.PLEDGES.isIn(network.versionOfRules())
+                    ? peer.find(PeerRoutes.PARTNERS.at())
+                            .map(PartnersAnswer::partners)
+                            .orElse(List.of())
+                    : List.of();
+        } catch (IOException e) {
+            if (e instanceof ProblemException refused && refused.isUnknownPath()) {
+                return List.of();
+            }
+            throw CommandFailed.ofRequest(e);
+        }
+    }
+
+    /** The partners, the children and the parent, newest first; none without a peer. */
+    public List<PartnerAnswer> ledgers() {
+        if (ledgers == null) {
+            ledgers = others.get();
+        }
+        return ledgers;
+    }
+
+    /** What this ledger and another one owe each other, as a clause. */
+    public static String debt(PartnerAnswer other, Unit unit) {
+        String amount = unit.text(Math.abs(other.owed()));
+        return switch (other.relation()) {
+            case CHILD ->
+                "the accounts of " + other.name() + " have "
+                        + (other.state() == PartnerAnswer.State.ENDED ? unit.text(0) : amount);
+            case PARENT ->
+                other.name() + (other.state() == PartnerAnswer.State.ENDING ? " held " : " holds ") + amount
+                        + " for the accounts of this ledger";
+            case PARTNER, UNKNOWN ->
+                other.owed() == 0
+                        ? "the club and " + other.name() + " owe each other nothing"
+                        : other.owed() > 0
+                                ? "the club owes " + other.name() + " " + amount
+                                : other.name() + " owes the club " + amount;
+        };
     }
 
     public String prefix() {

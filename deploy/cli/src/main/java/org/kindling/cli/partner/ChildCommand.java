@@ -7,6 +7,12 @@ import picocli.CommandLine.Command;
         name = "child",
         description = "Run a ledger of its own on money that is deposited in this one.",
         mixinStandardHelpOptions = true,
-        footerHeading = "%nExample:%n",
-        footer = "  kindling child list --data club")
+        subcommands = {
+            ChildCreateCommand.class,
+            LedgerLists.OfChildren.class,
+            Ending.OfChild.class,
+            ChildExitCommand.class
+        },
+        footerHeading = "%nExamples:%n",
+        footer = {"  kindling child list --data me", "  kindling wallet send anna.wallet --to Anna@camp=20 --data me"})
 public final class ChildCommand {}

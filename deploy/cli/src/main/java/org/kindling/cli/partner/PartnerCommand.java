@@ -7,6 +7,17 @@ import picocli.CommandLine.Command;
         name = "partner",
         description = "Accept the money of another club, up to a limit.",
         mixinStandardHelpOptions = true,
-        footerHeading = "%nExample:%n",
-        footer = "  kindling partner list --data club")
+        subcommands = {
+            PartnerOfferCommand.class,
+            PartnerAddCommand.class,
+            LedgerLists.OfPartners.class,
+            LedgerLists.Payments.class,
+            PartnerSettleCommand.class,
+            PartnerLocateCommand.class,
+            PartnerCarryCommand.class,
+            Ending.OfPartner.class
+        },
+        footerHeading = "%nExamples:%n",
+        footer = {"  kindling partner list --data me", "  kindling wallet send anna.wallet --to Ben@rowing=12 --data me"
+        })
 public final class PartnerCommand {}

@@ -75,6 +75,14 @@ final class WalletBalanceCommand implements Runnable {
         if (Memberships.hasMembers(network)) {
             Club.ifAny(peer).ifPresent(club -> explainBooks(club, address, key));
         }
+        long reserved = PledgeNames.tabs(peer, network, address, /* isOnlyAlive= */ true).stream()
+                .filter(tab -> tab.payer().equals(address))
+                .mapToLong(tab -> tab.amount() - tab.paid())
+                .sum();
+        if (reserved > 0) {
+            printer.message("and " + network.amounts().text(reserved)
+                    + " in open tabs, less the cheques that are not settled yet; see 'kindling tab list'");
+        }
         stake.ifPresent(own -> explain(own, Memberships.hasMembers(network)));
     }
 

@@ -188,21 +188,22 @@ final class WalletHistoryCommand implements Runnable {
                     + " ask another peer");
         }
         List<Line> lines = history.lines().stream().map(Answer::value).toList();
+        PledgeNames names = new PledgeNames(peer, words, address);
         if (printer.isJson()) {
             printer.json(history);
         } else if (isCsv) {
             Optional<Long> balance = present.map(known -> after(lines, known, address));
             printer.line(Csv.row(CSV_COLUMNS));
             for (Line line : lines) {
-                printer.line(Csv.row(cells(line, balance, words)));
+                printer.line(Csv.row(cells(line, balance, words, names)));
                 balance = balance.map(later -> later - line.received() + line.sent());
             }
         } else {
-            printTable(lines, words);
+            printTable(lines, words, names);
         }
     }
 
-    private void printTable(List<Line> lines, LedgerWords words) {
+    private void printTable(List<Line> lines, LedgerWords words, PledgeNames names) {
         boolean hasReferences = lines.stream().anyMatch(line -> !note(line).isEmpty());
         List<String> files = files(lines);
         boolean hasFiles = files.stream().anyMatch(cell -> !cell.isEmpty());
@@ -211,7 +212,7 @@ final class WalletHistoryCommand implements Runnable {
         columns.addAll(hasFiles ? List.of("files") : List.of());
         List<List<String>> rows = new ArrayList<>();
         for (Line line : lines) {
-            List<String> row = new ArrayList<>(row(line, hasReferences, words));
+            List<String> row = new ArrayList<>(row(line, hasReferences, words, names));
             row.addAll(hasFiles ? List.of(files.get(rows.size())) : List.of());
             rows.add(row);
         }
@@ -347,14 +348,14 @@ final class WalletHistoryCommand implements Runnable {
         }
     }
 
-    private static List<String> row(Line line, boolean hasReferences, LedgerWords words) {
+    private static List<String> row(Line line, boolean hasReferences, LedgerWords words, PledgeNames names) {
         List<String> row = new ArrayList<>(List.of(
                 Long.toString(line.height()),
                 line.time().map(Instant::toString).orElse(""),
                 Slug.of(line.kind()),
                 (line.received() == 0 ? "" : "+") + words.unit().number(line.received()),
                 (line.sent() == 0 ? "" : "-") + words.unit().number(line.sent()),
-                counterparty(line, words),
+                counterparty(line, names),
                 line.id().hex()));
         row.addAll(hasReferences ? List.of(note(line)) : List.of());
         return row;
@@ -366,8 +367,10 @@ final class WalletHistoryCommand implements Runnable {
                 .orElse("");
     }
 
-    private static String counterparty(Line line, LedgerWords words) {
-        UnaryOperator<String> named = address -> words.name(address).isEmpty() ? address : words.name(address);
+    private static String counterparty(Line line, PledgeNames names) {
+        UnaryOperator<String> named = address -> Optional.of(names.of(address, line))
+                .filter(name -> !name.isEmpty())
+                .orElse(address);
         List<String> to = line.to().orElse(List.of());
         if (to.isEmpty()) {
             return line.from().map(named).orElse("");
@@ -377,7 +380,7 @@ final class WalletHistoryCommand implements Runnable {
 
     /** In the order of {@link #CSV_COLUMNS}. */
     @SuppressWarnings("OptionalUsedAsFieldOrParameterType")
-    private List<String> cells(Line line, Optional<Long> balance, LedgerWords words) {
+    private List<String> cells(Line line, Optional<Long> balance, LedgerWords words, PledgeNames names) {
         return List.of(
                 Long.toString(line.height()),
                 Slug.of(line.kind()),
@@ -389,9 +392,9 @@ final class WalletHistoryCommand implements Runnable {
                 line.from().orElse(""),
                 String.join(" ", line.to().orElse(List.of())),
                 line.reference().orElse(""),
-                line.from().map(words::name).orElse(""),
+                line.from().map(from -> names.of(from, line)).orElse(""),
                 line.to().orElse(List.of()).stream()
-                        .map(words::name)
+                        .map(to -> names.of(to, line))
                         .filter(name -> !name.isEmpty())
                         .collect(Collectors.joining("; ")),
                 line.notarised().map(Hash::hex).orElse(""),

@@ -27,8 +27,9 @@ final class PayloadOption {
     @Option(
             names = "--to",
             paramLabel = AccountArgument.LABEL + "=AMOUNT",
-            description = "Recipient, " + AccountArgument.FORMS
-                    + ", and amount in the unit of the network; may be repeated. Names and keys need a peer.")
+            description =
+                    "Recipient, " + AccountArgument.FORMS
+                            + ", and amount in the unit of the network; may be repeated. Names and keys need a peer. With 'wallet send', NAME@LEDGER or ADDRESS@LEDGER is an account of a partner, a child or the parent, and @LEDGER the wallet's own in the last two.")
     private @Nullable List<String> payments;
 
     @Option(
@@ -53,6 +54,11 @@ final class PayloadOption {
 
     boolean isPayment() {
         return payments != null;
+    }
+
+    /** The values of {@code --to}. */
+    List<String> payments() {
+        return payments == null ? List.of() : payments;
     }
 
     /** The payment of the wallet to which {@code --reference} belongs, if it was made earlier. */
@@ -92,9 +98,14 @@ final class PayloadOption {
                                     ExitCode.USAGE, "say with --reference TEXT what this payment is for")))
                     .inscription();
         }
+        return transfer(payments(), words);
+    }
+
+    /** Pays some of the {@link #payments}, which are all in this ledger. */
+    static Payload transfer(List<String> texts, LedgerWords words) {
         try {
             List<Payment> transfers = new ArrayList<>();
-            for (String text : payments == null ? List.<String>of() : payments) {
+            for (String text : texts) {
                 transfers.add(words.payment(text, words.accounts()::recipient));
             }
             return new Payload.Transfer(transfers);

@@ -142,7 +142,8 @@ public final class SignatureRequest {
                             RENEW_SECRET,
                             RENAME,
                             INHERIT -> List.of("does     " + payload);
-                    case BOOKING, ASK, ANSWER, COLLECT, CONFIGURE, COSIGN, PLEDGING -> books(body, words);
+                    case BOOKING, ASK, ANSWER, COLLECT, CONFIGURE, COSIGN -> books(body, words);
+                    case PLEDGING -> new PledgeWords(words).of(((Payload.Pledging) payload).act());
                 });
         return lines;
     }

@@ -82,6 +82,11 @@ final class Submission {
         }
     }
 
+    /** Waits, at most for {@code --timeout}, until a payment has arrived in another ledger. */
+    void awaitArrival(ForeignPayments.Part part, Hash transaction, Printer printer) {
+        ForeignPayments.awaitArrival(part, transaction, peer, waiting.timeout(), printer);
+    }
+
     /** Empty under rules without books. */
     Optional<Club> club() {
         return Club.ifAny(peer);

@@ -2,9 +2,12 @@ package org.kindling.cli.wallet.send;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.kindling.api.chain.NetworkAnswer;
 import org.kindling.api.ledger.TransactionAnswer;
@@ -16,6 +19,7 @@ import org.kindling.cli.option.LedgerWords;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.Count;
 import org.kindling.cli.support.ExitCode;
+import org.kindling.cli.support.IgnoredOption;
 import org.kindling.cli.support.Printer;
 import org.kindling.cli.support.ShellWord;
 import org.kindling.cli.transaction.Club;
@@ -35,7 +39,9 @@ import org.kindling.protocol.Fault;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.KeyPair;
 import org.kindling.protocol.internal.Feature;
+import org.kindling.protocol.internal.Payloads;
 import org.kindling.protocol.ledger.Address;
+import org.kindling.protocol.ledger.Amount;
 import org.kindling.protocol.ledger.PartlySigned;
 import org.kindling.protocol.ledger.Payload;
 import org.kindling.protocol.ledger.Payment;
@@ -60,13 +66,14 @@ import picocli.CommandLine.Parameters;
             "  kindling wallet send alice.wallet --to Anna=25.50 --data me",
             "  kindling wallet send alice.wallet --to kd1…=25 --to kd1…=10 --fee 5 --data me",
             "  kindling wallet send alice.wallet --to kd1…=25 --reference Fee-5b --data me",
+            "  kindling wallet send alice.wallet --to Ben@rowing=12 --until-arrived --data me",
             "  kindling wallet send alice.wallet --to treasury=20 --kind withdrawal --data me",
             "  kindling wallet send bob.wallet --account kd1… --to kd1…=25 --save rent.tx --data me",
             "  kindling wallet send a.wallet --notarize a.pdf --data me --wait available:6",
             "  kindling wallet send alice.wallet --inscribe note.txt --data me",
             "  kindling wallet send me --notarize a.pdf --data me      in a private network: signed by the peer itself"
         })
-public final class WalletSendCommand implements Runnable {
+public final class WalletSendCommand implements Runnable, IgnoredOption.Source {
     @Mixin
     private Printer printer;
 
@@ -109,6 +116,11 @@ public final class WalletSendCommand implements Runnable {
             description = "Nonce of the transaction (default: the next after all waiting transactions of the wallet).")
     private @Nullable Long nonce;
 
+    @Option(
+            names = "--until-arrived",
+            description = "Return only when the payments to other ledgers are known to have arrived there.")
+    private boolean isUntilArrived;
+
     @Mixin
     private AccountOption account;
 
@@ -123,6 +135,8 @@ public final class WalletSendCommand implements Runnable {
 
     private @Nullable Payload resolved;
     private List<Payment> payments = List.of();
+    private final List<ForeignPayments.Part> foreign = new ArrayList<>();
+    private boolean hasAwaited;
 
     @Override
     public void run() {
@@ -131,34 +145,61 @@ public final class WalletSendCommand implements Runnable {
         }
         content.readFile(reference.text());
         KeyPair key = passphrase.readAny(wallet);
-        submission.prepare(printer, client -> payload(client, client.network()));
+        submission.prepare(printer, client -> resolve(client, key));
         Optional<PartlySigned> begun = submission.query(client -> begin(client, key));
-        boolean isApart = payments.size() > 1 && submission.areDebtsPrivate();
+        boolean arePrivate = payments.size() > 1 && submission.areDebtsPrivate();
+        boolean isApart = arePrivate || !foreign.isEmpty() && content.payments().size() > 1;
         if (isApart && (begun.isPresent() || nonce != null)) {
             throw new CommandFailed(
                     ExitCode.REFUSED,
-                    "debts are private here, so each recipient needs a transaction of its own; nothing was signed;"
-                            + " name one recipient at a time");
+                    (arePrivate ? "debts are private here, so each recipient" : "each recipient in another ledger")
+                            + " needs a transaction of its own; nothing was signed; name one recipient at a time");
         }
         if (begun.isPresent()) {
             account.passOn(begun.get(), printer);
         } else if (isApart) {
-            sendApart(key);
+            sendApart(key, arePrivate);
         } else {
             send(key);
         }
     }
 
     /** Each payment is named when it is sent, because a repetition of the command would make it again. */
-    private void sendApart(KeyPair key) {
+    private void sendApart(KeyPair key, boolean arePrivate) {
         Club club = submission.club().orElseThrow();
+        requireFunds(key, club);
+        printer.message((arePrivate ? "debts are private here, so each recipient" : "each recipient in another ledger")
+                + " gets a transaction of its own; after an interruption, leave out those that are named as sent");
+        Dispatch dispatch = submission.dispatch(printer, price);
+        List<List<Payment>> groups = arePrivate || payments.isEmpty()
+                ? payments.stream().map(List::of).toList()
+                : List.of(payments);
+        for (List<Payment> group : groups) {
+            sendPart(paying(group), key, dispatch);
+            group.forEach(payment ->
+                    printer.message("sent: " + club.text(payment.amount().units()) + " to "
+                            + club.name(payment.to().text(club.network().addressPrefix()))));
+        }
+        for (ForeignPayments.Part part : foreign) {
+            sendPart(part.payload(), key, dispatch);
+            printer.message("sent: " + part.text());
+        }
+        dispatch.finish();
+        awaitArrivals(dispatch.transactions().subList(groups.size(), groups.size() + foreign.size()));
+    }
+
+    private void requireFunds(KeyPair key, Club club) {
         Address payer = submission.query(
                 client -> account.wallet(key, client, client.network()).address());
         StateView state = club.state();
         long funds = club.firstKey(payer.text(club.network().addressPrefix()))
                 .map(state::funds)
                 .orElseGet(() -> state.account(payer).balance().units());
-        long sum = paying(payments).units().units();
+        long sum = Stream.concat(
+                        payments.stream().map(Payment::amount),
+                        foreign.stream().map(part -> part.payload().units()))
+                .mapToLong(Amount::units)
+                .sum();
         if (sum > funds) {
             throw new CommandFailed(
                             ExitCode.REFUSED,
@@ -166,31 +207,44 @@ public final class WalletSendCommand implements Runnable {
                                     + "; nothing was sent")
                     .because(Fault.BALANCE_TOO_LOW.slug());
         }
-        printer.message("debts are private here, so each recipient gets a transaction of its own;"
-                + " after an interruption, leave out those that are named as sent");
-        Dispatch dispatch = submission.dispatch(printer, price);
-        for (Payment payment : payments) {
-            resolved = paying(List.of(payment));
-            try {
-                dispatch.add(WalletFile.exclusively(NodeKey.file(wallet), () -> submit(key))
-                        .receipt()
-                        .id());
-            } catch (CommandFailed e) {
-                throw dispatch.transactions().isEmpty()
-                        ? e
-                        : new CommandFailed(
-                                e.exitCode(),
-                                String.valueOf(e.getMessage()).replace("nothing was sent", "nothing more was sent"),
-                                e);
-            }
-            printer.message("sent: " + club.text(payment.amount().units()) + " to "
-                    + club.name(payment.to().text(club.network().addressPrefix())));
+    }
+
+    private void sendPart(Payload part, KeyPair key, Dispatch dispatch) {
+        resolved = part;
+        try {
+            dispatch.add(WalletFile.exclusively(NodeKey.file(wallet), () -> submit(key))
+                    .receipt()
+                    .id());
+        } catch (CommandFailed e) {
+            throw dispatch.transactions().isEmpty()
+                    ? e
+                    : new CommandFailed(
+                            e.exitCode(),
+                            String.valueOf(e.getMessage()).replace("nothing was sent", "nothing more was sent"),
+                            e);
         }
-        dispatch.finish();
     }
 
     private void send(KeyPair key) {
-        finish(WalletFile.exclusively(NodeKey.file(wallet), () -> submit(key)));
+        Submission.Result result = WalletFile.exclusively(NodeKey.file(wallet), () -> submit(key));
+        foreign.forEach(part -> printer.message("sent: " + part.text()));
+        finish(result);
+        awaitArrivals(List.of(result.receipt().id()));
+    }
+
+    /** @param transactions those of the foreign payments, in their order */
+    private void awaitArrivals(List<Hash> transactions) {
+        for (int i = 0; isUntilArrived && i < foreign.size(); i++) {
+            submission.awaitArrival(foreign.get(i), transactions.get(i), printer);
+            hasAwaited = true;
+        }
+    }
+
+    @Override
+    public Optional<IgnoredOption> ignored() {
+        return hasAwaited
+                ? Optional.empty()
+                : Optional.of(new IgnoredOption("--until-arrived", "no payment to another ledger was submitted"));
     }
 
     private void finish(Submission.Result result) {
@@ -208,7 +262,7 @@ public final class WalletSendCommand implements Runnable {
             return Optional.empty();
         }
         TransactionSigner next = price.next(client, network, account.wallet(key, client, network));
-        Payload payload = SignedPayload.containing(payload(client, network), separateReference());
+        Payload payload = SignedPayload.containing(payload(), separateReference());
         return next.needsOthers()
                 ? Optional.of(price.terms(fee).begin(nonce == null ? next : next.withNonce(nonce), payload))
                 : Optional.empty();
@@ -233,7 +287,7 @@ public final class WalletSendCommand implements Runnable {
     private SignedPayload sign(PeerClient client, KeyPair key, UnaryOperator<TransactionSigner> change)
             throws IOException {
         NetworkAnswer network = client.network();
-        Payload payload = payload(client, network);
+        Payload payload = payload();
         if (content.earlierPayment().isPresent()) {
             requireWithoutReference(
                     client,
@@ -266,31 +320,51 @@ public final class WalletSendCommand implements Runnable {
         }
     }
 
-    /** Names are resolved once. */
-    private Payload payload(PeerClient client, NetworkAnswer network) {
-        if (resolved == null) {
-            LedgerWords words = LedgerWords.of(client, network);
-            resolved = content.payload(words, reference.text());
-            words.doubt().ifPresent(printer::message);
-            if (resolved instanceof Payload.Transfer transfer) {
-                Sending.confirmRecipients(transfer.payments(), words, printer);
-                payments = transfer.payments();
-                resolved = paying(payments);
-            }
-            if (isBooking()) {
-                Sending.require(Feature.BOOKS, network, "a kind or a category");
-            }
+    /** Names are resolved once. With several transactions, this returns the first. */
+    private Payload resolve(PeerClient client, KeyPair key) throws IOException {
+        NetworkAnswer network = client.network();
+        LedgerWords words = LedgerWords.of(client, network);
+        ForeignPayments others = new ForeignPayments(client, network, words, printer);
+        List<String> local = new ArrayList<>();
+        for (String text : content.payments()) {
+            others.find(
+                            text,
+                            account.wallet(key, client, network).address(),
+                            reference.text().orElse(""))
+                    .ifPresentOrElse(foreign::add, () -> local.add(text));
+        }
+        if (isBooking() && !foreign.isEmpty()) {
+            throw new CommandFailed(
+                    ExitCode.USAGE, "a payment to another ledger has no --kind and no --category; use --reference");
+        }
+        resolved = foreign.isEmpty()
+                ? content.payload(words, reference.text())
+                : local.isEmpty() ? foreign.get(0).payload() : PayloadOption.transfer(local, words);
+        words.doubt().ifPresent(printer::message);
+        if (resolved instanceof Payload.Transfer transfer) {
+            Sending.confirmRecipients(transfer.payments(), words, printer);
+            payments = transfer.payments();
+            resolved = paying(payments);
+        }
+        if (isBooking()) {
+            Sending.require(Feature.BOOKS, network, "a kind or a category");
         }
         return resolved;
+    }
+
+    private Payload payload() {
+        return Objects.requireNonNull(resolved);
     }
 
     private boolean isBooking() {
         return kind != null || category != null;
     }
 
-    /** A booking has its reference in its purpose. */
+    /** A booking and a payment to another ledger contain their reference. */
     private Optional<String> separateReference() {
-        return reference.text().filter(text -> !isBooking());
+        return reference
+                .text()
+                .filter(text -> !isBooking() && Payloads.pledgeAct(payload()).isEmpty());
     }
 
     private Payload paying(List<Payment> part) {

@@ -1,0 +1,292 @@
+package org.kindling.cli.partner;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.kindling.api.PeerRoutes;
+import org.kindling.api.member.MemberAnswer;
+import org.kindling.api.member.People;
+import org.kindling.api.pledge.PartnerAnswer;
+import org.kindling.cli.key.PassphraseOption;
+import org.kindling.cli.option.AccountArgument;
+import org.kindling.cli.option.DirectoryProbe;
+import org.kindling.cli.support.CommandFailed;
+import org.kindling.cli.support.Count;
+import org.kindling.cli.support.ExitCode;
+import org.kindling.cli.support.Printer;
+import org.kindling.cli.support.ShellWord;
+import org.kindling.cli.transaction.Actor;
+import org.kindling.cli.transaction.Club;
+import org.kindling.cli.transaction.Dispatch;
+import org.kindling.client.KindlingClient;
+import org.kindling.client.WaitTarget;
+import org.kindling.client.partner.Partners;
+import org.kindling.peer.core.chain.entry.ChildAccount;
+import org.kindling.peer.core.chain.entry.StateView;
+import org.kindling.peer.core.chain.entry.StoredPartner;
+import org.kindling.protocol.Fault;
+import org.kindling.protocol.crypto.Hash;
+import org.kindling.protocol.crypto.KeyPair;
+import org.kindling.protocol.crypto.PublicKey;
+import org.kindling.protocol.ledger.Address;
+import org.kindling.protocol.ledger.Pledge;
+import org.kindling.protocol.ledger.PledgeAct;
+import org.kindling.protocol.ledger.Signers;
+import org.kindling.protocol.ledger.Slot;
+import org.kindling.protocol.proof.Letter;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code kindling child exit}: carries letters between the parent and a copy of the child. */
+@Command(
+        name = "exit",
+        description = {
+            "Bring the balances of a child into this ledger from any copy of it, also after its validators are lost.",
+            "Ends the child if the wallet may, and shows the last state of the copy. During the notice a newer copy replaces that. Repeat the command after the notice, which then claims the balances."
+        },
+        mixinStandardHelpOptions = true,
+        footerHeading = "%nExamples:%n",
+        footer = {
+            "  kindling child exit camp club/founder.wallet --copy camp/data --data me",
+            "  kindling child exit camp guest.wallet --to Anna --copy camp/data --data me"
+        })
+final class ChildExitCommand implements Runnable {
+    @Parameters(index = "0", paramLabel = "NAME", description = "Name of the child.")
+    private String name;
+
+    @Parameters(
+            index = "1..*",
+            paramLabel = "WALLET",
+            description =
+                    "Wallet that ends the child, or with --to signs for an account of the child; several if that needs several.")
+    private List<Path> wallets = List.of();
+
+    @Option(
+            names = "--copy",
+            required = true,
+            paramLabel = "DIR",
+            description = "Data directory or backup of any peer of the child, running or not.")
+    private Path copy;
+
+    @Option(
+            names = "--to",
+            paramLabel = AccountArgument.LABEL,
+            description = "Account of this ledger, " + AccountArgument.FORMS
+                    + ", that gets the wallet's balance in the child (default: the member with the same key).")
+    private @Nullable String to;
+
+    @Mixin
+    private PassphraseOption passphrase;
+
+    @Mixin
+    private Dispatch dispatch;
+
+    /** @param paid what this run has brought into the parent */
+    private record Output(PartnerAnswer child, long paid, List<Unpaid> unpaid) {}
+
+    private record Unpaid(PublicKey key, String name, long balance, Reason reason) {}
+
+    private enum Reason {
+        KEYS_CHANGED,
+        NO_MEMBER,
+        NOT_IN_DECIDED_STATE
+    }
+
+    @Override
+    public void run() {
+        Club club = dispatch.club("a child");
+        Optional<Address> payee = Optional.ofNullable(to).map(club::recipient);
+        if (payee.isPresent() && wallets.isEmpty()) {
+            throw new CommandFailed(ExitCode.USAGE, "--to needs the WALLET of the account in the child");
+        }
+        Side parent = Side.of(dispatch.peer());
+        PartnerAnswer before = parent.other(name);
+        if (before.relation() != PartnerAnswer.Relation.CHILD) {
+            throw new CommandFailed(
+                    ExitCode.USAGE, "'" + name + "' is no child of this ledger; name a peer of the parent with --data");
+        }
+        List<KeyPair> keys = wallets.stream().map(passphrase::readAny).toList();
+        if (!DirectoryProbe.hasPeer(copy)) {
+            throw new CommandFailed(
+                    ExitCode.USAGE, "'" + copy + "' is not the data directory of a peer, nor its backup");
+        }
+        try (ChildPeer peer = ChildPeer.ofCopy(copy)) {
+            Side child = peer.side();
+            if (!child.network().fingerprint().equals(Optional.of(before.fingerprint()))) {
+                throw new CommandFailed(
+                        ExitCode.REFUSED,
+                        "'" + copy + "' has the ledger of another network, '"
+                                + child.network().name() + "'; nothing was signed");
+            }
+            payee.ifPresent(
+                    address -> choose(child, keys, address.text(club.network().addressPrefix()), club));
+            if (!LedgerLists.hasEnded(before)) {
+                end(before, keys, club);
+            }
+            exchange(parent, child, before.id());
+            requireDecided(parent.other(before.id()), payee.isPresent() && peer.isTemporary());
+            claim(parent, child, before, club);
+        }
+    }
+
+    private void choose(Side child, List<KeyPair> keys, String payee, Club club) {
+        StateView state = child.state();
+        List<PublicKey> given = keys.stream().map(KeyPair::publicKey).toList();
+        List<PublicKey> accounts = Stream.concat(
+                        given.stream(), members(child).stream().map(MemberAnswer::key))
+                .distinct()
+                .filter(account -> {
+                    ChildAccount found = ChildAccount.in(state, account);
+                    return !found.balance().isZero() && signers(found).keys().containsAll(given);
+                })
+                .toList();
+        if (accounts.isEmpty()) {
+            throw new CommandFailed(
+                    ExitCode.REFUSED,
+                    "'" + wallets.get(0) + "' signs for no account with a balance in this copy; nothing was signed");
+        }
+        ChildAccount account = ChildAccount.in(state, accounts.get(0));
+        int needed = signers(account).needed();
+        if (given.stream().distinct().count() != needed || given.size() != needed) {
+            throw new CommandFailed(
+                            ExitCode.REFUSED,
+                            "this account needs " + Count.of(needed, "signature")
+                                    + "; nothing was signed; name as many different wallets")
+                    .because(Fault.WRONG_SIGNERS.slug());
+        }
+        dispatch.printer()
+                .message("the " + club.text(account.balance().units()) + " of this wallet in the copy go to "
+                        + club.words().label(payee));
+        child.query(client -> {
+            Partners.of(client).chooseExit(account.firstKey(), keys, payee);
+            return payee;
+        });
+    }
+
+    private static Signers signers(ChildAccount account) {
+        return account.keys().orElse(Signers.of(account.firstKey()));
+    }
+
+    private static List<MemberAnswer> members(Side child) {
+        return child.read(PeerRoutes.MEMBERS.at()).members();
+    }
+
+    private void end(PartnerAnswer child, List<KeyPair> keys, Club club) {
+        if (keys.isEmpty()) {
+            throw new CommandFailed(
+                            ExitCode.REFUSED,
+                            "the child has not ended; name a WALLET that ends it: " + Ending.whoEnds(child))
+                    .because(Fault.PLEDGE_NOT_OVER.slug());
+        }
+        Actor member = Actor.ofKey(wallets.get(0), keys.get(0));
+        Ending.end(child, member, club, dispatch, /* isDryRun= */ false);
+        dispatch.transactions()
+                .forEach(id -> dispatch.peer()
+                        .query(client -> KindlingClient.connect(client).await(id, new WaitTarget.Final(), timeout())));
+    }
+
+    /** Shows the last state of the copy. A child that still runs also learns of the end, and freezes. */
+    private void exchange(Side parent, Side child, Hash id) {
+        if (parent.other(id).state() != PartnerAnswer.State.ENDING) {
+            return;
+        }
+        Letter shown = child.post(parent.letter(id));
+        parent.take(shown, timeout());
+        Slot known = parent.state().partner(shown.pledge()).seen();
+        boolean isOlder = shown.evidence()
+                .finality()
+                .filter(step -> !known.isAfter(step.slot()))
+                .isEmpty();
+        String time = shown.evidence()
+                .header()
+                .map(header -> " of " + LedgerLists.time(Instant.ofEpochMilli(header.timeMillis())))
+                .orElse("");
+        dispatch.printer()
+                .message(
+                        isOlder
+                                ? "warning: this ledger knows a later state of the child than this copy's" + time
+                                        + "; only a copy with that state can claim"
+                                : "this ledger has the copy's last final state" + time);
+    }
+
+    private static void requireDecided(PartnerAnswer child, boolean isChoiceLost) {
+        if (child.state() == PartnerAnswer.State.ENDING) {
+            throw new CommandFailed(
+                            ExitCode.NOT_READY,
+                            child.noticeEnds()
+                                    .map(end -> "the notice runs until " + LedgerLists.time(end)
+                                            + ", and until then a newer copy replaces this state; keep the copy, and repeat this command afterwards"
+                                            + (isChoiceLost ? ", also with --to" : ""))
+                                    .orElse("the notice has not begun; repeat this command with a newer copy"))
+                    .because(Fault.PLEDGE_NOT_OVER.slug());
+        }
+    }
+
+    private void claim(Side parent, Side child, PartnerAnswer before, Club club) {
+        Hash id = before.id();
+        StoredPartner stored = parent.state().partner(new Pledge(id));
+        if (parent.other(id).state() == PartnerAnswer.State.DECIDED
+                && !stored.root().equals(Hash.ZERO)) {
+            Letter answer = child.post(parent.letter(id));
+            if (answer.status(stored.root()).isEmpty()) {
+                throw new CommandFailed(
+                                ExitCode.REFUSED,
+                                "'" + copy
+                                        + "' lacks the state of the child that counts; use the newest copy that was shown, or a later one")
+                        .because("copy-too-old");
+            }
+            parent.take(answer, timeout());
+        }
+        PartnerAnswer after = parent.other(id);
+        List<Unpaid> unpaid = after.state() == PartnerAnswer.State.ENDED ? List.of() : unpaid(child, stored);
+        Printer printer = dispatch.printer();
+        if (printer.isJson()) {
+            printer.json(new Output(after, before.owed() - after.owed(), unpaid));
+            return;
+        }
+        printer.line("paid now  " + club.text(before.owed() - after.owed()));
+        printer.line("left      " + club.text(after.state() == PartnerAnswer.State.ENDED ? 0 : after.owed()));
+        unpaid.forEach(each -> printer.line(
+                "unpaid    " + each.name() + ", " + club.text(each.balance()) + ": " + words(each.reason())));
+        if (after.state() != PartnerAnswer.State.ENDED && after.owed() > 0) {
+            printer.line("The owner of each other account runs: kindling child exit " + after.name()
+                    + " WALLET --to ACCOUNT --copy " + ShellWord.of(copy));
+            printer.line("What is not claimed within 400 days after the end goes to the treasury.");
+        }
+    }
+
+    private static List<Unpaid> unpaid(Side child, StoredPartner stored) {
+        StateView state = child.state();
+        List<Unpaid> unpaid = new ArrayList<>();
+        for (MemberAnswer member : members(child)) {
+            if (member.balance().orElse(0L) > 0 && !stored.hasExited(member.key())) {
+                ChildAccount account = ChildAccount.in(state, member.key());
+                Reason reason = account.hasMade(PledgeAct.Choice.same(member.key()), stored.state())
+                        ? Reason.NOT_IN_DECIDED_STATE
+                        : account.keys().isPresent() ? Reason.KEYS_CHANGED : Reason.NO_MEMBER;
+                String called = People.name(member).isEmpty() ? member.key().hex() : People.name(member);
+                unpaid.add(new Unpaid(member.key(), called, account.balance().units(), reason));
+            }
+        }
+        return unpaid;
+    }
+
+    private static String words(Reason reason) {
+        return switch (reason) {
+            case KEYS_CHANGED -> "it has changed its keys, so its signers must choose an account";
+            case NO_MEMBER -> "its key is no member here, so it must choose an account";
+            case NOT_IN_DECIDED_STATE -> "it got these units after the state that counts";
+        };
+    }
+
+    private Duration timeout() {
+        return dispatch.waiting().timeout();
+    }
+}

@@ -1,0 +1,124 @@
+package org.kindling.cli.partner;
+
+import java.time.Duration;
+import java.time.Instant;
+import org.kindling.api.pledge.PartnerAnswer;
+import org.kindling.cli.option.LedgerWords;
+import org.kindling.cli.support.CommandFailed;
+import org.kindling.cli.support.Durations;
+import org.kindling.cli.support.ExitCode;
+import org.kindling.cli.transaction.Actor;
+import org.kindling.cli.transaction.Club;
+import org.kindling.cli.transaction.Dispatch;
+import org.kindling.protocol.Fault;
+import org.kindling.protocol.Slug;
+import org.kindling.protocol.ledger.Payload;
+import org.kindling.protocol.ledger.Pledge;
+import org.kindling.protocol.ledger.PledgeAct;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** What {@code partner end} and {@code child end} share. */
+final class Ending {
+    @Mixin
+    private Signing signing;
+
+    @Option(names = "--dry-run", description = "Show what is owed and what would happen; sign nothing.")
+    private boolean isDryRun;
+
+    private void run(boolean isOfPartner) {
+        Dispatch dispatch = signing.dispatch();
+        Club club = dispatch.club("another ledger");
+        Actor member = signing.member();
+        club.awaitBlock(member.account());
+        PartnerAnswer other = Side.of(dispatch.peer()).other(signing.name());
+        if ((other.relation() == PartnerAnswer.Relation.PARTNER) != isOfPartner) {
+            throw new CommandFailed(
+                    ExitCode.USAGE,
+                    "'" + other.name() + "' is a " + Slug.of(other.relation()) + "; nothing was signed; use 'kindling "
+                            + (isOfPartner ? "child" : "partner") + " end'");
+        }
+        if (LedgerLists.hasEnded(other)) {
+            LedgerLists.describe(other, club.words().unit()).forEach(signing.printer()::message);
+            signing.printer().message("it was ended before; nothing was signed");
+        } else {
+            end(other, member, club, dispatch, isDryRun);
+        }
+        dispatch.finish();
+    }
+
+    /** States the effect, asks on a terminal, and submits the end. */
+    static void end(PartnerAnswer other, Actor member, Club club, Dispatch dispatch, boolean isDryRun) {
+        boolean isSilent = other.endsByAnyone()
+                .filter(time -> !time.isAfter(Instant.now()))
+                .isPresent();
+        if (!club.isAdmin(member.account()) && !isSilent) {
+            throw new CommandFailed(
+                            ExitCode.REFUSED,
+                            "'" + member.file() + "' is not the key of an administrator; nothing was signed; "
+                                    + whoEnds(other))
+                    .because(Fault.PLEDGE_OF_OTHERS.slug());
+        }
+        dispatch.printer()
+                .message(LedgerWords.debt(other, club.words().unit()) + "; under way: " + club.text(other.underWay()));
+        dispatch.printer().message(effect(other));
+        if (dispatch.goesOn(isDryRun, "This cannot be undone. End it?")) {
+            dispatch.send(member, Payload.Pledging.of(new PledgeAct.End(new Pledge(other.id()))), club);
+        }
+    }
+
+    static String whoEnds(PartnerAnswer other) {
+        return "an administrator can end '" + other.name() + "' at any time"
+                + other.endsByAnyone()
+                        .map(time -> ", and any member from " + LedgerLists.time(time) + " on if it stays silent")
+                        .orElse("");
+    }
+
+    private static String effect(PartnerAnswer other) {
+        String notice = Durations.approximate(Duration.ofMillis(other.noticeMillis()));
+        if (other.relation() == PartnerAnswer.Relation.PARTNER) {
+            return "after the end nothing more is sent or received. What has not arrived comes back once the other club answers, or else after "
+                    + notice + "."
+                    + (other.owed() == 0
+                            ? ""
+                            : " The debt stays, and can no longer be booked with 'kindling partner settle'.");
+        }
+        return "the end freezes the child. The parent pays its balances once it has the child's last state: at once if the child runs, or else "
+                + notice
+                + " after 'kindling child exit' has shown a copy. An account whose key is no member of the parent needs that command, too.";
+    }
+
+    @Command(
+            name = "end",
+            description = "End a partnership; an administrator signs. Payments that have not arrived come back.",
+            mixinStandardHelpOptions = true,
+            footerHeading = "%nExample:%n",
+            footer = "  kindling partner end rowing club/founder.wallet --dry-run --data me")
+    static final class OfPartner implements Runnable {
+        @Mixin
+        private Ending ending;
+
+        @Override
+        public void run() {
+            ending.run(/* isOfPartner= */ true);
+        }
+    }
+
+    @Command(
+            name = "end",
+            description =
+                    "End a child ledger, so that its balances are paid in the parent; an administrator of either one signs.",
+            mixinStandardHelpOptions = true,
+            footerHeading = "%nExample:%n",
+            footer = "  kindling child end camp club/founder.wallet --data me")
+    static final class OfChild implements Runnable {
+        @Mixin
+        private Ending ending;
+
+        @Override
+        public void run() {
+            ending.run(/* isOfPartner= */ false);
+        }
+    }
+}

@@ -1,0 +1,145 @@
+package org.kindling.cli.wallet.send;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import org.kindling.api.chain.NetworkAnswer;
+import org.kindling.api.pledge.ForeignPaymentsAnswer;
+import org.kindling.api.pledge.PartnerAnswer;
+import org.kindling.cli.option.LedgerWords;
+import org.kindling.cli.option.PeerOption;
+import org.kindling.cli.option.WaitOption;
+import org.kindling.cli.support.CommandFailed;
+import org.kindling.cli.support.ExitCode;
+import org.kindling.cli.support.Printer;
+import org.kindling.client.PeerClient;
+import org.kindling.client.http.ProblemException;
+import org.kindling.client.partner.Partners;
+import org.kindling.protocol.Fault;
+import org.kindling.protocol.crypto.Hash;
+import org.kindling.protocol.internal.Feature;
+import org.kindling.protocol.ledger.Address;
+import org.kindling.protocol.ledger.Payload;
+import org.kindling.protocol.membership.MemberName;
+
+/** The recipients of {@code --to} in other ledgers, such as {@code Ben@rowing}. */
+final class ForeignPayments {
+    private final PeerClient client;
+    private final NetworkAnswer network;
+    private final LedgerWords words;
+    private final Printer printer;
+    private final Map<Hash, Long> sums = new HashMap<>();
+
+    /** @param text the amount and the payee, for people */
+    record Part(Payload payload, PartnerAnswer ledger, String text) {}
+
+    ForeignPayments(PeerClient client, NetworkAnswer network, LedgerWords words, Printer printer) {
+        this.client = client;
+        this.network = network;
+        this.words = words;
+        this.printer = printer;
+    }
+
+    /** Empty if {@code RECIPIENT=AMOUNT} names an account of this ledger, whose name or file may have an {@code @}. */
+    Optional<Part> find(String text, Address payer, String reference) throws IOException {
+        String recipient = text.substring(0, Math.max(0, text.lastIndexOf('=')));
+        int at = recipient.lastIndexOf('@');
+        Optional<PartnerAnswer> ledger = at < 0 || !Feature.PLEDGES.isIn(network.versionOfRules())
+                ? Optional.empty()
+                : words.ledgers().stream()
+                        .filter(other -> other.name().equalsIgnoreCase(recipient.substring(at + 1)))
+                        .findFirst();
+        if (ledger.isEmpty()) {
+            return Optional.empty();
+        }
+        if (words.accounts().named(recipient).isPresent()) {
+            printer.message(
+                    "warning: '" + recipient + "' is a member of this ledger, and is paid here; pay a member of '"
+                            + ledger.get().name() + "' by its address");
+            return Optional.empty();
+        }
+        long units = words.payment(text, any -> payer).amount().units();
+        requireSendable(ledger.get(), sums.merge(ledger.get().id(), units, Long::sum));
+        try {
+            Partners.Payee payee = payee(ledger.get(), recipient.substring(0, at), payer);
+            return Optional.of(new Part(
+                    Partners.of(client).pay(payer, payee, units, reference),
+                    ledger.get(),
+                    words.unit().text(units) + " to " + payee.text()));
+        } catch (IllegalArgumentException e) {
+            throw new CommandFailed(ExitCode.USAGE, e.getMessage() + "; nothing was sent", e);
+        }
+    }
+
+    /** Between a parent and its child, the payer needs no connection to name itself. */
+    private Partners.Payee payee(PartnerAnswer ledger, String account, Address payer) throws IOException {
+        String own = words.name(payer.text(network.addressPrefix()));
+        if (account.isEmpty()) {
+            return self(ledger, payer, own);
+        }
+        try {
+            return Partners.of(client).payee(ledger, account);
+        } catch (ProblemException e) {
+            if (ledger.relation() != PartnerAnswer.Relation.PARTNER && MemberName.isSimilar(own, account)) {
+                return self(ledger, payer, own);
+            }
+            throw e;
+        }
+    }
+
+    private Partners.Payee self(PartnerAnswer ledger, Address payer, String name) throws IOException {
+        if (ledger.relation() == PartnerAnswer.Relation.PARTNER
+                || client.account(payer).keys().isPresent()) {
+            throw new CommandFailed(
+                    ExitCode.USAGE,
+                    (ledger.relation() == PartnerAnswer.Relation.PARTNER
+                                    ? "'" + ledger.name() + "' is a partner"
+                                    : "this account has changed its keys")
+                            + ", so name the recipient there: ADDRESS@" + ledger.name() + "; nothing was sent");
+        }
+        printer.message("this goes to the account of the same key in '" + ledger.name()
+                + "', where this wallet can spend it if it is a member");
+        return new Partners.Payee(ledger, payer, name);
+    }
+
+    private void requireSendable(PartnerAnswer ledger, long units) {
+        String list =
+                "'kindling " + (ledger.relation() == PartnerAnswer.Relation.PARTNER ? "partner" : "child") + " list'";
+        if (ledger.state() != PartnerAnswer.State.OPEN) {
+            boolean isWaiting = ledger.state() == PartnerAnswer.State.WAITING;
+            throw new CommandFailed(
+                            ExitCode.REFUSED,
+                            "the partnership with '" + ledger.name() + (isWaiting ? "' is not open yet" : "' has ended")
+                                    + "; nothing was sent; " + list + " shows what is next")
+                    .because((isWaiting ? Fault.PARTNER_WAITING : Fault.PLEDGE_CLOSED).slug());
+        }
+        if (units > ledger.sendable()) {
+            throw new CommandFailed(
+                            ExitCode.REFUSED,
+                            "only " + words.unit().text(ledger.sendable()) + " can be sent to '" + ledger.name()
+                                    + "' now; nothing was sent; " + Fault.PARTNER_LIMIT.remedy())
+                    .because(Fault.PARTNER_LIMIT.slug());
+        }
+    }
+
+    /** Returns once this ledger has the proof that a payment is final in the other. */
+    static void awaitArrival(Part part, Hash transaction, PeerOption peer, Duration timeout, Printer printer) {
+        String id = part.ledger().id().hex();
+        WaitOption.untilNothingMissing("the payment to arrive", timeout, () -> {
+            Optional<ForeignPaymentsAnswer.State> state = peer.query(
+                            client -> Partners.of(client).payment(id, transaction))
+                    .map(ForeignPaymentsAnswer.Sent::state);
+            if (state.equals(Optional.of(ForeignPaymentsAnswer.State.RETURNED))) {
+                throw new CommandFailed(
+                                ExitCode.FAILED, part.text() + " has come back, because the partnership has ended")
+                        .because("returned");
+            }
+            return Optional.of("it was submitted, so do not pay again; see: kindling partner payments "
+                            + part.ledger().name())
+                    .filter(any -> !state.equals(Optional.of(ForeignPaymentsAnswer.State.ARRIVED)));
+        });
+        printer.message("arrived: " + part.text());
+    }
+}

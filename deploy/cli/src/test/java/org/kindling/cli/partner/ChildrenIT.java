@@ -1,0 +1,122 @@
+package org.kindling.cli.partner;
+
+import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.kindling.cli.TestNetwork;
+import org.kindling.cli.TestPeer;
+
+/** A camp that runs on money which is deposited in a club. */
+class ChildrenIT {
+    private static final String CAMP = "camp/data";
+    private static final String VALIDATOR = "--validator ~/camp/validator-1.wallet";
+
+    @TempDir
+    private Path directory;
+
+    /** From the club to the camp and back. */
+    private static void carry(TestNetwork club) {
+        club.play("""
+                me$ partner carry camp --out ~/there
+                $ partner carry club --in ~/there --out ~/back --data ~/camp/data
+                me$ partner carry camp --in ~/back
+                """);
+    }
+
+    @Test
+    void unitsGoInAndOutByFileAndAnOrderlyEndPaysTheRest() throws Exception {
+        try (TestNetwork club = Ledgers.club(directory, "club", "", "Anna", "Ben")) {
+            club.play("""
+                    me$ child create camp ~/club/founder.wallet --out ~/camp --members
+                    out: is open, with 2 new members … kindling peer
+                    me$ child create camp ~/club/founder.wallet --out ~/camp --members
+                    out: is open, with 0 new members
+                    me$ child create camp ~/club/founder.wallet --out ~/other
+                    exit: 4
+                    err: is in use
+                    me$ wallet send ~/anna.wallet --to Anna@camp=20 --wait final
+                    """);
+            club.peer(CAMP).start(VALIDATOR);
+            carry(club);
+
+            club.play("""
+                    $ wallet send ~/anna.wallet --to Ben=8 --to @club=5 --wait final --data ~/camp/data
+                    me$ partner carry camp --in ~/there
+                    exit: 4
+                    err: a letter of this ledger
+                    $ network fork second --out ~/second --data ~/camp/data
+                    exit: 1
+                    err: kindling child exit
+                    """);
+            carry(club);
+            club.play("""
+                    me$ wallet balance Anna
+                    out: 85.00 EUR
+                    me$ child list
+                    out: child, open … the accounts of camp have 15.00 EUR
+                    $ child end camp ~/camp/founder.wallet --wait final --data ~/camp/data
+                    $ wallet send ~/anna.wallet --to Ben=1 --data ~/camp/data
+                    exit: 4
+                    err: has ended
+                    """);
+            carry(club);
+            carry(club);
+
+            Ledgers.await(club.me(), "child list", "child, ended");
+            club.play("""
+                    me$ wallet balance Anna
+                    out: 92.00 EUR
+                    me$ wallet balance Ben
+                    out: 108.00 EUR
+                    """);
+        }
+    }
+
+    @Test
+    @Tag("processes")
+    void afterTheLossOfTheValidatorsTheNewestCopyCounts() throws Exception {
+        try (TestNetwork club = Ledgers.club(directory, "club", "--public-listen 127.0.0.1:0", "Anna", "Ben")) {
+            club.play("me$ child create camp ~/club/founder.wallet --out ~/camp --members --notice 40s");
+            TestPeer camp = club.peer(CAMP).start(VALIDATOR);
+            club.play("""
+                    me$ wallet send ~/anna.wallet --to @camp=20 --until-arrived --timeout 120
+                    $ wallet new ~/guest.wallet
+                    $ member promote ~/guest.wallet --role member --admin-key ~/camp/founder.wallet --wait final --data ~/camp/data
+                    $ backup ~/old --data ~/camp/data
+                    $ wallet send ~/anna.wallet --to Ben=8 --to ~/guest.wallet=3 --wait final --data ~/camp/data
+                    $ backup ~/new --data ~/camp/data
+                    """);
+            camp.kill();
+
+            club.play("""
+                    me$ child exit camp ~/anna.wallet --copy ~/old
+                    exit: 4
+                    err: an administrator can end 'camp' at any time, and any member from
+                    me$ child exit camp ~/club/founder.wallet --copy ~/old
+                    exit: 3
+                    err: the notice runs until
+                    me$ child exit camp --copy ~/new
+                    exit: 3
+                    err: has the copy's last final state
+                    """);
+            Ledgers.await(club.me(), "child list", "child, decided");
+
+            club.play("""
+                    me$ child exit camp --copy ~/old
+                    exit: 4
+                    err: use the newest copy
+                    me$ child exit camp --copy ~/new
+                    out: paid now  17.00 EUR … unpaid … 3.00 EUR: its key is no member here
+                    me$ child exit camp ~/guest.wallet --to Ben --copy ~/new
+                    out: paid now  3.00 EUR … left      0.00 EUR
+                    me$ child exit camp --copy ~/new
+                    out: paid now  0.00 EUR
+                    me$ wallet balance Anna
+                    out: 89.00 EUR
+                    me$ wallet balance Ben
+                    out: 111.00 EUR
+                    """);
+        }
+    }
+}

@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import {readFileSync} from 'node:fs';
 import {test} from 'node:test';
 import * as kindling from 'kindling-client';
+import {chequeText, parseCheque, trueCheque} from 'kindling-client/tabs';
 import {standingEntries, standingIn} from '../../main/resources/org/kindling/web/kindling/books.js';
 import {progressOf, removalEntries} from '../../main/resources/org/kindling/web/kindling/requests.js';
 import {key, seeded, seeds} from '../support/ledger.js';
@@ -168,4 +169,48 @@ test('a recovery runs until the clock of the ledger has passed its time and all 
     standing([due, 1_000], [entries.pausedBefore(due), 50], [entries.paused(), 250], [entries.clock(), clock]);
 
   assert.deepEqual([at(1_199).recoveryDue, at(1_199).isRecovering, at(1_200).isRecovering], [1_200, true, false]);
+});
+
+test('a tab and a cheque have the id, the address, the text and the signature of their vectors', async () => {
+  const [{bytes, id, address}, {text}] = [vector('tab'), vector('cheque')];
+  const terms = decode('Tab', bytes);
+  const store = {update: async change => void change([{id, signer: hex(terms.signer)}])};
+
+  assert.deepEqual([kindling.pledges.tabId(terms), hex(kindling.pledges.pledgeAddress(id))], [id, address]);
+  const cheque = await trueCheque(store, text);
+  assert.deepEqual([cheque.total, cheque.amount, chequeText(cheque)], [750, 250, text]);
+  assert.deepEqual(parseCheque(`https://club.example/#${text}&more`), cheque);
+});
+
+test('each act of a tab or a partnership moves what its vector says', () => {
+  const [own, other] = [TREASURY, ANNA].map(each => hex(addressOf(each)));
+  const tab = vector('tab').address;
+  const ledger = hex(kindling.pledges.pledgeAddress(hex(bodyOf('transaction-pledging-end').pledging.act.pledge)));
+  const expected = {
+    'open-tab': [[own, tab, 4_000]],
+    notice: [],
+    settle: [[tab, other, 750]],
+    'close-tab': [
+      [tab, other, 250],
+      [tab, own, 3_250]
+    ],
+    open: [[own, ledger, 50_000]],
+    locate: [],
+    send: [[own, ledger, 1_200]],
+    follow: [],
+    report: [[ledger, other, 1_200]],
+    end: [],
+    return: [[ledger, own, 1_200]],
+    exit: [[ledger, other, 2_550]],
+    release: [[ledger, own, 49_000]]
+  };
+  for (const [act, moved] of Object.entries(expected)) {
+    assert.deepEqual(rows(bodyOf(`transaction-pledging-${act}`)), moved, act);
+  }
+  const [{purpose, foreign}] = movements(bodyOf('transaction-pledging-report'));
+  assert.deepEqual([purpose.reference, foreign.name, hex(foreign.address)], ['Regatta', 'Zoë', own]);
+
+  const opening = bodyOf('transaction-pledging-open');
+  opening.pledging.act.open.role = 2;
+  assert.deepEqual(rows(opening), [], 'a parent reserves nothing');
 });

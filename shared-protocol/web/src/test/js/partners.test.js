@@ -96,6 +96,9 @@ test('an address needs no peer, and a text for this ledger is left alone', async
     await Promise.all([BEN_ABROAD, `${BEN_ABROAD}@chess`, textOf(BEN), 'Ben', 'ch1'].map(meant)),
     [BEN_ABROAD, BEN_ABROAD, undefined, undefined, undefined]
   );
+  await assert.rejects(meant('@chess'), {code: 'unknown-member'});
+  partners[0].relation = 'child';
+  assert.equal(await meant('@chess'), addressText('ch', addressOf(ANNA.publicKey)));
   await assert.rejects(meant('Ben@choir'), {code: 'unknown-partner'});
   await assert.rejects(meant(`${BEN_ABROAD}x`), {code: 'bad-address'});
 });

@@ -1,10 +1,11 @@
 // What transactions move, and the proven totals, credit and signers of a club.
 import {addressOf, entries} from './addresses.js';
-import {hex} from './bytes.js';
+import {fromHex, hex} from './bytes.js';
 import {ACCOUNTS_MAX} from './client.js';
+import {decode} from './codec.js';
 import {check} from './errors.js';
 import {ACTIONS} from './payloads.js';
-import {pledgeMovements} from './pledges.js';
+import {partnershipId, pledgeAddress, pledgeMovements} from './pledges.js';
 import {accountIn, hasFeature, stateOf, wordsOf} from './state.js';
 
 /** @import {Fields} from './schema.js' */
@@ -25,7 +26,7 @@ import {accountIn, hasFeature, stateOf, wordsOf} from './state.js';
  * @typedef {object} Treasury
  * @property {string} key the first key of its account, in hex
  * @property {string} address
- * @property {number} owedToMembers the sum of all other balances
+ * @property {number} owedToMembers the sum of all other balances, without those of partnerships
  * @property {number} owedByMembers the sum of all debts
  * @property {number} circulating the first less the second
  */
@@ -77,6 +78,18 @@ export async function treasuryOf(client) {
 }
 
 /**
+ * Where the units for other ledgers are. A peer can leave one out, but cannot name the account of a member.
+ * @type {(client: Client) => Promise<Uint8Array[]>}
+ */
+async function partnerships(client) {
+  /** @type {{partners: {termsHex: string, state: string}[]}} */
+  const {partners} = await client.ask(peer => peer.json('/v1/partners'));
+  const running = partners.filter(({state}) => state !== 'ended');
+  const ids = new Set(running.map(({termsHex}) => partnershipId(decode('Partnership', fromHex(termsHex)))));
+  return [...ids].map(pledgeAddress);
+}
+
+/**
  * The club's totals and settings; nothing before version 3 of the rules.
  * @type {(client: Client) => Promise<Books | undefined>}
  */
@@ -84,14 +97,19 @@ export async function readBooks(client) {
   if (!hasFeature(await client.version(), 'books')) return undefined;
   const key = await treasuryOf(client);
   const totals = [entries.supply(), entries.debts(), entries.defaultLimit(), entries.privateDebts()];
-  const proven = await client.prove(key ? [...totals, addressOf(key)] : totals);
+  let proven = await client.prove(key ? [...totals, addressOf(key), entries.pledges()] : totals);
+  const own = key ? [addressOf(key)] : [];
+  if (key && stateOf(proven).pledges()) {
+    own.push(...(await partnerships(client)).slice(0, ACCOUNTS_MAX - totals.length - 1));
+    if (own.length > 1) proven = await client.prove([...totals, ...own]);
+  }
   const state = stateOf(proven);
   const settings = {defaultLimit: state.defaultLimit() ?? 0, privateDebts: Boolean(state.privateDebts())};
   if (!key) return settings;
   /** @type {Fields<'Voter'>[]} */
   const founders = client.charter.rules.voting?.founders ?? [];
   const staked = founders.reduce((sum, founder) => sum + founder.weight, 0);
-  const circulating = state.supply() - staked - accountIn(proven, addressOf(key)).balance;
+  const circulating = own.reduce((rest, each) => rest - accountIn(proven, each).balance, state.supply() - staked);
   const owed = {owedToMembers: circulating + state.debts(), owedByMembers: state.debts(), circulating};
   return {...settings, treasury: {key: hex(key), address: client.addressText(addressOf(key)), ...owed}};
 }

@@ -125,11 +125,12 @@ const foreignMember = (client, partner, called) =>
 
 /**
  * The account that `NAME@ledger`, `ADDRESS@ledger` or an address with the prefix of another ledger means; nothing for
- * any other text. A name is verified against the fingerprint of that ledger.
+ * any other text. A name is verified against the fingerprint of that ledger. Between a parent and a child, `@ledger`
+ * means the account of the client's sender.
  * @type {(client: Client, partners: Partner[], text: string) => Promise<ForeignRecipient | undefined>}
  */
 export async function foreignRecipient(client, partners, text) {
-  const [, who = text.trim(), ledger] = /^(.+?)\s*@([a-z0-9][a-z0-9-]*)$/i.exec(text.trim()) ?? [];
+  const [, who = text.trim(), ledger] = /^(.*?)\s*@([a-z0-9][a-z0-9-]*)$/i.exec(text.trim()) ?? [];
   /** @param {string} prefix */
   const isAddressOf = prefix => who.toLowerCase().startsWith(`${prefix}1`) && who.length > prefix.length + 32;
   if (!ledger && isAddressOf(client.charter.rules.addressPrefix)) return undefined;
@@ -142,9 +143,10 @@ export async function foreignRecipient(client, partners, text) {
   const isOne = new Set(running.map(each => each.fingerprint)).size <= 1;
   check(isOne, 'ambiguous-partner', 'This can mean several ledgers. Write ADDRESS@ledger.');
   const partner = running[0] ?? meant[0];
-  const {payee, name} = isAddressOf(partner.addressPrefix)
-    ? {payee: parseAddress(partner.addressPrefix, who), name: ''}
-    : await foreignMember(client, partner, who);
+  const own = !who && partner.relation !== 'partner' && client.sender && addressOf(client.sender);
+  const given = isAddressOf(partner.addressPrefix) ? parseAddress(partner.addressPrefix, who) : own;
+  check(given || who, 'unknown-member', 'Write a name or an address before the @.');
+  const {payee, name} = given ? {payee: given, name: ''} : await foreignMember(client, partner, who);
   return {partner, address: addressText(partner.addressPrefix, payee), payee, name};
 }
 

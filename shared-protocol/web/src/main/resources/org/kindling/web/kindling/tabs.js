@@ -197,9 +197,12 @@ const chequeDigest = cheque => tagged('pledge', [2], signedPart(cheque));
 /** @param {Cheque} cheque */
 export const chequeText = cheque => `kindling-cheque:${base64Url(concat([signedPart(cheque), cheque.signature]))}`;
 
-/** Does not check the signature; white space counts nowhere. @type {(text: string) => Cheque} */
+/**
+ * Finds a cheque in a text, such as a link; white space counts nowhere. It does not check the signature.
+ * @type {(text: string) => Cheque}
+ */
 export function parseCheque(text) {
-  const value = /^kindling-cheque:([\w-]{150})$/.exec(text.replace(/\s/g, ''))?.[1];
+  const value = /kindling-cheque:([\w-]{150})/.exec(text.replace(/\s/g, ''))?.[1];
   check(value, 'bad-cheque', 'This is no cheque, or it was cut: one has kindling-cheque: and 150 characters.');
   const bytes = fromBase64(value);
   const [total, amount] = [32, 40].map(at => parseInt(hex(bytes.slice(at, at + 8)), 16));

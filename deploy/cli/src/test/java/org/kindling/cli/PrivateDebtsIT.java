@@ -46,6 +46,7 @@ import org.kindling.client.http.ProblemException;
 import org.kindling.client.light.VerifiedBooks;
 import org.kindling.client.light.VerifiedClient;
 import org.kindling.client.wallet.Wallet;
+import org.kindling.peer.core.chain.entry.StoredTabs;
 import org.kindling.protocol.Bytes;
 import org.kindling.protocol.Fault;
 import org.kindling.protocol.MalformedException;
@@ -61,6 +62,7 @@ import org.kindling.protocol.ledger.Amount;
 import org.kindling.protocol.ledger.Payload;
 import org.kindling.protocol.ledger.PayloadV2;
 import org.kindling.protocol.ledger.Payment;
+import org.kindling.protocol.ledger.PledgeAct;
 import org.kindling.protocol.ledger.Progress;
 import org.kindling.protocol.ledger.Purpose;
 import org.kindling.protocol.ledger.Request;
@@ -68,6 +70,7 @@ import org.kindling.protocol.ledger.RuleSet;
 import org.kindling.protocol.ledger.Schedule;
 import org.kindling.protocol.ledger.Setting;
 import org.kindling.protocol.ledger.Signers;
+import org.kindling.protocol.ledger.Tab;
 import org.kindling.protocol.ledger.Transaction;
 import org.kindling.protocol.membership.Invitation;
 import org.kindling.protocol.membership.MembershipCodec;
@@ -141,6 +144,7 @@ final class PrivateDebtsIT {
             proofsShowNothingForeign(phone);
             submissionsTellNothingForeign(phone);
             filesShowNothingForeign(phone);
+            pledgesShowNothingForeign(phone);
             allOtherRoutesAreClosed(phone);
             theJavaClientVerifiesItsOwnBooks();
             anInvitationReadsNoMoreAndWithFewKeys();
@@ -421,6 +425,46 @@ final class PrivateDebtsIT {
     }
 
     /** Fails for a route that is opened to members and has no check above. */
+    private void pledgesShowNothingForeign(String phone) throws Exception {
+        Tab atBen = openTabAt(ben);
+        Tab atCleo = openTabAt(cleo);
+        String bens = operator.address(ben);
+
+        assertThat(read(PeerRoutes.TABS.at(), phone))
+                .contains(atCleo.id().hex())
+                .doesNotContain(atBen.id().hex());
+        assertThat(ask(PeerRoutes.TAB.at(atBen.id().hex()), phone).status()).isEqualTo(404);
+        assertRefused(PeerRoutes.TABS.at().with("account", bens), phone);
+        for (Tab tab : List.of(atBen, atCleo)) {
+            String collector = text(Address.of(tab.pledge().collector().publicKey()));
+            String entries = text(StoredTabs.entry(tab.pledge())) + "," + collector;
+            int status = tab.equals(atCleo) ? 200 : 403;
+            assertThat(ask(PeerRoutes.ACCOUNT.at(collector), phone).status()).isEqualTo(status);
+            assertThat(ask(PeerRoutes.PROOF.at().with("accounts", entries), phone)
+                            .status())
+                    .isEqualTo(status);
+        }
+        assertThat(read(PeerRoutes.PARTNERS.at(), phone)).contains("[]");
+        assertThat(ask(PeerRoutes.PARTNER.at("rowing"), phone).status()).isEqualTo(404);
+        assertThat(ask(PeerRoutes.PARTNER_MEMBER.at("rowing").with("called", "Ben"), phone)
+                        .status())
+                .isEqualTo(404);
+        assertRefused(PeerRoutes.PARTNER_PAYMENTS.at("rowing").with("account", bens), phone);
+        assertThat(ask(PeerRoutes.LETTERS_MEMBER.at().with("called", "Ben"), phone)
+                        .status())
+                .isEqualTo(403);
+        assertThat(ask(PeerRoutes.LETTERS.at(), phone).status()).isEqualTo(400);
+        assertThat(ask(PeerRoutes.EXIT_CHOICE.at(), phone).status()).isEqualTo(400);
+    }
+
+    private Tab openTabAt(Wallet payee) throws IOException {
+        long endMillis = System.currentTimeMillis() + Tab.NOTICE_MILLIS;
+        Tab tab = new Tab(
+                anna.publicKey(), payee.address(), anna.publicKey(), Amount.of(5), endMillis, Tab.NOTICE_MILLIS, 1);
+        send(anna, Payload.Pledging.of(new PledgeAct.OpenTab(tab)));
+        return tab;
+    }
+
     private void allOtherRoutesAreClosed(String phone) throws Exception {
         for (Field field : PeerRoutes.class.getFields()) {
             if (field.get(null) instanceof ApiRoute<?, ?> route

@@ -110,6 +110,7 @@ public final class DoctorCommand implements Runnable {
                 peer.query(DoctorCommand::isReady),
                 CutPeers.members(status.value(), peer.client()),
                 peer.query(client -> client.find(PeerRoutes.WALLETS.at())),
+                peer.query(client -> PeerCheck.ofLedgers(status.value(), client)),
                 OwnPort::accepts);
     }
 

@@ -112,6 +112,9 @@ record DoctorReport(List<String> lines, List<Way> ways, List<Complaint> complain
         /** The disk fails or is full, or a file with too few copies finds no room. */
         FILES_NOT_STORED,
         TOO_FEW_COPIES,
+        /** Payments to another ledger are under way, and are not confirmed. */
+        PARTNER_UNREACHABLE,
+        CHILD_SILENT,
         /** The public listener lacks a valid certificate or a URL, now or soon. */
         WALLETS_UNREACHABLE,
         /** The statements of a source of peers contradict what this peer sees. */

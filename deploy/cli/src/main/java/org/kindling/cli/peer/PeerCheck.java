@@ -1,11 +1,16 @@
 package org.kindling.cli.peer;
 
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.kindling.api.PeerRoutes;
 import org.kindling.api.chain.FinalityAnswer;
 import org.kindling.api.chain.FinalitySummary;
 import org.kindling.api.json.Answer;
@@ -15,6 +20,9 @@ import org.kindling.api.link.FailedDial;
 import org.kindling.api.link.ReachabilityAnswer;
 import org.kindling.api.member.AccessRules;
 import org.kindling.api.member.MemberAnswer;
+import org.kindling.api.pledge.ForeignPaymentsAnswer;
+import org.kindling.api.pledge.PartnerAnswer;
+import org.kindling.api.pledge.PartnersAnswer;
 import org.kindling.api.status.OwnMembership;
 import org.kindling.api.status.RepairLog;
 import org.kindling.api.status.RulesAnswer;
@@ -27,11 +35,20 @@ import org.kindling.cli.peer.DoctorReport.Way;
 import org.kindling.cli.support.Count;
 import org.kindling.cli.support.CutPeers;
 import org.kindling.cli.support.Steps;
+import org.kindling.client.PeerClient;
 import org.kindling.protocol.Slug;
+import org.kindling.protocol.internal.Feature;
+import org.kindling.protocol.ledger.Partnership;
 
 /** The problems of a running peer, as far as it can tell them itself. */
 final class PeerCheck {
     private static final double PERCENT = 100;
+
+    /** A payment to another ledger takes seconds. */
+    private static final Duration UNDER_WAY_MAX = Duration.ofMinutes(10);
+
+    /** The warning of a silent child comes so long before any member can end it. */
+    private static final Duration SILENCE_WARNING = Duration.ofMillis(Partnership.SILENCE_MILLIS / 2);
 
     private PeerCheck() {}
 
@@ -39,6 +56,7 @@ final class PeerCheck {
      * @param isReady whether {@code /readyz} says so
      * @param members for the names of cut peers
      * @param wallets empty for a release without them
+     * @param ledgers the problems with other ledgers
      * @param accepts tests an endpoint that the peer advertises
      */
     static DoctorReport of(
@@ -47,6 +65,7 @@ final class PeerCheck {
             boolean isReady,
             List<MemberAnswer> members,
             Optional<WalletsAnswer> wallets,
+            List<Complaint> ledgers,
             Predicate<String> accepts) {
         StatusAnswer status = answer.value();
         List<Way> ways = status.discovery().sources().stream()
@@ -69,6 +88,7 @@ final class PeerCheck {
         listener.flatMap(WalletsAnswer.Listener::warning)
                 .ifPresent(warning ->
                         complaints.add(new Complaint(Reason.WALLETS_UNREACHABLE, warning.words(), warning.remedy())));
+        complaints.addAll(ledgers);
         List<String> lines = lines(status, finality, members);
         listener.flatMap(WalletsAnswer.Listener::describe).ifPresent(words -> {
             lines.add("wallets           " + words);
@@ -218,6 +238,56 @@ final class PeerCheck {
                     membership.remedy().orElse("")));
         }
         return complaints;
+    }
+
+    /** The problems with partners, children and the parent; none while the index is incomplete. */
+    static List<Complaint> ofLedgers(StatusAnswer status, PeerClient client) throws IOException {
+        if (status.rules()
+                        .filter(rules -> Feature.PLEDGES.isIn(rules.version()))
+                        .isEmpty()
+                || status.membership().isEmpty()
+                || status.history().isPresent()
+                || status.index().filter(index -> !index.complete()).isPresent()) {
+            return List.of();
+        }
+        Instant now = Instant.now();
+        List<Complaint> complaints = new ArrayList<>();
+        for (PartnerAnswer other : client.find(PeerRoutes.PARTNERS.at())
+                .map(PartnersAnswer::partners)
+                .orElse(List.of())) {
+            if (other.underWay() > 0 && (other.problem().isPresent() || isLate(other, client, now))) {
+                complaints.add(
+                        new Complaint(
+                                Reason.PARTNER_UNREACHABLE,
+                                "payments to '" + other.name() + "' are not known to have arrived",
+                                other.problem()
+                                        .orElse(
+                                                "ask that club whether its peers run; without a connection, use 'kindling partner carry'")));
+            }
+            silence(other, now).ifPresent(complaints::add);
+        }
+        return complaints;
+    }
+
+    private static boolean isLate(PartnerAnswer other, PeerClient client, Instant now) throws IOException {
+        return client.call(PeerRoutes.PARTNER_PAYMENTS.at(other.id().hex())).payments().stream()
+                .anyMatch(sent -> sent.state() == ForeignPaymentsAnswer.State.UNDER_WAY
+                        && sent.made().plus(UNDER_WAY_MAX).isBefore(now));
+    }
+
+    private static Optional<Complaint> silence(PartnerAnswer child, Instant now) {
+        boolean isInContact = child.lastContact()
+                .filter(last -> last.plus(UNDER_WAY_MAX).isAfter(now))
+                .isPresent();
+        return child.endsByAnyone()
+                .filter(end ->
+                        end.minus(isInContact ? Duration.ZERO : SILENCE_WARNING).isBefore(now))
+                .map(
+                        end -> new Complaint(
+                                Reason.CHILD_SILENT,
+                                "the child '" + child.name() + "' is silent; from "
+                                        + end.truncatedTo(ChronoUnit.SECONDS) + " on any member can end it",
+                                "start its validators; if they are gone, keep a copy of its ledger, and run 'kindling child exit'"));
     }
 
     /** Problems of the disk and the data directory. */

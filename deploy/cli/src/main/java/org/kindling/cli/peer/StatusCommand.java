@@ -130,6 +130,9 @@ public final class StatusCommand implements Runnable {
         if (status.rules().filter(rules -> Feature.BOOKS.isIn(rules.version())).isPresent()) {
             Club.ifAny(peer).flatMap(Club::summary).ifPresent(summary -> printer.line("books     " + summary));
         }
+        peer.query(client -> PeerCheck.ofLedgers(status, client))
+                .forEach(complaint ->
+                        printer.line("problem   " + complaint.words() + "; 'kindling doctor' has the remedy"));
         printer.line("producer  " + (status.mining() ? "yes" : "no"));
         printRoles(status);
         status.load().ifPresent(load -> printer.line("load      " + load.words()));

@@ -9,6 +9,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.kindling.api.json.JsonInline;
 import org.kindling.api.ledger.PayloadSummary;
@@ -29,8 +30,10 @@ import org.kindling.protocol.file.FileRecord;
 import org.kindling.protocol.internal.PayloadKind;
 import org.kindling.protocol.internal.Payloads;
 import org.kindling.protocol.ledger.Address;
+import org.kindling.protocol.ledger.Movement;
 import org.kindling.protocol.ledger.Payload;
 import org.kindling.protocol.ledger.PayloadV2;
+import org.kindling.protocol.ledger.Payment;
 import org.kindling.protocol.ledger.TransactionBody;
 import org.kindling.protocol.membership.MemberName;
 import org.kindling.protocol.proof.Charter;
@@ -112,13 +115,14 @@ public final class VerifyCommand implements Runnable {
         static Deed of(TransactionBody body, Charter charter) {
             String prefix = charter.rules().addressPrefix();
             Optional<Payload.Transfer> transfer = Payloads.transfer(body.payload());
+            Stream<Payment> payments = PayloadKind.of(body.payload()) == PayloadKind.PLEDGING
+                    ? Movement.of(body).stream().map(move -> new Payment(move.to(), move.amount()))
+                    : transfer.stream().flatMap(paid -> paid.payments().stream());
             return new Deed(
                     body.id(),
                     FinalEvent.Kind.of(body.payload()),
                     Address.of(body.sender()).text(prefix),
-                    transfer.stream()
-                            .flatMap(paid -> paid.payments().stream())
-                            .map(payment -> new PayloadSummary.Payment(
+                    payments.map(payment -> new PayloadSummary.Payment(
                                     payment.to().text(prefix), payment.amount().units()))
                             .toList(),
                     transfer.flatMap(Payload.Transfer::reference),

@@ -8,7 +8,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.kindling.api.ledger.PayloadSummary;
 import org.kindling.api.ledger.TransactionSummary;
 import org.kindling.api.wallet.Cursor;
 import org.kindling.api.wallet.FinalEvent;
@@ -112,12 +114,18 @@ public final class WatchCommand implements Runnable {
         }
     }
 
+    private static Stream<PayloadSummary.Payment> payments(TransactionSummary transaction) {
+        return transaction.payload() instanceof PayloadSummary.Pledging act
+                ? act.pledge().moves().stream().map(move -> new PayloadSummary.Payment(move.to(), move.amount()))
+                : transaction.payments().stream();
+    }
+
     private boolean print(FinalEvent event, LedgerWords words) {
         TransactionSummary transaction = event.transaction().orElseThrow();
         if (printer.isJson()) {
             printer.jsonLine(event);
         } else {
-            String paid = transaction.payments().stream()
+            String paid = payments(transaction)
                     .map(payment -> "  " + words.unit().text(payment.amount()) + " to " + words.label(payment.to()))
                     .collect(Collectors.joining());
             printer.line(event.cursor() + "  "

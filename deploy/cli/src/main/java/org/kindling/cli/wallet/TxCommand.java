@@ -2,6 +2,8 @@ package org.kindling.cli.wallet;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import org.kindling.api.PeerRoutes;
 import org.kindling.api.books.BookingSummary;
 import org.kindling.api.file.FileAnswer;
@@ -10,6 +12,8 @@ import org.kindling.api.json.Answer;
 import org.kindling.api.ledger.PayloadSummary;
 import org.kindling.api.ledger.TransactionAnswer;
 import org.kindling.api.ledger.TransactionSummary;
+import org.kindling.api.pledge.PartnerAnswer;
+import org.kindling.api.pledge.PledgeSummary;
 import org.kindling.cli.option.LedgerWords;
 import org.kindling.cli.option.PeerOption;
 import org.kindling.cli.option.WaitTargetOption;
@@ -23,6 +27,7 @@ import org.kindling.cli.support.KeysText;
 import org.kindling.cli.support.Printer;
 import org.kindling.cli.support.StatusText;
 import org.kindling.cli.transaction.Dispatch;
+import org.kindling.protocol.Bytes;
 import org.kindling.protocol.Printable;
 import org.kindling.protocol.Slug;
 import org.kindling.protocol.Unit;
@@ -49,6 +54,22 @@ import picocli.CommandLine.Parameters;
             "  kindling tx minutes.pdf --data me"
         })
 public final class TxCommand implements Runnable {
+    /** The id of the tab follows, or the name of the other ledger. */
+    private static final Map<String, String> PLEDGE_ACTS = Map.ofEntries(
+            Map.entry("open-tab", "opens tab"),
+            Map.entry("notice", "gives notice of tab"),
+            Map.entry("settle", "settles tab"),
+            Map.entry("close-tab", "closes tab"),
+            Map.entry("open", "opens the partnership with"),
+            Map.entry("locate", "changes the URLs of"),
+            Map.entry("send", "sends a payment to"),
+            Map.entry("follow", "follows the new validators of"),
+            Map.entry("report", "enters a final state of"),
+            Map.entry("end", "ends the partnership with"),
+            Map.entry("return", "returns what has not arrived at"),
+            Map.entry("exit", "pays balances of"),
+            Map.entry("release", "releases what was reserved for"));
+
     @Mixin
     private Printer printer;
 
@@ -158,6 +179,8 @@ public final class TxCommand implements Runnable {
                             .orElse(""));
         } else if (payload instanceof PayloadSummary.Cosign cosign) {
             printer.line("  co-signs " + cosign.act() + ", for " + words.label(cosign.signsFor()));
+        } else if (payload instanceof PayloadSummary.Pledging act) {
+            printPledge(act.pledge(), words);
         } else if (payload instanceof PayloadSummary.Configure vote) {
             boolean isAmount = vote.setting().equals(Slug.of(Setting.CREDIT_LIMIT));
             printer.line("  votes    " + vote.setting() + " "
@@ -168,6 +191,33 @@ public final class TxCommand implements Runnable {
                             .map(key -> ", for " + words.label(Address.of(key).text(words.prefix())))
                             .orElse(""));
         }
+    }
+
+    private void printPledge(PledgeSummary pledge, LedgerWords words) {
+        Optional<PartnerAnswer> other = words.ledgers().stream()
+                .filter(ledger -> ledger.id().equals(pledge.id()))
+                .findFirst();
+        String name = other.map(ledger -> "'" + ledger.name() + "'")
+                .orElse(pledge.id().hex());
+        printer.line("  act      " + PLEDGE_ACTS.getOrDefault(pledge.act(), Printable.line(pledge.act())) + " " + name);
+        for (PledgeSummary.Move move : pledge.moves()) {
+            boolean isDeposit = move.to().equals(pledge.address());
+            String foreign = other.flatMap(ledger -> foreigner(move, ledger))
+                    .map(account -> (isDeposit || pledge.act().equals("return") ? ", for " : ", from ") + account)
+                    .orElse("");
+            printer.line((isDeposit ? "  puts in  " : "  pays     ")
+                    + words.unit().text(move.amount())
+                    + (isDeposit ? "" : " to " + words.label(move.to()))
+                    + foreign
+                    + move.reference().map(text -> ": " + Printable.line(text)).orElse(""));
+        }
+    }
+
+    private static Optional<String> foreigner(PledgeSummary.Move move, PartnerAnswer ledger) {
+        return move.foreignName()
+                .map(Printable::line)
+                .or(() -> move.foreignHex().map(hex -> new Address(Bytes.fromHex(hex)).text(ledger.addressPrefix())))
+                .map(account -> account + "@" + ledger.name());
     }
 
     private void print(PayloadSummary payload, boolean isOfTreasury) {

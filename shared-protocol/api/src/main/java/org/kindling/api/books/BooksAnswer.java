@@ -23,7 +23,7 @@ public record BooksAnswer(
         Optional<Boolean> restricted) {
     /**
      * @param key the first key of its account
-     * @param owedToMembers the sum of all other balances
+     * @param owedToMembers the sum of all other balances, without what is pledged to other ledgers
      * @param owedByMembers the sum of all debts
      * @param circulating the first less the second: what the treasury has paid out, less what it has received
      * @param recoveryMillis how long administrators need to give it new signers

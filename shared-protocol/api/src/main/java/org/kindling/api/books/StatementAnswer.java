@@ -14,8 +14,8 @@ import org.kindling.protocol.crypto.Hash;
  * @param treasury its address, if the network has one
  * @param asOf the time of the last final block, as long as that is not after the period: rows may still follow
  * @param opening of an account: its balance less its debt. Of treasury and club: the sum of those of all accounts
- *     except the treasury, which is what the club owes
- * @param members in the club's statement: each account with a balance or a row, except the treasury
+ *     except the treasury and the partnerships, which is what the club owes
+ * @param members in the club's statement: each account with a balance or a row, except those
  */
 public record StatementAnswer(
         String network,
@@ -64,8 +64,17 @@ public record StatementAnswer(
         UNKNOWN
     }
 
-    /** @param name the latest one of a present or former member */
-    public record Party(String address, Optional<String> name) {
+    /**
+     * @param name the latest one of a present or former member; or such as {@code Tab of Anna at Bar} and {@code Ben@rowing}
+     * @param ledger the name of another ledger, if this is the account of the partnership with it
+     */
+    @SuppressWarnings("OptionalUsedAsFieldOrParameterType")
+    public record Party(String address, Optional<String> name, Optional<String> ledger) {
+        /** An account of this ledger. */
+        public Party(String address, Optional<String> name) {
+            this(address, name, Optional.empty());
+        }
+
         /** The name, or else the address. */
         public String label() {
             return name.orElse(address);

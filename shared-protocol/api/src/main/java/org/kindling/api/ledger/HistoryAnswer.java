@@ -4,6 +4,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.kindling.api.books.BookingSummary;
+import org.kindling.api.pledge.PledgeSummary;
 import org.kindling.protocol.crypto.Hash;
 
 /**
@@ -30,6 +31,7 @@ public record HistoryAnswer(String address, long indexedTo, List<Line> lines, Op
      * @param reference as in {@link TransactionSummary}
      * @param payment of a transaction that stores a reference: the payment it belongs to
      * @param to the recipients of sent payments, each once
+     * @param pledge of an act of a tab or a partnership, with only the moves of this address
      */
     public record Line(
             long height,
@@ -45,5 +47,42 @@ public record HistoryAnswer(String address, long indexedTo, List<Line> lines, Op
             Optional<Hash> payment,
             Optional<List<String>> to,
             Optional<Hash> notarised,
-            Optional<BookingSummary> booking) {}
+            Optional<BookingSummary> booking,
+            Optional<PledgeSummary> pledge) {
+
+        /** A line without a pledge. */
+        @SuppressWarnings("OptionalUsedAsFieldOrParameterType")
+        public Line(
+                long height,
+                Optional<Instant> time,
+                Hash block,
+                Kind kind,
+                Hash id,
+                long sent,
+                long received,
+                Optional<String> cursor,
+                Optional<String> from,
+                Optional<String> reference,
+                Optional<Hash> payment,
+                Optional<List<String>> to,
+                Optional<Hash> notarised,
+                Optional<BookingSummary> booking) {
+            this(
+                    height,
+                    time,
+                    block,
+                    kind,
+                    id,
+                    sent,
+                    received,
+                    cursor,
+                    from,
+                    reference,
+                    payment,
+                    to,
+                    notarised,
+                    booking,
+                    Optional.empty());
+        }
+    }
 }

@@ -6,6 +6,7 @@ import org.kindling.api.ledger.TransactionSummary;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.internal.PayloadKind;
 import org.kindling.protocol.ledger.Payload;
+import org.kindling.protocol.ledger.PledgeAct;
 
 /**
  * A final transaction, or without one the position up to which a stream has sent all.
@@ -26,16 +27,16 @@ public record FinalEvent(
         INSCRIPTION,
         STAKE,
         KEYS,
-        /** Members, validators, the secret, and what a fork inherits. */
+        /** Members, validators, the secret, other ledgers, and what a fork inherits. */
         ADMINISTRATION,
-        /** A request or an answer to one that moves no units. */
+        /** A request, an answer to one or an act of a tab that moves no units. */
         REQUEST;
 
         public static Kind of(Payload payload) {
             return switch (PayloadKind.of(payload)) {
                 case TRANSFER, BOOKING, COLLECT -> PAYMENT;
                 case ASK, COSIGN -> REQUEST;
-                case PLEDGING -> PAYMENT;
+                case PLEDGING -> of(((Payload.Pledging) payload).act());
                 case ANSWER -> ((Payload.Answer) payload).pays() ? PAYMENT : REQUEST;
                 case NOTARISATION -> NOTARISATION;
                 case INSCRIPTION -> INSCRIPTION;
@@ -43,6 +44,13 @@ public record FinalEvent(
                 case SET_KEYS, RECOVER_KEYS -> KEYS;
                 case EXCLUSION, JOIN, CHANGE_MEMBER, READY, RENEW_SECRET, RENAME, INHERIT, CONFIGURE -> ADMINISTRATION;
             };
+        }
+
+        private static Kind of(PledgeAct act) {
+            if (!act.deposit().isZero() || !act.payouts().isEmpty()) {
+                return PAYMENT;
+            }
+            return act.tabConcerned().isPresent() ? REQUEST : ADMINISTRATION;
         }
     }
 

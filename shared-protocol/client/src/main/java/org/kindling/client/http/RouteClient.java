@@ -96,7 +96,9 @@ public class RouteClient {
 
     /** Calls a route with a body. */
     public final <Q, A> A call(Target<Q, A> target, Q request) throws IOException {
-        return answer(target, request).value();
+        return request instanceof byte[] bytes
+                ? sendBytes(target, bytes, STREAM_SILENCE_MAX)
+                : answer(target, request).value();
     }
 
     /** As {@link #call(Target)}, and keeps the JSON, with the fields of later releases. */
@@ -168,6 +170,10 @@ public class RouteClient {
 
     /** Calls a route whose body is not JSON, once. */
     public final <A> A upload(Target<byte[], A> target, byte[] body, Duration timeout) throws IOException {
+        return sendBytes(target, body, timeout);
+    }
+
+    private <A> A sendBytes(Target<?, A> target, byte[] body, Duration timeout) throws IOException {
         HttpTransport transport = transport(locator.locate(target.route().needsToken()));
         Response response = transport.send(
                 target.route().method().name(),
@@ -178,7 +184,9 @@ public class RouteClient {
         if (response.status() / 100 != 2) {
             throw problem(response);
         }
-        return read(transport, target, response.body()).value();
+        return target.route().answer() == byte[].class
+                ? target.route().answer().cast(response.body())
+                : read(transport, target, response.body()).value();
     }
 
     private HttpTransport transport(Location location) {

@@ -62,7 +62,7 @@ final class Correspondence {
         this.partner = partner;
         this.standing = standing;
         this.caller = new Caller(around, office.http(), this);
-        this.inbox = new Inbox(around, caller::forget);
+        this.inbox = new Inbox(around, caller::forget, wake);
     }
 
     PledgeRegister.Partner partner() {

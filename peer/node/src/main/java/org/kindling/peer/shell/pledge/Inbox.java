@@ -36,6 +36,7 @@ final class Inbox {
     private final Surroundings around;
     private final CopiedState state;
     private final Runnable onLoss;
+    private final Runnable wake;
     private final Map<Place, Kept> letters = new EnumMap<>(Place.class);
     private long nonce = -1;
     private long pacedUntilMillis;
@@ -59,10 +60,11 @@ final class Inbox {
     }
 
     /** @param onLoss runs when a letter is dropped although it has news */
-    Inbox(Surroundings around, Runnable onLoss) {
+    Inbox(Surroundings around, Runnable onLoss, Runnable wake) {
         this.around = around;
         this.state = new CopiedState(around);
         this.onLoss = onLoss;
+        this.wake = wake;
     }
 
     void add(Arrival arrival, boolean isFetched) {
@@ -90,7 +92,12 @@ final class Inbox {
                     isWorking = true;
                     claim(partner, kept)
                             .onFailure(error -> refused(kept, error.toString()))
-                            .onComplete(done -> isWorking = false);
+                            .onComplete(done -> {
+                                isWorking = false;
+                                if (!letters.isEmpty() && !letters.containsValue(kept)) {
+                                    wake.run();
+                                }
+                            });
                 });
     }
 

@@ -125,6 +125,8 @@ public final class PostOffice {
                                 head = now;
                             }
                         })
+                        // While the index lags, the known partnerships go on without their newest payments.
+                        .recover(lags -> partners.isEmpty() ? Future.failedFuture(lags) : Future.succeededFuture())
                         .mapEmpty();
     }
 

@@ -154,7 +154,9 @@ public final class AuditReader {
             for (Inclusion naming : more.transactions()) {
                 require(
                         naming.isBelow(last)
-                                && (Bookkeeper.givesNames(naming.body()) || ReceiptLog.concerns(naming.body())),
+                                && (Bookkeeper.givesNames(naming.body())
+                                        || !PledgeNames.opened(naming.body()).isEmpty()
+                                        || ReceiptLog.concerns(naming.body())),
                         Reason.FORGED);
                 given.put(naming.body().id(), naming);
             }

@@ -56,6 +56,8 @@ public final class Bookkeeper {
     private final Map<Address, Long> balances = new HashMap<>();
     private final GivenNames names = new GivenNames();
     private final List<ChainPosition> namings = new ArrayList<>();
+    private final PledgeNames pledges = new PledgeNames();
+    private final Map<Address, ChainPosition> openings = new HashMap<>();
     private final ReceiptLog receipts = new ReceiptLog();
     private long renewalMillis = Long.MIN_VALUE;
 
@@ -90,6 +92,9 @@ public final class Bookkeeper {
         for (Transaction transaction : block.transactions()) {
             add(transaction, header);
             receipts.add(new ReceiptLog.Entry(transaction.body(), header, index));
+            for (Address pledge : PledgeNames.opened(transaction.body())) {
+                openings.put(pledge, new ChainPosition(header.height(), index));
+            }
             if (givesNames(transaction.body())) {
                 namings.add(new ChainPosition(header.height(), index));
             } else if (PayloadKind.of(transaction) == PayloadKind.RENEW_SECRET) {
@@ -114,6 +119,7 @@ public final class Bookkeeper {
     private void add(Transaction transaction, BlockHeader header) {
         TransactionBody body = transaction.body();
         names.add(body);
+        pledges.add(body);
         PaymentReference.in(transaction).ifPresent(reference -> explain(transaction.sender(), reference));
         if (PayloadKind.of(transaction) == PayloadKind.INHERIT) {
             for (Movement inherited : Movement.of(body)) {
@@ -127,13 +133,14 @@ public final class Bookkeeper {
         Parts parts = new Parts(transaction, header.timeMillis(), postings.size());
         List<Movement> movements = Movement.of(body);
         int recipients = (int) movements.stream().map(Movement::to).distinct().count();
-        for (Movement movement : movements) {
+        for (int i = 0; i < movements.size(); i++) {
+            Movement movement = movements.get(i);
             parts.post(
                     Kind.valueOf(movement.purpose().kind().name()),
                     movement.from(),
                     movement.to(),
                     movement.amount(),
-                    note(body, movement.purpose(), recipients));
+                    note(body, movement.purpose(), recipients, i));
         }
         if (Payloads.isTransfer(transaction)
                 && PaymentReference.within(transaction).isEmpty()) {
@@ -184,7 +191,7 @@ public final class Bookkeeper {
         }
     }
 
-    private static Posting.Note note(TransactionBody body, Purpose purpose, int recipients) {
+    private static Posting.Note note(TransactionBody body, Purpose purpose, int recipients, int index) {
         Payload payload = body.payload();
         List<LocalDate> pays = List.of();
         if (payload instanceof Payload.Collect collect
@@ -200,7 +207,8 @@ public final class Bookkeeper {
                 pays,
                 corrected(payload),
                 Payloads.requests(body).stream().findFirst().map(Request::id),
-                recipients);
+                recipients,
+                Payloads.pledgeAct(payload).flatMap(act -> act.foreigner(index)));
     }
 
     /** With several signers, a correction is a request that is collected or paid. */
@@ -252,6 +260,7 @@ public final class Bookkeeper {
     /** Adds a transaction from before the first block; oldest first. */
     void addEarlier(Inclusion proven) {
         names.add(proven.body());
+        pledges.add(proven.body());
         receipts.add(new ReceiptLog.Entry(proven.body(), proven.header(), proven.index()));
     }
 
@@ -261,10 +270,29 @@ public final class Bookkeeper {
                 .filter(posting -> posting.timeMillis() >= beginMillis)
                 .flatMap(Posting::subjects)
                 .collect(Collectors.toSet());
-        return Stream.concat(namings.stream(), receipts.positions(subjects).stream())
+        Stream<ChainPosition> opened = openings.entrySet().stream()
+                .filter(pledge -> !isEmptyTab(pledge.getKey()))
+                .map(Map.Entry::getValue);
+        return Stream.of(namings.stream(), opened, receipts.positions(subjects).stream())
+                .flatMap(some -> some)
                 .distinct()
                 .sorted(Comparator.comparing(ChainPosition::height).thenComparingInt(ChainPosition::index))
                 .toList();
+    }
+
+    /** Each act of a tab repeats its terms, so only one that still has units needs its opening. */
+    private boolean isEmptyTab(Address account) {
+        return pledges.tab(account).isPresent() && balances.getOrDefault(account, 0L) == 0;
+    }
+
+    /** The accounts that a proof of the rows from this time on needs: all but the tabs that were empty by then. */
+    public Set<Address> accounts(long beginMillis) {
+        return Stream.concat(
+                        balances.keySet().stream().filter(account -> !isEmptyTab(account)),
+                        postings.stream()
+                                .filter(posting -> posting.timeMillis() >= beginMillis)
+                                .flatMap(Posting::accounts))
+                .collect(Collectors.toSet());
     }
 
     /** The time of the last transaction that contains a secret of the network; the least number if there is none. */
@@ -287,6 +315,13 @@ public final class Bookkeeper {
     public Daybook daybook(Map<Address, Long> closing, Optional<Address> treasury, long timeMillis) {
         Map<Address, String> shown = new HashMap<>();
         names.keys().forEach(key -> shown.put(Address.of(key), names.shown(key)));
-        return new Daybook(spec, treasury, shown, closing, List.copyOf(postings), receipts.entries(), timeMillis);
+        return new Daybook(
+                spec,
+                treasury,
+                new Daybook.Names(shown, pledges.copy()),
+                closing,
+                List.copyOf(postings),
+                receipts.entries(),
+                timeMillis);
     }
 }

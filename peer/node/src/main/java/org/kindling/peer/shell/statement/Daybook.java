@@ -45,22 +45,26 @@ public final class Daybook {
     private final NetworkSpec spec;
     private final Optional<Address> treasury;
     private final Map<Address, String> names;
+    private final PledgeNames pledges;
     private final Map<Address, Long> balances;
     private final List<Posting> postings;
     private final List<ReceiptLog.Entry> records;
     private final long timeMillis;
 
+    record Names(Map<Address, String> members, PledgeNames pledges) {}
+
     Daybook(
             NetworkSpec spec,
             Optional<Address> treasury,
-            Map<Address, String> names,
+            Names names,
             Map<Address, Long> balances,
             List<Posting> postings,
             List<ReceiptLog.Entry> records,
             long timeMillis) {
         this.spec = spec;
         this.treasury = treasury;
-        this.names = names;
+        this.names = names.members();
+        this.pledges = names.pledges();
         this.balances = balances;
         this.postings = postings;
         this.records = records;
@@ -80,7 +84,7 @@ public final class Daybook {
     public StatementAnswer statement(StatementQuery query, long asOfMillis) {
         Optional<Address> account = query.account().map(this::parsed);
         Scope scope = account.isEmpty() ? Scope.CLUB : account.equals(treasury) ? Scope.TREASURY : Scope.ACCOUNT;
-        Predicate<Address> isCounted = scope == Scope.ACCOUNT ? account.orElseThrow()::equals : this::isNoTreasury;
+        Predicate<Address> isCounted = scope == Scope.ACCOUNT ? account.orElseThrow()::equals : this::isOfMember;
         long begin = Math.min(query.beginMillis(), asOfMillis + 1);
         long end = Math.min(query.endMillis(), asOfMillis + 1);
         List<Posting> listed = daily(
@@ -124,6 +128,11 @@ public final class Daybook {
                 sums(rows),
                 months(query, opening, rows),
                 scope == Scope.CLUB ? members(before, listed) : List.of());
+    }
+
+    /** A tab counts, because its units go to one member or another. */
+    private boolean isOfMember(Address account) {
+        return isNoTreasury(account) && pledges.ledger(account).isEmpty();
     }
 
     private boolean isNoTreasury(Address account) {
@@ -187,8 +196,8 @@ public final class Daybook {
                 posting.id(),
                 posting.part(),
                 posting.kind(),
-                posting.from().map(this::party),
-                posting.to().map(this::party),
+                posting.from().map(payer -> party(payer, note)),
+                posting.to().map(payee -> party(payee, note)),
                 posting.amount(),
                 change,
                 balance,
@@ -259,7 +268,25 @@ public final class Daybook {
                 .toList();
     }
 
+    private Party party(Address account, Posting.Note note) {
+        Party party = party(account);
+        return note.foreigner()
+                .filter(any -> party.ledger().isPresent())
+                .map(other ->
+                        new Party(party.address(), Optional.of(pledges.foreigner(account, other)), party.ledger()))
+                .orElse(party);
+    }
+
     private Party party(Address account) {
+        Optional<String> ledger = pledges.ledger(account);
+        Optional<String> ofPledge = pledges.tab(account)
+                .map(tab -> "Tab of " + member(Address.of(tab.payer())).label() + " at "
+                        + member(tab.payee()).label())
+                .or(() -> ledger.map(name -> "Partnership with " + name));
+        return ofPledge.isPresent() ? new Party(text(account), ofPledge, ledger) : member(account);
+    }
+
+    private Party member(Address account) {
         return new Party(
                 text(account),
                 stated(names.getOrDefault(account, ""))

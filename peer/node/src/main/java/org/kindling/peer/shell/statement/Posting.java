@@ -9,6 +9,7 @@ import org.kindling.api.books.StatementAnswer;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Movement;
+import org.kindling.protocol.ledger.PledgeAct;
 
 /**
  * One change of balances: a {@link Movement}, a fee, a stake or a reward.
@@ -30,6 +31,7 @@ record Posting(
      * @param pays the first and the last day of the periods that are collected; empty for anything else
      * @param request the one that it pays
      * @param recipients of all payments of its transaction; 0 for a fee, a stake and a reward
+     * @param foreigner the account in another ledger that pays or is paid
      */
     record Note(
             String category,
@@ -37,8 +39,9 @@ record Posting(
             List<LocalDate> pays,
             Optional<Hash> corrects,
             Optional<Hash> request,
-            int recipients) {
-        static final Note NONE = new Note("", "", List.of(), Optional.empty(), Optional.empty(), 0);
+            int recipients,
+            Optional<PledgeAct.Foreigner> foreigner) {
+        static final Note NONE = new Note("", "", List.of(), Optional.empty(), Optional.empty(), 0, Optional.empty());
     }
 
     /** What it does to the sum of the balances of these accounts. */
@@ -69,6 +72,6 @@ record Posting(
                 from,
                 to,
                 amount,
-                new Note("", text, List.of(), Optional.empty(), Optional.empty(), note.recipients()));
+                new Note("", text, List.of(), Optional.empty(), Optional.empty(), note.recipients(), Optional.empty()));
     }
 }

@@ -44,6 +44,11 @@ public record ForkSource(Fork fork, GivenNames names, long files) {
             register.add(block);
             NetworkFile.report(height, last.value(), percent);
         }
+        if (state.isChild()) {
+            throw new IOException(
+                    "'" + view.spec().name()
+                            + "' is a child ledger, and its parent would not pay for the units of a fork; bring the balances into the parent with 'kindling child exit', and found a new child there");
+        }
         if (!state.hasInherited()) {
             throw new IOException(
                     "'" + view.spec().name()

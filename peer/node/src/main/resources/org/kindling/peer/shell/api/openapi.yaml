@@ -279,6 +279,145 @@ paths:
         "400": {$ref: "#/components/responses/Problem"}
         "404": {$ref: "#/components/responses/Problem"}
         "503": {$ref: "#/components/responses/Problem"}
+  /v1/tabs:
+    get:
+      operationId: tabs
+      summary: "Tabs, newest first"
+      parameters:
+        - {name: account, in: query, description: "only those of which this address is payer or payee", schema: {type: string}}
+        - {name: alive, in: query, description: "only those that are not closed", schema: {type: boolean, default: false}}
+        - {name: before, in: query, description: "the value of next in the previous page", schema: {$ref: "#/components/schemas/Hash"}}
+        - {name: count, in: query, schema: {type: integer, minimum: 1, maximum: 500, default: 20}}
+      responses:
+        "200": {description: "A page", content: {application/json: {schema: {$ref: "#/components/schemas/Tabs"}}}}
+        "400": {$ref: "#/components/responses/Problem"}
+        "404": {$ref: "#/components/responses/Problem"}
+        "503": {$ref: "#/components/responses/Problem"}
+  /v1/tabs/{id}:
+    get:
+      operationId: tab
+      summary: "One tab"
+      parameters:
+        - {name: id, in: path, required: true, schema: {$ref: "#/components/schemas/Hash"}}
+      responses:
+        "200": {description: "The tab", content: {application/json: {schema: {$ref: "#/components/schemas/Tab"}}}}
+        "400": {$ref: "#/components/responses/Problem"}
+        "404": {$ref: "#/components/responses/Problem"}
+        "503": {$ref: "#/components/responses/Problem"}
+  /v1/partners:
+    get:
+      operationId: partners
+      summary: "The partners, the children and the parent, newest first, also those that have ended"
+      responses:
+        "200": {description: "All", content: {application/json: {schema: {$ref: "#/components/schemas/Partners"}}}}
+        "503": {$ref: "#/components/responses/Problem"}
+  /v1/partners/{name}:
+    get:
+      operationId: partner
+      summary: "One other ledger"
+      parameters:
+        - {$ref: "#/components/parameters/Partner"}
+      responses:
+        "200": {description: "The partnership", content: {application/json: {schema: {$ref: "#/components/schemas/Partner"}}}}
+        "404": {$ref: "#/components/responses/Problem"}
+        "503": {$ref: "#/components/responses/Problem"}
+  /v1/partners/{name}/member:
+    get:
+      operationId: partnerMember
+      summary: "Ask the other ledger for its member with a name, and verify the answer"
+      parameters:
+        - {$ref: "#/components/parameters/Partner"}
+        - {name: called, in: query, required: true, description: "the name of a present member", schema: {type: string}}
+      responses:
+        "200": {description: "The member", content: {application/json: {schema: {$ref: "#/components/schemas/ForeignMember"}}}}
+        "400": {$ref: "#/components/responses/Problem"}
+        "404": {$ref: "#/components/responses/Problem"}
+        "409": {$ref: "#/components/responses/Problem"}
+        "503": {$ref: "#/components/responses/Problem"}
+  /v1/partners/{name}/payments:
+    get:
+      operationId: partnerPayments
+      summary: "Payments to the other ledger, newest first"
+      parameters:
+        - {$ref: "#/components/parameters/Partner"}
+        - {name: account, in: query, description: "only those of this payer", schema: {type: string}}
+        - {name: transaction, in: query, description: "only that of this transaction", schema: {$ref: "#/components/schemas/Hash"}}
+        - {name: count, in: query, schema: {type: integer, minimum: 1, maximum: 500, default: 20}}
+      responses:
+        "200": {description: "The newest ones", content: {application/json: {schema: {$ref: "#/components/schemas/ForeignPayments"}}}}
+        "400": {$ref: "#/components/responses/Problem"}
+        "404": {$ref: "#/components/responses/Problem"}
+        "503": {$ref: "#/components/responses/Problem"}
+  /v1/partners/{name}/letter:
+    get:
+      operationId: partnerLetter
+      summary: "A letter to carry to the other ledger by hand. It contains the password of the partnership"
+      security: [{token: []}]
+      parameters:
+        - {$ref: "#/components/parameters/Partner"}
+      responses:
+        "200": {description: "LetterMessage of proof.proto", content: {application/octet-stream: {schema: {type: string, format: binary}}}}
+        "401": {$ref: "#/components/responses/Problem"}
+        "404": {$ref: "#/components/responses/Problem"}
+        "429": {$ref: "#/components/responses/Problem"}
+        "503": {$ref: "#/components/responses/Problem"}
+  /v1/letters:
+    post:
+      operationId: letters
+      summary: "Take the letter of another ledger, and answer with that of this one. The public listener needs no token"
+      security: [{token: []}]
+      parameters:
+        - {name: after, in: query, description: "the mark of an earlier answer: waits up to 20 s for news", schema: {$ref: "#/components/schemas/Hash"}}
+      requestBody: {required: true, content: {application/octet-stream: {schema: {type: string, format: binary}}}}
+      responses:
+        "200": {description: "A letter; empty if the wait brought no news", content: {application/octet-stream: {schema: {type: string, format: binary}}}}
+        "400": {$ref: "#/components/responses/Problem"}
+        "401": {$ref: "#/components/responses/Problem"}
+        "403": {$ref: "#/components/responses/Problem"}
+        "413": {$ref: "#/components/responses/Problem"}
+        "429": {$ref: "#/components/responses/Problem"}
+        "503": {$ref: "#/components/responses/Problem"}
+  /v1/letters/member:
+    get:
+      operationId: lettersMember
+      summary: "For a peer of another ledger, with the password of the partnership as its bearer token: a member of this one"
+      parameters:
+        - {name: called, in: query, required: true, description: "the name of a present member", schema: {type: string}}
+      responses:
+        "200": {description: "The member", content: {application/json: {schema: {$ref: "#/components/schemas/ForeignMember"}}}}
+        "400": {$ref: "#/components/responses/Problem"}
+        "403": {$ref: "#/components/responses/Problem"}
+        "404": {$ref: "#/components/responses/Problem"}
+        "409": {$ref: "#/components/responses/Problem"}
+        "503": {$ref: "#/components/responses/Problem"}
+  /v1/exit-choices:
+    post:
+      operationId: exitChoice
+      summary: "In a child: keep the choice of an account, and pass it to the parent once that pays"
+      security: [{token: []}]
+      requestBody: {required: true, content: {application/json: {schema: {$ref: "#/components/schemas/ExitChoice"}}}}
+      responses:
+        "200": {description: "It is on disk", content: {application/json: {schema: {$ref: "#/components/schemas/ExitChoice"}}}}
+        "400": {$ref: "#/components/responses/Problem"}
+        "401": {$ref: "#/components/responses/Problem"}
+        "413": {$ref: "#/components/responses/Problem"}
+        "415": {$ref: "#/components/responses/Problem"}
+        "422": {$ref: "#/components/responses/Problem"}
+        "429": {$ref: "#/components/responses/Problem"}
+        "503": {$ref: "#/components/responses/Problem"}
+  /v1/rent-cheques:
+    post:
+      operationId: payRent
+      summary: "Send a cheque to a linked peer that holds files; that peer does not confirm it"
+      security: [{token: []}]
+      requestBody: {required: true, content: {application/json: {schema: {type: object, required: [holder, termsHex, cheque], properties: {holder: {type: string, description: "a node id"}, termsHex: {type: string, description: "the encoding of the tab"}, cheque: {type: string, description: "kindling-cheque:…"}}}}}}
+      responses:
+        "200": {description: "Sent or not", content: {application/json: {schema: {type: object, required: [sent], additionalProperties: false, properties: {sent: {type: boolean, description: "false if the holder is not linked to this peer"}}}}}}
+        "400": {$ref: "#/components/responses/Problem"}
+        "401": {$ref: "#/components/responses/Problem"}
+        "413": {$ref: "#/components/responses/Problem"}
+        "415": {$ref: "#/components/responses/Problem"}
+        "429": {$ref: "#/components/responses/Problem"}
   /v1/files:
     get:
       operationId: files
@@ -586,6 +725,7 @@ components:
   parameters:
     Partial: {name: partial, in: query, description: "while blocks below a snapshot are missing, answer without what stands in them instead of history-missing", schema: {type: boolean, default: false}}
     Address: {name: address, in: path, required: true, description: "bech32m with the network's prefix", schema: {type: string}}
+    Partner: {name: name, in: path, required: true, description: "the id of a partnership, or the name of the newest one", schema: {type: string}}
     StatementAccount: {name: account, in: query, description: "an address; the whole club if absent", schema: {type: string}}
     StatementSince: {name: since, in: query, description: "the first day; that of genesis if absent", schema: {type: string, format: date}}
     StatementUntil: {name: until, in: query, description: "the last day; today if absent", schema: {type: string, format: date}}
@@ -825,7 +965,7 @@ components:
     Party:
       type: object
       required: [address]
-      properties: {address: {type: string}, name: {type: string}}
+      properties: {address: {type: string}, name: {type: string}, ledger: {type: string, description: "the name of another ledger, if this is the account of the partnership with it"}}
       additionalProperties: false
     RowKind: {type: string, enum: [payment, deposit, withdrawal, dues, expense, correction, write-off, fee, stake, stake-returned, reward]}
     Wallets:
@@ -1616,6 +1756,7 @@ components:
         asks: {type: array, items: {$ref: "#/components/schemas/Asked"}}
         answer: {type: string, description: "accept, decline, withdraw or stop, for the request in booking. Paying a single request has payments instead"}
         collects: {$ref: "#/components/schemas/Collected"}
+        pledge: {$ref: "#/components/schemas/Pledge"}
         signsFor: {type: string, description: "the shared account for which the sender acts as one of its signers"}
         act: {type: string, description: "of such a signer: ask, or an answer"}
         requests: {type: array, items: {$ref: "#/components/schemas/Hash"}, description: "of such a signer: what it acts on"}
@@ -1712,6 +1853,129 @@ components:
         transaction: {type: string, pattern: "^[0-9a-f]{64}$", description: "the one that made it"}
         termsHex: {type: string, description: "its encoding, whose hash is the id; an answer to it needs that"}
       additionalProperties: false
+    Tabs:
+      type: object
+      required: [tabs]
+      properties:
+        tabs: {type: array, items: {$ref: "#/components/schemas/Tab"}}
+        next: {type: string, pattern: "^[0-9a-f]{64}$", description: "the value of before for the next page"}
+      additionalProperties: false
+    Tab:
+      type: object
+      required: [id, state, payer, payee, address, amount, paid, until, made, transaction, termsHex]
+      properties:
+        id: {$ref: "#/components/schemas/Hash"}
+        state: {type: string, enum: [open, over, notice, closed], description: "over: its end has passed, and the payee can still settle"}
+        payer: {type: string}
+        payee: {type: string}
+        address: {type: string, description: "where its units are"}
+        amount: {$ref: "#/components/schemas/Amount"}
+        paid: {type: integer, minimum: 0, description: "the total that was settled; the till may have later cheques"}
+        until: {$ref: "#/components/schemas/Time"}
+        noticeEnds: {type: string, format: date-time, description: "from when on the rest returns to the payer"}
+        made: {$ref: "#/components/schemas/Time"}
+        transaction: {type: string, pattern: "^[0-9a-f]{64}$", description: "the one that opened it"}
+        termsHex: {type: string, description: "its encoding, whose hash is the id"}
+      additionalProperties: false
+    Partners:
+      type: object
+      required: [partners]
+      properties:
+        partners: {type: array, items: {$ref: "#/components/schemas/Partner"}}
+      additionalProperties: false
+    Partner:
+      type: object
+      required: [id, name, relation, state, network, fingerprint, addressPrefix, treasury, address, limit, owed, underWay, sendable, held, sent, received, returned, noticeMillis, urls, made, termsHex]
+      properties:
+        id: {$ref: "#/components/schemas/Hash"}
+        name: {type: string, description: "under which members know it here"}
+        relation: {type: string, enum: [partner, parent, child], description: "what the other ledger is to this one"}
+        state: {type: string, enum: [waiting, open, ending, decided, ended]}
+        network: {type: string, description: "its own name"}
+        fingerprint: {$ref: "#/components/schemas/Hash"}
+        addressPrefix: {type: string, description: "that of its addresses"}
+        treasury: {type: string, description: "its treasury, with that prefix"}
+        address: {type: string, description: "where the units of the pledge are"}
+        limit: {$ref: "#/components/schemas/Amount"}
+        owed: {type: integer, description: "what this ledger owes the other; negative if it is owed"}
+        underWay: {type: integer, minimum: 0, description: "sent, and neither known to have arrived nor returned"}
+        sendable: {type: integer, minimum: 0, description: "what can be sent now"}
+        held: {type: integer, minimum: 0, description: "the units in the pledge"}
+        sent: {$ref: "#/components/schemas/Amount"}
+        received: {$ref: "#/components/schemas/Amount"}
+        returned: {$ref: "#/components/schemas/Amount"}
+        noticeMillis: {type: integer}
+        noticeEnds: {type: string, format: date-time, description: "after the end: until when evidence is awaited"}
+        endsByAnyone: {type: string, format: date-time, description: "of a running child: from when on its silence lets any member end it"}
+        urls: {type: array, items: {type: string}}
+        lastContact: {type: string, format: date-time, description: "when this peer last had a letter of the other ledger, since its start"}
+        problem: {type: string, description: "why this peer's latest exchange failed, with a remedy"}
+        made: {$ref: "#/components/schemas/Time"}
+        termsHex: {type: string, description: "the encoding of the terms, whose hash is the id"}
+      additionalProperties: false
+    ForeignMember:
+      type: object
+      required: [key, address, name, proofHex]
+      properties:
+        key: {$ref: "#/components/schemas/Hash"}
+        address: {type: string, description: "with the prefix of its ledger"}
+        name: {type: string}
+        proofHex: {type: string, description: "a proof of its role and name, with the charter and all steps from the founders on"}
+      additionalProperties: false
+    ForeignPayments:
+      type: object
+      required: [payments]
+      properties:
+        payments: {type: array, items: {$ref: "#/components/schemas/ForeignPayment"}}
+      additionalProperties: false
+    ForeignPayment:
+      type: object
+      required: [transaction, state, payer, payee, amount, made]
+      properties:
+        transaction: {$ref: "#/components/schemas/Hash"}
+        state: {type: string, enum: [under-way, arrived, returned]}
+        payer: {type: string}
+        payee: {type: string, description: "with the prefix of the other ledger"}
+        payeeName: {type: string}
+        amount: {$ref: "#/components/schemas/Amount"}
+        reference: {type: string}
+        made: {$ref: "#/components/schemas/Time"}
+      additionalProperties: false
+    ExitChoice:
+      type: object
+      required: [account, payee, approvals]
+      properties:
+        account: {type: string, pattern: "^[0-9a-f]{64}$", description: "its first key"}
+        payee: {type: string, description: "with the prefix of the parent"}
+        approvals: {type: array, items: {$ref: "#/components/schemas/ExitApproval"}, description: "of as many of its signers as are needed, ascending by key"}
+      additionalProperties: false
+    ExitApproval:
+      type: object
+      required: [key, signatureHex]
+      properties:
+        key: {$ref: "#/components/schemas/Hash"}
+        signatureHex: {type: string}
+      additionalProperties: false
+    Pledge:
+      type: object
+      required: [act, id, address, moves]
+      properties:
+        act: {type: string, description: "open-tab, notice, settle, close-tab, open, locate, send, follow, report, end, return, exit or release"}
+        id: {type: string, pattern: "^[0-9a-f]{64}$", description: "of the tab or the partnership"}
+        address: {type: string, description: "where its units are"}
+        moves: {type: array, items: {$ref: "#/components/schemas/PledgeMove"}, description: "in a history, only those of its address"}
+      additionalProperties: false
+    PledgeMove:
+      type: object
+      required: [from, to, amount]
+      properties:
+        from: {type: string}
+        to: {type: string}
+        amount: {$ref: "#/components/schemas/Amount"}
+        reference: {type: string}
+        foreignHex: {type: string, description: "the account in the other ledger, as 20 bytes"}
+        foreignName: {type: string, description: "the name of that account"}
+      additionalProperties: false
     NewKeys:
       type: object
       description: "of a change of the keys that control the account of the sender"
@@ -1794,6 +2058,7 @@ components:
         asks: {type: array, items: {$ref: "#/components/schemas/Asked"}}
         answer: {type: string, description: "accept, decline, withdraw or stop, for the request in booking. Paying a single request has payments instead"}
         collects: {$ref: "#/components/schemas/Collected"}
+        pledge: {$ref: "#/components/schemas/Pledge"}
         signsFor: {type: string, description: "the shared account for which the sender acts as one of its signers"}
         act: {type: string, description: "of such a signer: ask, or an answer"}
         requests: {type: array, items: {$ref: "#/components/schemas/Hash"}, description: "of such a signer: what it acts on"}
@@ -1889,6 +2154,7 @@ components:
               payment: {type: string, pattern: "^[0-9a-f]{64}$", description: "of a transaction that stores a reference: the payment it belongs to"}
               cursor: {type: string, description: "position in the chain, for before"}
               booking: {$ref: "#/components/schemas/Booking"}
+              pledge: {$ref: "#/components/schemas/Pledge"}
             additionalProperties: false
       additionalProperties: false
     Stake:

@@ -2,8 +2,10 @@ package org.kindling.peer.shell.api.answer;
 
 import java.time.Instant;
 import java.time.LocalDate;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.stream.Stream;
 import org.kindling.api.books.BookingKind;
 import org.kindling.api.books.BooksAnswer;
 import org.kindling.api.books.RequestAnswer;
@@ -27,11 +29,12 @@ import org.kindling.protocol.ledger.Setting;
 public final class BooksAnswers {
     private BooksAnswers() {}
 
-    public static BooksAnswer books(PeerView view, boolean isRestricted) {
+    /** @param partnerships the addresses of their pledges, whose units are owed to no member */
+    public static BooksAnswer books(PeerView view, List<Address> partnerships, boolean isRestricted) {
         StateView state = view::account;
         return new BooksAnswer(
                 state.has(Feature.BOOKS),
-                state.treasury().map(key -> treasury(view.spec(), state, key)),
+                state.treasury().map(key -> treasury(view.spec(), state, key, partnerships)),
                 state.setting(Setting.CREDIT_LIMIT, Optional.empty()).orElse(0),
                 state.areDebtsPrivate(),
                 state.stallMillis(),
@@ -39,11 +42,14 @@ public final class BooksAnswers {
                 Optional.of(true).filter(any -> isRestricted));
     }
 
-    private static BooksAnswer.Treasury treasury(NetworkSpec spec, StateView state, PublicKey key) {
+    private static BooksAnswer.Treasury treasury(
+            NetworkSpec spec, StateView state, PublicKey key, List<Address> partnerships) {
         Address address = Address.of(key);
         long circulating = state.supply()
                 - spec.voting().stake().units()
-                - state.account(address).balance().units();
+                - Stream.concat(Stream.of(address), partnerships.stream())
+                        .mapToLong(own -> state.account(own).balance().units())
+                        .sum();
         return new BooksAnswer.Treasury(
                 address.text(spec.addressPrefix()),
                 key,

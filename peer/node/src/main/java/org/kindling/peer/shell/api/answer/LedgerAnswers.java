@@ -13,6 +13,7 @@ import org.kindling.api.ledger.HistoryAnswer;
 import org.kindling.api.ledger.KeysSummary;
 import org.kindling.api.ledger.TransactionAnswer;
 import org.kindling.api.ledger.TransactionSummary;
+import org.kindling.api.pledge.PledgeSummary;
 import org.kindling.peer.boundary.Delay;
 import org.kindling.peer.boundary.DropReason;
 import org.kindling.peer.boundary.KeyStatus;
@@ -22,6 +23,7 @@ import org.kindling.peer.shell.disk.ChainPosition;
 import org.kindling.peer.shell.disk.HistoryLine;
 import org.kindling.peer.shell.disk.HistoryPage;
 import org.kindling.protocol.Fault;
+import org.kindling.protocol.internal.Payloads;
 import org.kindling.protocol.ledger.Account;
 import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Height;
@@ -145,7 +147,7 @@ public final class LedgerAnswers {
         return new HistoryAnswer(
                 address(address),
                 page.indexedTo().value(),
-                page.lines().stream().map(this::line).toList(),
+                page.lines().stream().map(line -> line(address(address), line)).toList(),
                 page.next().map(LedgerAnswers::cursor));
     }
 
@@ -153,13 +155,35 @@ public final class LedgerAnswers {
         return position.height().value() + "." + position.index();
     }
 
-    private HistoryAnswer.Line line(HistoryLine line) {
+    /** Rationale: with private debts, a batch from another ledger must not tell the payments of others. */
+    private Optional<PledgeSummary> ownPart(String owner, Transaction transaction) {
+        return Payloads.pledgeAct(transaction.body().payload())
+                .map(new PayloadAnswers(this, transaction)::summary)
+                .map(all -> new PledgeSummary(
+                        all.act(),
+                        all.id(),
+                        all.address(),
+                        all.moves().stream()
+                                .filter(move ->
+                                        move.from().equals(owner) || move.to().equals(owner))
+                                .toList()));
+    }
+
+    private HistoryAnswer.Line line(String owner, HistoryLine line) {
         HistoryAnswer.Kind kind = switch (line.kind()) {
             case REWARD -> HistoryAnswer.Kind.REWARD;
             case TRANSACTION -> HistoryAnswer.Kind.TRANSACTION;
         };
         Optional<PaymentReference> stored = line.transaction().flatMap(PaymentReference::in);
-        List<String> recipients = line.to().stream().map(this::address).toList();
+        Optional<PledgeSummary> pledge = line.transaction().flatMap(transaction -> ownPart(owner, transaction));
+        List<String> recipients = pledge.map(own -> own.moves().stream()
+                        .filter(move -> move.from().equals(owner))
+                        .map(PledgeSummary.Move::to)
+                        .distinct())
+                .orElseGet(() -> line.to().stream().map(this::address))
+                .toList();
+        Optional<String> ofMove = pledge.filter(own -> own.moves().size() == 1)
+                .flatMap(own -> own.moves().get(0).reference());
         return new HistoryAnswer.Line(
                 line.position().height().value(),
                 Optional.of(line.time()),
@@ -170,13 +194,14 @@ public final class LedgerAnswers {
                 line.received().units(),
                 Optional.of(cursor(line.position())),
                 line.from().map(this::address),
-                stored.map(PaymentReference::text).or(line::reference),
+                pledge.isPresent() ? ofMove : stored.map(PaymentReference::text).or(line::reference),
                 stored.map(PaymentReference::payment),
                 recipients.isEmpty() ? Optional.empty() : Optional.of(recipients),
                 line.transaction()
                         .map(transaction -> transaction.body().payload())
                         .filter(Payload.Notarisation.class::isInstance)
                         .map(payload -> ((Payload.Notarisation) payload).document()),
-                line.transaction().map(Transaction::body).flatMap(BookingSummary::of));
+                line.transaction().map(Transaction::body).flatMap(BookingSummary::of),
+                pledge);
     }
 }

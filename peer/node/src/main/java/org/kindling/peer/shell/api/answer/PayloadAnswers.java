@@ -179,7 +179,10 @@ record PayloadAnswers(LedgerAnswers ledger, Transaction transaction) implements 
 
     @Override
     public PayloadSummary pledging(Payload.Pledging payload) {
-        PledgeAct act = payload.act();
+        return new PayloadSummary.Pledging(summary(payload.act()));
+    }
+
+    PledgeSummary summary(PledgeAct act) {
         List<Movement> movements = Movement.of(transaction.body());
         List<PledgeSummary.Move> moves = new ArrayList<>();
         for (Movement movement : movements) {
@@ -192,7 +195,7 @@ record PayloadAnswers(LedgerAnswers ledger, Transaction transaction) implements 
                     foreign.map(other -> other.address().bytes().hex()),
                     foreign.map(other -> MemberName.shown(other.name())).filter(name -> !name.isEmpty())));
         }
-        return new PayloadSummary.Pledging(new PledgeSummary(
-                act.word(), act.pledge().id(), ledger.address(act.pledge().address()), moves));
+        return new PledgeSummary(
+                act.word(), act.pledge().id(), ledger.address(act.pledge().address()), moves);
     }
 }

@@ -12,6 +12,7 @@ import org.kindling.api.books.RequestsAnswer;
 import org.kindling.api.books.SettingAnswer;
 import org.kindling.peer.core.books.RequestRegister;
 import org.kindling.peer.core.chain.entry.StateView;
+import org.kindling.peer.core.chain.register.PledgeRegister;
 import org.kindling.peer.shell.PeerAccess;
 import org.kindling.peer.shell.api.answer.BooksAnswers;
 import org.kindling.peer.shell.api.request.ApiError;
@@ -37,8 +38,16 @@ public final class BooksRoutes {
         this.peer = peer;
     }
 
+    /** It does not wait for a complete index, because payments need the treasury and the settings. */
     public Future<BooksAnswer> books(Visibility visibility) {
-        return peer.ask(view -> BooksAnswers.books(view, visibility.isRestricted()));
+        return peer.ask(view -> StateView.of(view::account).pledges() > 0)
+                .compose(hasPledges -> hasPledges
+                        ? peer.askIndex(index -> peer.pledges().read(index, PledgeRegister::partners))
+                        : Future.succeededFuture(List.<PledgeRegister.Partner>of()))
+                .map(all ->
+                        all.stream().map(partner -> partner.pledge().address()).toList())
+                .compose(partnerships ->
+                        peer.ask(view -> BooksAnswers.books(view, partnerships, visibility.isRestricted())));
     }
 
     public Future<SettingAnswer> setting(RoutingContext context, Visibility visibility) {

@@ -95,7 +95,7 @@ final class AuditRoute {
 
     private Future<Needs> needs(BlockHeader last, long beginMillis, List<Address> also) {
         return books.upTo(last, (keeper, reached) -> {
-            Set<Address> accounts = new HashSet<>(keeper.balances().keySet());
+            Set<Address> accounts = new HashSet<>(keeper.accounts(beginMillis));
             accounts.addAll(also);
             return new Needs(
                     AuditWriter.addresses(accounts, keeper.names().keys()),

@@ -78,12 +78,13 @@ record ProvableAddresses(StateView state) {
         return Stream.of(StoredTabs.dueEntry(pledge), EntryKind.PAUSED_BEFORE.at(StoredTabs.dueEntry(pledge), 0));
     }
 
-    /** Its name, terms, status and totals, its notice, and the silence of a child. */
+    /** Its name, terms, status, totals and units, its notice, and the silence of a child. */
     Stream<Address> ofPartner(PledgeRegister.Partner partner) {
         StoredPartner stored = state.partner(partner.pledge());
         Address heard = EntryKind.CHILD_HEARD.at(partner.pledge().address(), 0);
         return Stream.of(
                         Stream.of(stored.nameEntry(partner.open().name()), heard, EntryKind.PAUSED_BEFORE.at(heard, 0)),
+                        Stream.of(partner.pledge().address()),
                         ofNotice(partner.pledge()),
                         stored.lastingEntries())
                 .flatMap(some -> some);

@@ -75,8 +75,9 @@ public final class PublicServer {
                 view -> view.configuredEndpoints().stream().map(Endpoint::host).toList());
     }
 
+    /** It has ended with its peer if it was started on that one's thread. */
     public Future<Void> close() {
-        return vertx.undeploy(deployment);
+        return vertx.deploymentIDs().contains(deployment) ? vertx.undeploy(deployment) : Future.succeededFuture();
     }
 
     private static final class Listener extends VerticleBase {

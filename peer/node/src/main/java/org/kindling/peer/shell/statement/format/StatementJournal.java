@@ -18,7 +18,7 @@ import org.kindling.protocol.Slug;
 /**
  * A statement as a journal that passes {@code hledger check --strict}. The accounts below {@code members} have the
  * balances of the ledger, which are asserted at both ends; those below {@code club} are the other side, by kind and
- * category.
+ * category, and those below {@code ledgers} the partnerships.
  */
 @SuppressWarnings("OptionalUsedAsFieldOrParameterType")
 public final class StatementJournal {
@@ -94,6 +94,13 @@ public final class StatementJournal {
         if (party.map(Party::address).equals(statement.treasury())) {
             return "club:" + Slug.of(row.kind())
                     + row.category().map(text -> ":" + segment(text)).orElse("");
+        }
+        if (party.get().ledger().isPresent()) {
+            return statement
+                    .account()
+                    .filter(own -> own.address().equals(party.get().address()))
+                    .map(this::member)
+                    .orElse("ledgers:" + party.get().ledger().get());
         }
         return statement.scope() == Scope.ACCOUNT && !party.equals(statement.account())
                 ? "others:" + name(party.get())

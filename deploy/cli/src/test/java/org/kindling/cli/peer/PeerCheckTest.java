@@ -282,6 +282,7 @@ class PeerCheckTest {
                 true,
                 List.of(member),
                 Optional.empty(),
+                List.of(),
                 OwnPort::accepts);
 
         assertThat(report.lines())
@@ -332,6 +333,7 @@ class PeerCheckTest {
                 isReady,
                 List.of(),
                 Optional.empty(),
+                List.of(),
                 OwnPort::accepts);
     }
 }

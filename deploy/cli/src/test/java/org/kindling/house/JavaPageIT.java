@@ -32,6 +32,7 @@ final class JavaPageIT {
     /** Surrounds the blocks of the page that are no classes. */
     private static final String SNIPPETS = """
             import java.nio.file.Path;
+            import java.time.Duration;
             import java.time.Instant;
             import java.util.List;
             import java.util.Optional;
@@ -41,6 +42,7 @@ final class JavaPageIT {
             import org.kindling.api.ledger.*;
             import org.kindling.client.*;
             import org.kindling.client.file.*;
+            import org.kindling.client.tab.*;
             import org.kindling.client.wallet.*;
             import org.kindling.protocol.ledger.*;
 
@@ -95,7 +97,13 @@ final class JavaPageIT {
             assertThat(java("Pay", data, bob)).matches("sent [0-9a-f]{64}\\Rfinal; \\d+ units are left\\R");
             assertThat(client.balance(bob)).isEqualTo(25);
             assertThat(java("Snippets", data, bob))
-                    .contains("notarised in block", "Refund 17", "new block", "Dinner is PAID", "saved fetched");
+                    .contains(
+                            "notarised in block",
+                            "Refund 17",
+                            "new block",
+                            "Dinner is PAID",
+                            "saved fetched",
+                            "has earned 200");
             assertThat(client.balance(bob)).isEqualTo(50);
         }
     }

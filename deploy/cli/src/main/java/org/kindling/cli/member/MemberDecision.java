@@ -179,7 +179,7 @@ public final class MemberDecision {
     }
 
     private void show(Departure departure, boolean isWrittenOff) {
-        departure.lines(isWrittenOff).forEach(printer::message);
+        departure.lines(isWrittenOff, peer).forEach(printer::message);
         departure.lockout().ifPresent(warning -> {
             printer.message(warning);
             if (!isForced && !isDryRun && !Terminal.agrees("Remove this signer nevertheless?")) {

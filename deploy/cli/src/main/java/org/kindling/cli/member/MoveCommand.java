@@ -15,10 +15,12 @@ import org.kindling.api.PeerRoutes;
 import org.kindling.api.file.FileAnswer;
 import org.kindling.api.member.MemberAnswer;
 import org.kindling.api.member.People;
+import org.kindling.api.pledge.PartnerAnswer;
 import org.kindling.api.status.OwnMembership;
 import org.kindling.api.wallet.WalletsAnswer;
 import org.kindling.cli.member.invitation.KnownInvitation;
 import org.kindling.cli.option.CapsuleArgument;
+import org.kindling.cli.option.LedgerWords;
 import org.kindling.cli.option.PeerOption;
 import org.kindling.cli.option.WaitOption;
 import org.kindling.cli.option.file.FileWords;
@@ -144,6 +146,10 @@ public final class MoveCommand implements Runnable {
         peer.directory().map(StoredOptions::new).ifPresent(stored -> stored.forget(List.of("validator")));
         awaitFiles(server);
         report(server);
+        if (LedgerWords.of(peer).ledgers().stream().anyMatch(other -> other.state() != PartnerAnswer.State.ENDED)) {
+            printer.message("partners and children still call the old address; their administrators run: kindling"
+                    + " partner locate NAME WALLET URL");
+        }
     }
 
     /** Waits for the files of this peer; for one that the server has no room for, any other copy will do. */

@@ -10,14 +10,14 @@ import org.kindling.cli.TestNetwork;
 import org.kindling.tracker.Patience;
 
 /** Clubs in euros whose members Anna, Ben and Cleo have wallet files. */
-final class Clubs {
+public final class Clubs {
     private Clubs() {}
 
-    static TestNetwork found(Path directory, String options) throws IOException {
+    public static TestNetwork found(Path directory, String options) throws IOException {
         return Networks.club(directory, "--reward 0 --vote-reward 0 --unit EUR --decimals 2 " + options);
     }
 
-    static void admit(TestNetwork club) {
+    public static void admit(TestNetwork club) {
         List<String> names = List.of("Anna", "Ben", "Cleo");
         for (String name : names) {
             club.run("wallet new " + wallet(name)).ok();
@@ -46,7 +46,7 @@ final class Clubs {
         return ids;
     }
 
-    static void awaitBalance(TestNetwork club, String name, String balance) throws IOException {
+    public static void awaitBalance(TestNetwork club, String name, String balance) throws IOException {
         Patience.until(
                 name + " has " + balance,
                 () -> club.me().run("wallet balance " + name).text().equals(balance));

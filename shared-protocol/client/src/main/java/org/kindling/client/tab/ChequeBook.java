@@ -113,6 +113,7 @@ public final class ChequeBook extends TabStore {
     }
 
     /** Continues from a till's {@link ChequeRefused#latest latest} cheque, and so takes back the refused one. */
+    @Override
     public HeldTab resume(Cheque latest) throws IOException {
         return journal.apply(
                 () -> store(verified(latest).with(latest, latest.total().units(), clock.millis())));

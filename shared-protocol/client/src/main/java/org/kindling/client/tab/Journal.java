@@ -35,7 +35,7 @@ import org.kindling.protocol.Bytes;
  * those two, and the body with keys and values. An empty value deletes. Changes that wait together share one frame and
  * one sync, so only the last frame can be torn. A file with mostly replaced values is rewritten as a new generation.
  *
- * <p>Rationale for {@link RandomAccessFile}: an interrupt closes a channel, and would fail the changes of other threads.
+ * <p>Rationale for {@link RandomAccessFile}: an interrupt closes a channel, which would fail other threads.
  */
 final class Journal {
     static final int COMPACTION_BYTES_MIN = 256 << 10;

@@ -116,10 +116,13 @@ public abstract sealed class TabStore permits Till, ChequeBook {
                 .map(name -> new String(name.toArray(), StandardCharsets.UTF_8));
     }
 
+    /** After a restore, continues from the latest cheque that the other side has, if it is truly signed. */
+    public abstract HeldTab resume(Cheque latest) throws IOException;
+
     /** Whether a tab belongs here. */
     abstract boolean holds(Tab tab);
 
-    /** The {@link HeldTab#sinceMillis} after a settlement. */
+    /** The {@link HeldTab#sinceMillis} of a new tab, or after a settlement. */
     abstract long sinceSettlement(HeldTab tab);
 
     /** Within one network, a state that is older than the known one changes nothing. */
@@ -147,7 +150,11 @@ public abstract sealed class TabStore permits Till, ChequeBook {
                 if (before == null
                         ? rank(seen.status()) > 0
                         : !isSame || rank(seen.status()) >= rank(before.status())) {
-                    update(before == null ? HeldTab.of(seen.terms(), seen.status()) : before, seen, isSame);
+                    update(
+                            before == null ? HeldTab.of(seen.terms(), seen.status()) : before,
+                            seen,
+                            isSame,
+                            before == null);
                 }
             }
             held.values().stream()
@@ -158,11 +165,11 @@ public abstract sealed class TabStore permits Till, ChequeBook {
         });
     }
 
-    private void update(HeldTab tab, Seen seen, boolean isSameNetwork) {
+    private void update(HeldTab tab, Seen seen, boolean isSameNetwork, boolean isNew) {
         store(tab.proven(
                 seen.status(),
                 seen.isUnderNotice() || (isSameNetwork && tab.isUnderNotice()),
-                seen.status().paid() > tab.status().paid() ? sinceSettlement(tab) : tab.sinceMillis()));
+                isNew || seen.status().paid() > tab.status().paid() ? sinceSettlement(tab) : tab.sinceMillis()));
     }
 
     /** Rises with each act of a tab. */

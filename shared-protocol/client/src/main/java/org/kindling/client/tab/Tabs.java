@@ -246,7 +246,7 @@ public final class Tabs {
             if (!tab.isOpen()) {
                 continue;
             }
-            if (tab.left() == 0 || (isPayee(till) && !tab.isUsable(till.clock.millis()))) {
+            if (tab.left() == 0 || (isPayee(till) && till.mayClose(tab))) {
                 round.send(till.beginClosing(tab.id()), /* closes= */ true);
             } else if (tab.unsettled() > 0 && isDue.test(tab)) {
                 round.send(tab, /* closes= */ false);

@@ -106,6 +106,17 @@ public final class Till extends TabStore {
         });
     }
 
+    /** For a restored till: takes a payer's latest cheque without a sale, also after the end of its tab. */
+    @Override
+    public HeldTab resume(Cheque latest) throws IOException {
+        return journal.apply(() -> {
+            HeldTab tab = verified(latest);
+            ChequeRefused.require(tab.isOpen(), Reason.CLOSED);
+            long total = latest.total().units();
+            return total > tab.total() ? store(tab.with(latest, total, tab.sinceMillis())) : tab;
+        });
+    }
+
     /**
      * Learns of a tab from its payer. That needs one earlier {@link Tabs#refresh}, which tells the till its validators.
      *
@@ -132,7 +143,7 @@ public final class Till extends TabStore {
         try {
             Tab.Status status = proof.verify(trust);
             ChequeRefused.require(status.stage() != Tab.Stage.UNKNOWN, Reason.UNPROVEN);
-            return tab.proven(status, /* hasNotice= */ false, tab.sinceMillis());
+            return tab.proven(status, /* hasNotice= */ false, clock.millis());
         } catch (ProofRefused e) {
             throw new ChequeRefused(Reason.UNPROVEN, e);
         }
@@ -149,6 +160,13 @@ public final class Till extends TabStore {
                 || !tab.isUsable(now + LAST_DAYS_MILLIS)
                 || now < tab.sinceMillis()
                 || now - tab.sinceMillis() >= unsettledMax.toMillis();
+    }
+
+    /** Rationale: of a tab that had ended before this till knew it, a lost till or a backup may have cheques. */
+    boolean mayClose(HeldTab tab) {
+        boolean wasServed =
+                tab.latest().isPresent() || tab.sinceMillis() < tab.terms().untilMillis();
+        return tab.isClosing() || (wasServed && !tab.isUsable(clock.millis()));
     }
 
     /** Accepts no further cheque of a tab, and returns it with the last one. */

@@ -5,11 +5,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.kindling.api.member.People;
+import org.kindling.api.pledge.TabAnswer;
+import org.kindling.cli.option.PeerOption;
 import org.kindling.cli.support.Durations;
 import org.kindling.cli.support.ShellWord;
 import org.kindling.cli.transaction.Actor;
 import org.kindling.cli.transaction.Club;
 import org.kindling.cli.transaction.Dispatch;
+import org.kindling.client.KindlingClient;
+import org.kindling.client.http.ProblemException;
 import org.kindling.peer.core.chain.entry.StateView;
 import org.kindling.peer.core.chain.entry.StoredHolders;
 import org.kindling.protocol.crypto.PublicKey;
@@ -22,13 +26,14 @@ import org.kindling.protocol.ledger.Signers;
 /** What the removal of a member leaves in the books. */
 public record Departure(Club club, PublicKey member) {
     /** What is owed either way, what is open, and for which accounts its first key still signs. */
-    public List<String> lines(boolean isWrittenOff) {
+    public List<String> lines(boolean isWrittenOff, PeerOption peer) {
         List<String> lines = new ArrayList<>();
         if (club.isTreasury(member)) {
             lines.add("this is the first key of the treasury, whose account stays with the club");
         } else {
             money(isWrittenOff).ifPresent(lines::add);
             lines.addAll(requests());
+            lines.addAll(tabs(peer));
         }
         club.signedBy(member).stream()
                 .filter(account -> !account.equals(member) && !club.isTreasury(account))
@@ -78,6 +83,29 @@ public record Departure(Club club, PublicKey member) {
                                             + " stay due, unless the payee runs 'kindling request withdraw'"
                                     : "");
                 })
+                .toList();
+    }
+
+    /** A peer of an earlier release has neither the route nor tabs. */
+    private List<String> tabs(PeerOption peer) {
+        String address = club.address(member);
+        List<TabAnswer> open = peer.query(client -> {
+            try {
+                return KindlingClient.connect(client).tabs().list(address, /* isOnlyAlive= */ true);
+            } catch (ProblemException refused) {
+                if (refused.isUnknownPath()) {
+                    return List.of();
+                }
+                throw refused;
+            }
+        });
+        return open.stream()
+                .map(tab -> "the tab " + Dispatch.shortId(tab.id()) + " of " + club.name(tab.payer()) + " with "
+                        + club.name(tab.payee()) + " stays open, and holds " + club.text(tab.amount() - tab.paid())
+                        + (tab.payer().equals(address)
+                                ? "; its payee can close it at once, and an administrator after its end: kindling tab"
+                                        + " close WALLET --of " + ShellWord.of(club.name(member))
+                                : "; before the removal, the member settles it: kindling tab settle WALLET --close"))
                 .toList();
     }
 

@@ -1,0 +1,275 @@
+package org.kindling.cli.tab;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.kindling.cli.key.PassphraseOption;
+import org.kindling.cli.key.Terminal;
+import org.kindling.cli.lifecycle.ShutdownSignal;
+import org.kindling.cli.option.PeerOption;
+import org.kindling.cli.option.WaitTargetOption;
+import org.kindling.cli.support.CommandFailed;
+import org.kindling.cli.support.Count;
+import org.kindling.cli.support.Durations;
+import org.kindling.cli.support.ExitCode;
+import org.kindling.cli.support.Printer;
+import org.kindling.cli.transaction.Actor;
+import org.kindling.cli.transaction.Club;
+import org.kindling.cli.transaction.Dispatch;
+import org.kindling.cli.transaction.FeeOption;
+import org.kindling.cli.transaction.Sending;
+import org.kindling.cli.wallet.send.CosignOption;
+import org.kindling.client.tab.HeldTab;
+import org.kindling.client.tab.Settlement;
+import org.kindling.client.tab.TabSender;
+import org.kindling.client.tab.Tabs;
+import org.kindling.client.tab.Till;
+import org.kindling.protocol.crypto.Hash;
+import org.kindling.protocol.crypto.KeyPair;
+import org.kindling.protocol.crypto.PublicKey;
+import org.kindling.protocol.ledger.Address;
+import org.kindling.protocol.ledger.Tab;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code kindling tab settle}. */
+@Command(
+        name = "settle",
+        description = {
+            "Fetch new tabs into the till, have its cheques paid, and wait until that is final.",
+            "The first run sets the till up. It closes the tabs that are used up or over."
+        },
+        mixinStandardHelpOptions = true,
+        footerHeading = "%nExamples:%n",
+        footer = {
+            "  kindling tab settle bar.wallet --keep-running --data me",
+            "  kindling tab settle bar.wallet Anna --close --data me"
+        })
+final class TabSettleCommand implements Runnable {
+    private static final long INTERVAL_MILLIS = 60_000;
+
+    @Mixin
+    private TabWallet wallet;
+
+    @Parameters(
+            index = "1",
+            arity = "0..1",
+            paramLabel = "PAYER",
+            description = "With --close: only the tabs of this payer, " + TabWords.FORMS + " (default: all).")
+    private @Nullable String payer;
+
+    @Option(names = "--close", description = "Also close the tabs, which returns the rest to their payers.")
+    private boolean closes;
+
+    @Option(
+            names = "--keep-running",
+            description = "Until Ctrl-C, fetch tabs every minute, and settle those that are due. Waits for the peer.")
+    private boolean keepsRunning;
+
+    @Option(
+            names = "--settle-after",
+            paramLabel = "DURATION",
+            description = "With --keep-running: age at which a cheque is due (default: 1d).")
+    private String unsettledMax = "1d";
+
+    @Option(
+            names = "--without-key",
+            description = "Ask for no passphrase. Then only used-up tabs are closed, and each tab is settled at most "
+                    + Tab.FREE_CLAIMS_MAX + " times.")
+    private boolean isKeyless;
+
+    @Option(
+            names = "--timeout",
+            paramLabel = "SECONDS",
+            converter = Count.Seconds.class,
+            description = "Maximum time to wait for finality (default: 60).")
+    private int timeoutSeconds = 60;
+
+    @Mixin
+    private TabAccount account;
+
+    @Mixin
+    private PassphraseOption passphrase;
+
+    @Mixin
+    private CosignOption cosign;
+
+    @Mixin
+    private FeeOption price;
+
+    @Mixin
+    private PeerOption peer;
+
+    @Mixin
+    private Printer printer;
+
+    private @Nullable KeyPair key;
+
+    /** @param open how many tabs the till accepts cheques of */
+    private record Output(List<Settled> settlements, long open) {}
+
+    @SuppressWarnings("OptionalUsedAsFieldOrParameterType")
+    private record Settled(TabLine tab, long received, Optional<Hash> transaction, Optional<String> failure) {}
+
+    @Override
+    public void run() {
+        if (closes ? keepsRunning || isKeyless : payer != null) {
+            throw new CommandFailed(
+                    ExitCode.USAGE,
+                    closes
+                            ? "--close goes with neither --keep-running nor --without-key"
+                            : "all cheques are settled together; name a payer only with --close");
+        }
+        Duration age = Durations.positive("--settle-after", unsettledMax);
+        key = isKeyless ? null : passphrase.readAny(wallet.file());
+        if (keepsRunning) {
+            keepRunning(age);
+        } else {
+            round(age);
+        }
+    }
+
+    private void keepRunning(Duration age) {
+        ShutdownSignal.prepare(Thread.currentThread()::interrupt);
+        printer.message("settling until Ctrl-C; 'kindling tab accept' can run at the same time");
+        String reported = "";
+        do {
+            try {
+                round(age);
+                reported = "";
+            } catch (CommandFailed e) {
+                if (e.exitCode() == ExitCode.USAGE) {
+                    throw e;
+                }
+                String message = String.valueOf(e.getMessage());
+                if (!message.equals(reported) && !ShutdownSignal.isRequestedWithin(0)) {
+                    printer.message(message + "; trying again every minute");
+                }
+                reported = message;
+            }
+        } while (!ShutdownSignal.isRequestedWithin(INTERVAL_MILLIS));
+    }
+
+    private void round(Duration age) {
+        Club club = TabAccount.club(peer);
+        if (!keepsRunning) {
+            Sending.requireRightDate(peer.client());
+        } else if (club.network().unconfirmedTime().isPresent()) {
+            throw new CommandFailed(ExitCode.NOT_READY, "the network waits for a member to confirm the date");
+        }
+        Optional<Till> existing = wallet.existingTill();
+        PublicKey payee = account.firstKey(club, wallet, existing);
+        Till till = wallet.till(Address.of(payee)).withUnsettledMax(age);
+        if (existing.isEmpty()) {
+            printer.message("the till of " + club.name(payee) + " is '" + wallet.tillFile() + "'; use no second till"
+                    + " for this account, not even on a phone: each would accept the same cheque");
+        }
+        TabWords.refresh(till, club, peer);
+        Tabs keyless = TabAccount.tabs(peer).withTimeout(Duration.ofSeconds(timeoutSeconds));
+        if (closes) {
+            close(till, Actor.of(club, wallet.file(), Objects.requireNonNull(key), payee), keyless, club);
+            return;
+        }
+        Tabs tabs = key != null
+                        && club.signers(payee).needed() == 1
+                        && club.signers(payee).keys().contains(key.publicKey())
+                ? keyless.with(sender(Actor.of(club, wallet.file(), key, payee)))
+                : keyless;
+        report(peer.query(client -> keepsRunning ? tabs.settleDue(till) : tabs.settle(till)), till);
+    }
+
+    private TabSender sender(Actor actor) {
+        return new TabSender(actor.account(), actor.key().publicKey(), act -> {
+            try {
+                return actor.send(act, price, peer).id();
+            } catch (CommandFailed e) {
+                throw new IOException(e.getMessage(), e);
+            }
+        });
+    }
+
+    private void close(Till till, Actor actor, Tabs tabs, Club club) {
+        List<Hash> ids = (payer == null ? TabWallet.stored(till::tabs) : new TabWords(till).named(payer))
+                .stream().filter(HeldTab::isOpen).map(HeldTab::id).toList();
+        if (actor.isShared() && ids.size() > 1) {
+            throw new CommandFailed(
+                    ExitCode.USAGE,
+                    "several keys must sign for " + club.name(actor.account()) + ", so close one tab at a time:"
+                            + " kindling tab settle " + wallet.word() + " " + Dispatch.shortId(ids.get(0))
+                            + " --close");
+        }
+        if (!ids.isEmpty() && !Terminal.agrees("Close " + Count.of(ids.size(), "tab") + "?")) {
+            throw new CommandFailed(ExitCode.REFUSED, "nothing was signed").because("not-confirmed");
+        }
+        if (actor.isShared() && !ids.isEmpty()) {
+            Dispatch dispatch = Dispatch.of(printer, peer, price, new WaitTargetOption());
+            if (cosign.send(actor, peer.query(client -> tabs.closing(till, ids.get(0))), club, dispatch)) {
+                dispatch.finish();
+            }
+        } else {
+            report(peer.query(client -> tabs.with(sender(actor)).close(till, ids)), till);
+        }
+    }
+
+    private void report(List<Settlement> round, Till till) {
+        TabWords words = new TabWords(till);
+        long open = TabWallet.stored(till::tabs).stream()
+                .filter(tab -> tab.isUsable(System.currentTimeMillis()))
+                .count();
+        Output output = new Output(
+                round.stream()
+                        .map(each -> new Settled(
+                                TabLine.of(each.tab(), words),
+                                each.paid(),
+                                each.transaction(),
+                                each.failure().map(Throwable::getMessage)))
+                        .toList(),
+                open);
+        if (!printer.isJson()) {
+            round.stream().filter(each -> each.failure().isEmpty()).forEach(each -> printer.line(line(each, words)));
+        } else if (!keepsRunning) {
+            printer.json(output);
+        } else if (!round.isEmpty()) {
+            printer.jsonLine(output);
+        }
+        if (!keepsRunning) {
+            printer.message(
+                    (round.isEmpty() ? "nothing to settle; " : "") + "the till has " + Count.of(open, "open tab"));
+        }
+        requireDone(round, words);
+    }
+
+    private void requireDone(List<Settlement> round, TabWords words) {
+        List<String> reasons = new ArrayList<>();
+        ExitCode code = ExitCode.NOT_READY;
+        for (Settlement each : round) {
+            if (each.failure().isPresent()) {
+                IOException cause = each.failure().get();
+                CommandFailed failure = cause.getCause() instanceof CommandFailed own ? own : peer.failure(cause);
+                code = failure.exitCode();
+                reasons.add("tab " + Dispatch.shortId(each.tab().id()) + " of " + words.name(words.other(each.tab()))
+                        + " is not settled: " + failure.getMessage());
+            }
+        }
+        if (!reasons.isEmpty()) {
+            throw new CommandFailed(code, String.join("\n", reasons) + "; the till keeps its cheques for the next run");
+        }
+    }
+
+    private static String line(Settlement done, TabWords words) {
+        HeldTab tab = done.tab();
+        return "received " + words.text(done.paid()) + " from " + words.name(words.other(tab)) + "; tab "
+                + Dispatch.shortId(tab.id())
+                + (tab.isOpen()
+                        ? " has " + words.text(tab.left()) + " left"
+                        : " is closed, and "
+                                + words.text(tab.terms().amount().units()
+                                        - tab.status().paid()) + " have returned");
+    }
+}

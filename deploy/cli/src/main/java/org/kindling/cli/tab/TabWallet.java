@@ -1,0 +1,137 @@
+package org.kindling.cli.tab;
+
+import java.io.IOException;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.kindling.cli.support.CommandFailed;
+import org.kindling.cli.support.ExitCode;
+import org.kindling.cli.support.ShellWord;
+import org.kindling.client.tab.ChequeBook;
+import org.kindling.client.tab.ChequeRefused;
+import org.kindling.client.tab.Till;
+import org.kindling.client.wallet.NodeKey;
+import org.kindling.client.wallet.WalletFile;
+import org.kindling.files.NodeKeyFile;
+import org.kindling.protocol.crypto.PublicKey;
+import org.kindling.protocol.ledger.Address;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** A wallet with its cheque book and its till, which lie beside its file. */
+final class TabWallet {
+    private static final String CHEQUE_BOOK = ".cheques";
+    private static final String TILL = ".till";
+
+    @Parameters(index = "0", paramLabel = "WALLET", description = "Wallet file, or the data directory of a peer.")
+    private Path file;
+
+    @Option(
+            names = "--store",
+            paramLabel = "PATH",
+            description = "The cheque book is PATH.cheques, and the till PATH.till (default: the wallet file).")
+    private @Nullable Path store;
+
+    /** Work with a store. */
+    interface Work<T> {
+        T run() throws IOException;
+    }
+
+    /** Turns the failure of a store into that of the command. */
+    static <T> T stored(Work<T> work) {
+        try {
+            return work.run();
+        } catch (ChequeRefused e) {
+            throw TabWords.refusal(e, "");
+        } catch (IOException e) {
+            throw new CommandFailed(ExitCode.FAILED, String.valueOf(e.getMessage()), e);
+        }
+    }
+
+    Path file() {
+        return file;
+    }
+
+    /** The arguments that name this wallet in a printed command. */
+    String word() {
+        return ShellWord.of(file) + (store == null ? "" : " --store " + ShellWord.of(store));
+    }
+
+    /** Needs no passphrase. */
+    PublicKey publicKey() {
+        return NodeKey.isMeant(file)
+                ? new NodeKeyFile(NodeKey.file(file))
+                        .publicKey()
+                        .orElseThrow(() -> new CommandFailed(ExitCode.USAGE, "'" + file + "' has no node key"))
+                : WalletFile.publicKey(file);
+    }
+
+    /** Follows links. Rationale: two names of a wallet must not give it two tills. */
+    private Path path(String suffix) {
+        if (store != null) {
+            return Path.of(store + suffix);
+        }
+        publicKey();
+        return Path.of(stored(() -> NodeKey.file(file).toRealPath()) + suffix);
+    }
+
+    Optional<ChequeBook> existingBook() {
+        return existing(() -> ChequeBook.open(path(CHEQUE_BOOK)));
+    }
+
+    Optional<Till> existingTill() {
+        return existing(() -> Till.open(path(TILL)));
+    }
+
+    private static <T> Optional<T> existing(Work<T> opening) {
+        return stored(() -> {
+            try {
+                return Optional.of(opening.run());
+            } catch (NoSuchFileException none) {
+                return Optional.empty();
+            }
+        });
+    }
+
+    ChequeBook book() {
+        return existingBook()
+                .orElseThrow(() -> new CommandFailed(
+                                ExitCode.REFUSED,
+                                "'" + file + "' has no cheque book; with a connection, open a tab with 'kindling tab"
+                                        + " open', or fetch those that it has: kindling tab list " + word())
+                        .because("no-cheque-book"));
+    }
+
+    Till till() {
+        return existingTill()
+                .orElseThrow(() -> new CommandFailed(
+                                ExitCode.REFUSED,
+                                "'" + file + "' has no till; with a connection, set it up: kindling tab settle "
+                                        + word())
+                        .because("no-till"));
+    }
+
+    ChequeBook book(Address payer) {
+        requireOf(existingBook().map(ChequeBook::account).orElse(payer), payer);
+        return stored(() -> ChequeBook.open(path(CHEQUE_BOOK), payer));
+    }
+
+    Till till(Address payee) {
+        requireOf(existingTill().map(Till::account).orElse(payee), payee);
+        return stored(() -> Till.open(path(TILL), payee));
+    }
+
+    private void requireOf(Address found, Address wanted) {
+        if (!found.equals(wanted)) {
+            throw new CommandFailed(
+                    ExitCode.USAGE,
+                    "the store of '" + file + "' is that of another account; name that one with --account, or give"
+                            + " this one a store of its own with --store PATH");
+        }
+    }
+
+    Path tillFile() {
+        return path(TILL);
+    }
+}

@@ -1,0 +1,423 @@
+package org.kindling.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneId;
+import java.util.Arrays;
+import java.util.Base64;
+import java.util.List;
+import java.util.Random;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.kindling.api.PeerRoutes;
+import org.kindling.cli.books.Clubs;
+import org.kindling.client.HistoryQuery;
+import org.kindling.client.KindlingClient;
+import org.kindling.client.light.VerifiedClient;
+import org.kindling.client.tab.ChequeBook;
+import org.kindling.client.tab.ChequeRefused;
+import org.kindling.client.tab.HeldTab;
+import org.kindling.client.tab.Settlement;
+import org.kindling.client.tab.Settler;
+import org.kindling.client.tab.TabProof;
+import org.kindling.client.tab.Tabs;
+import org.kindling.client.tab.Till;
+import org.kindling.client.wallet.Wallet;
+import org.kindling.protocol.MalformedException;
+import org.kindling.protocol.crypto.Hash;
+import org.kindling.protocol.crypto.KeyPair;
+import org.kindling.protocol.ledger.Amount;
+import org.kindling.protocol.ledger.Cheque;
+import org.kindling.protocol.ledger.Payload;
+import org.kindling.protocol.ledger.Pledge;
+import org.kindling.protocol.ledger.PledgeAct;
+import org.kindling.protocol.ledger.Tab;
+import org.kindling.protocol.proof.WalletLink;
+import org.kindling.tracker.Patience;
+
+/** Anna buys from Ben's bar with cheques. */
+final class TabsIT {
+    private final LocalDate until = LocalDate.now(ZoneId.systemDefault()).plusDays(30);
+
+    @TempDir
+    private Path directory;
+
+    private TestNetwork club(String options) throws IOException {
+        TestNetwork club = Clubs.found(directory, options);
+        Clubs.admit(club);
+        club.play("me$ treasury deposit ~/club/founder.wallet --to Anna=200 --to Cleo=50 --wait available:1");
+        return club;
+    }
+
+    private static String pay(TestNetwork club, String price) {
+        return club.run("tab pay ~/anna.wallet Ben=" + price).text();
+    }
+
+    private Wallet wallet(String name) {
+        return Wallet.open(directory.resolve(name + ".wallet"));
+    }
+
+    @Test
+    void purchasesWithoutAPeerAreSettledExactly() throws Exception {
+        try (TestNetwork club = club("")) {
+            club.play("""
+                    $ tab accept ~/ben.wallet text
+                    exit: 4
+                    err: has no till … kindling tab settle
+                    me$ tab settle ~/ben.wallet
+                    err: use no second till … 0 open tabs
+                    me$ tab open ~/anna.wallet --with Ben=201 --until %s
+                    exit: 4
+                    err: the wallet has 200.00 EUR
+                    me$ tab open ~/anna.wallet --with Ben=40 --until %s
+                    err: holds 40.00 EUR for Ben
+                    me$ tab open ~/anna.wallet --with Ben=40 --until %s
+                    err: nothing was signed
+                    """, until, until, until);
+            club.me().stop();
+            String first = firstPurchase(club);
+            badCheques(club, first);
+            restores(club);
+            club.me().start(club.asFounder());
+            club.play("""
+                    me$ tab close ~/anna.wallet Ben
+                    exit: 4
+                    err: runs until … its payee can close it at once
+                    me$ tab settle ~/ben.wallet --without-key
+                    out: received 10.50 EUR from Anna … 29.50 EUR left
+                    me$ tab settle ~/ben.wallet
+                    err: nothing to settle
+                    admin@me$ member revoke Anna --wait final
+                    err: of Anna with Ben stays open, and holds 29.50 EUR
+                    me$ tab settle ~/ben.wallet Anna --close
+                    out: is closed, and 29.50 EUR have returned
+                    me$ tab list ~/anna.wallet --all
+                    out: closed … Anna … Ben … 40.00 EUR … 10.50 EUR
+                    me$ wallet balance ~/anna.wallet
+                    out: 189.50 EUR
+                    $ tab pay ~/anna.wallet Ben=1
+                    exit: 4
+                    err: the tab is closed
+                    """);
+        }
+    }
+
+    private static String firstPurchase(TestNetwork club) throws MalformedException {
+        String cheque = pay(club, "2.50");
+        String proof = club.run("tab proof ~/anna.wallet ben").text();
+        alteredProofsAreRefused(club, TabProof.parse(proof));
+        club.play("""
+                $ tab accept ~/ben.wallet %s
+                exit: 4
+                err: not known here … kindling tab proof
+                $ tab accept ~/ben.wallet %s
+                out: nothing is paid yet … 40.00 EUR left
+                $ tab accept ~/ben.wallet %s --price 3
+                exit: 4
+                err: not for this price
+                $ tab accept ~/ben.wallet %s --price 2.50
+                out: accepted 2.50 EUR from Anna … 37.50 EUR are left
+                me$ tab list ~/anna.wallet
+                err: offline
+                out: open … Anna … Ben … 40.00 EUR … 2.50 EUR … 37.50 EUR
+                """, cheque, proof, cheque, cheque);
+        return cheque;
+    }
+
+    /** No byte of a proof can change, and no end can be cut off. */
+    private static void alteredProofsAreRefused(TestNetwork club, TabProof proof) {
+        byte[] whole = Base64.getUrlDecoder().decode(proof.text().substring(TabProof.PREFIX.length()));
+        Random random = new Random(1);
+        for (int round = 0; round < 300; round++) {
+            int at = random.nextInt(whole.length);
+            byte[] altered = Arrays.copyOf(whole, round % 4 == 0 ? at : whole.length);
+            if (at < altered.length) {
+                altered[at] ^= (byte) (1 << random.nextInt(Byte.SIZE));
+            }
+            String text = TabProof.PREFIX + Base64.getUrlEncoder().encodeToString(altered);
+
+            assertThatThrownBy(() ->
+                            Till.open(Path.of(club.path("ben.wallet.till"))).admit(TabProof.parse(text)))
+                    .as("round %s, byte %s", round, at)
+                    .isInstanceOfAny(MalformedException.class, ChequeRefused.class);
+        }
+    }
+
+    private static void badCheques(TestNetwork club, String first) throws MalformedException {
+        Cheque used = Cheque.parse(first);
+        club.play(
+                """
+                $ tab accept ~/ben.wallet %s
+                exit: 4
+                err: used before
+                $ tab accept ~/ben.wallet %s --json
+                exit: 4
+                out: "accepted":false … forged
+                $ tab accept ~/ben.wallet %s
+                exit: 4
+                err: does not cover
+                $ tab pay ~/anna.wallet Ben=38
+                exit: 4
+                err: 37.50 EUR are left
+                $ tab pay ~/anna.wallet Ben=30 --qr
+                $ tab take-back ~/anna.wallet Ben
+                out: 30.00 EUR is taken back … 37.50 EUR are left
+                $ tab take-back ~/anna.wallet Ben
+                out: was taken back before … 37.50 EUR are left
+                """,
+                first,
+                new Cheque(used.tab(), Amount.of(500), used.amount(), used.signature()).text(),
+                Cheque.sign(used.tab(), Amount.of(4_001), Amount.of(1), club.keyPair("anna.wallet"))
+                        .text());
+    }
+
+    private static void restores(TestNetwork club) throws Exception {
+        club.shell("cp -p anna.wallet.cheques old.cheques && cp -p ben.wallet.till old.till");
+        club.run("tab accept ~/ben.wallet %s", pay(club, "4")).ok();
+        club.shell("cp -p old.cheques anna.wallet.cheques");
+        CommandOutput stale = club.run("tab accept ~/ben.wallet %s", pay(club, "3"));
+        assertThat(stale.err()).contains("kindling tab resume");
+        club.play("""
+                $ tab resume ~/anna.wallet %s
+                out: 6.50 EUR are spent
+                """, stale.out().strip());
+        club.run("tab accept ~/ben.wallet %s", pay(club, "3")).ok();
+
+        club.shell("cp -p old.till ben.wallet.till");
+        assertThat(club.run("tab accept ~/ben.wallet %s", pay(club, "1")).text())
+                .contains("accepted 1.00 EUR", "7.00 EUR for cheques that this till had not seen");
+        club.shell("cp -p old.till ben.wallet.till");
+        club.play("""
+                $ tab resume ~/ben.wallet %s
+                out: 10.50 EUR are spent
+                """, club.run("tab proof ~/anna.wallet Ben --cheque").text());
+    }
+
+    @Test
+    @Tag("processes")
+    void tenThousandPurchasesThroughAPublicListenerAreTwoTransactions() throws Exception {
+        try (TestNetwork club = club("")) {
+            club.play("admin@me$ network set --private-debts on --wait final");
+            club.me().serveWallets();
+            KindlingClient own = KindlingClient.connect(club.me().directory());
+            WalletLink link = WalletLink.parse(
+                    own.peer().call(PeerRoutes.WALLETS.at()).link().orElseThrow());
+            Wallet anna = wallet("anna");
+            Wallet ben = wallet("ben");
+            ChequeBook book = ChequeBook.open(directory.resolve("book"), anna.address());
+            Till till = Till.open(directory.resolve("till"), ben.address());
+            Tabs bens = VerifiedClient.connect(link, ben).tabs();
+            bens.refresh(till);
+            HeldTab tab = VerifiedClient.connect(link, anna)
+                    .tabs()
+                    .open(book, ben.address(), 12_000, Instant.now().plus(Duration.ofDays(30)));
+            till.admit(book.proof(tab.id()).orElseThrow());
+
+            for (int purchase = 0; purchase < 10_000; purchase++) {
+                till.accept(book.pay(anna, ben.address(), 1).text(), 1);
+            }
+            assertThat(bens.settleDue(till)).isEmpty();
+            BlockingQueue<Object> rounds = new LinkedBlockingQueue<>();
+            Till dayLater = till.withClock(Clock.offset(Clock.systemUTC(), Duration.ofDays(1)));
+            try (Settler settler = bens.keepSettling(dayLater, Duration.ofHours(1), into(rounds))) {
+                assertThat(rounds.take()).isEqualTo(List.of(10_000L));
+            }
+
+            assertThat(own.balance(ben)).isEqualTo(10_000);
+            String pledge = tab.terms().pledge().address().text(own.network().addressPrefix());
+            assertThat(own.history(pledge, HistoryQuery.ALL).lines()).hasSize(2);
+            assertThat(Files.size(directory.resolve("till"))).isLessThan(300_000);
+        }
+    }
+
+    private static Settler.Listener into(BlockingQueue<Object> rounds) {
+        return new Settler.Listener() {
+            @Override
+            public void failed(IOException failure) {
+                rounds.add(failure);
+            }
+
+            @Override
+            public void settled(List<Settlement> done) {
+                rounds.add(done.stream().map(Settlement::paid).toList());
+            }
+        };
+    }
+
+    @Test
+    @Tag("processes")
+    void aKilledTillHasEveryChequeThatItHasConfirmed() throws Exception {
+        try (TestNetwork club = club("")) {
+            String id = club.me()
+                    .run("tab open ~/anna.wallet --with Ben=100 --until %s", until)
+                    .text();
+            club.me().run("tab settle ~/ben.wallet").ok();
+            KeyPair anna = club.keyPair("anna.wallet");
+            Files.write(
+                    directory.resolve("scans"),
+                    IntStream.rangeClosed(1, 5_000)
+                            .mapToObj(total -> Cheque.sign(Hash.fromHex(id), Amount.of(total), Amount.of(1), anna)
+                                    .text())
+                            .toList());
+            Path confirmed = Files.createFile(directory.resolve("confirmed"));
+
+            List<String> redirected = List.of("sh", "-c", "exec \"$@\" <scans >confirmed", "sh");
+            try (Kindling till = Kindling.start(redirected, directory, "tab", "accept", "ben.wallet")) {
+                Patience.until("the till sells", () -> Files.size(confirmed) > 2_000);
+                till.kill();
+            }
+
+            long sold = Files.readAllLines(confirmed).size();
+            long kept = Till.open(directory.resolve("ben.wallet.till"))
+                    .tabs()
+                    .get(0)
+                    .total();
+            assertThat(kept).isBetween(sold, sold + 1);
+            try (Kindling settler = Kindling.start(
+                    directory,
+                    "tab",
+                    "settle",
+                    "ben.wallet",
+                    "--keep-running",
+                    "--settle-after",
+                    "1ms",
+                    "--data",
+                    "me",
+                    "--json")) {
+                assertThat(settler.ready().at("/settlements/0/received").asLong())
+                        .isEqualTo(kept);
+                assertThat(settler.interrupt().exitCode()).isZero();
+            }
+        }
+    }
+
+    @Test
+    @Tag("processes")
+    void theRestReturnsByItselfAfterANoticeOfThePayerOrAnAdministrator() throws Exception {
+        try (TestNetwork club = club("")) {
+            KindlingClient client = KindlingClient.connect(club.me().directory());
+            for (Wallet payer : List.of(wallet("anna"), wallet("cleo"))) {
+                Tab over = new Tab(
+                        payer.publicKey(), wallet("ben").address(), payer.publicKey(), Amount.of(1_000), 1, 1_000, 1);
+                client.awaitFinal(client.send(payer, Payload.Pledging.of(new PledgeAct.OpenTab(over)))
+                        .id());
+            }
+
+            club.play("""
+                    me$ tab settle ~/ben.wallet
+                    err: nothing to settle
+                    me$ tab list ~/ben.wallet
+                    out: over … over
+                    me$ tab close ~/anna.wallet
+                    err: is under notice … 10.00 EUR returns by itself
+                    admin@me$ member revoke Cleo --wait final
+                    err: kindling tab close WALLET --of Cleo
+                    me$ tab close ~/ben.wallet --of Cleo
+                    exit: 4
+                    err: only an administrator
+                    me$ tab close ~/club/founder.wallet --of Cleo
+                    """);
+
+            Clubs.awaitBalance(club, "Anna", "200.00 EUR");
+            Clubs.awaitBalance(club, "Cleo", "50.00 EUR");
+        }
+    }
+
+    @Test
+    @Tag("processes")
+    void severalSignersChangedKeysCreditAndABlockedFreeSettlementWork() throws Exception {
+        try (TestNetwork club = club("")) {
+            club.play("""
+                    $ wallet new ~/new.wallet
+                    admin@me$ credit set 20
+                    me$ wallet set-keys ~/ben.wallet --signer ~/new.wallet --wait final
+                    me$ tab open ~/new.wallet --with Anna=15 --until %s
+                    me$ tab settle ~/new.wallet
+                    err: the till of Ben
+                    me$ wallet set-keys ~/anna.wallet --signer ~/anna.wallet --signer ~/cleo.wallet --needed 2 --wait final
+                    me$ tab open ~/anna.wallet --with Ben=40 --until %s --save ~/open.txt
+                    me$ wallet cosign ~/cleo.wallet ~/open.txt --wait final
+                    me$ tab list ~/anna.wallet
+                    me$ tab settle ~/anna.wallet
+                    me$ tab settle ~/new.wallet
+                    """, until, until);
+            club.run(
+                            "tab accept ~/anna.wallet %s",
+                            club.run("tab pay ~/new.wallet Anna=5").text())
+                    .ok();
+            useUpFreeSettlements(club, Cheque.parse(pay(club, "3")).tab());
+            club.run("tab accept ~/new.wallet %s", pay(club, "1")).ok();
+
+            club.play("""
+                    me$ tab settle ~/new.wallet --without-key
+                    exit: 4
+                    err: free-claims-used-up
+                    me$ tab settle ~/new.wallet
+                    out: received 4.00 EUR from Anna
+                    me$ tab settle ~/anna.wallet --close --save ~/close.txt
+                    me$ wallet cosign ~/cleo.wallet ~/close.txt --wait final
+                    me$ wallet balance Ben
+                    out: -1.00 EUR
+                    """);
+        }
+    }
+
+    @Test
+    @Tag("processes")
+    void chequesOfEncryptedWalletsAreSettledInAForkWithFees() throws Exception {
+        try (TestNetwork club = club("--fee 1")) {
+            club.shell("umask 077; echo 'a long passphrase of the bar' > secret");
+            club.play("""
+                    $ wallet passphrase ~/ben.wallet --new-passphrase-file ~/secret
+                    me$ tab open ~/anna.wallet --with Ben=40 --until %s
+                    me$ tab settle ~/ben.wallet --without-key
+                    """, until);
+            String before = pay(club, "2");
+            club.run("tab accept ~/ben.wallet %s", before).ok();
+            club.play("me$ network fork next --out ~/next");
+            club.me().stop();
+            TestPeer fork = club.peer("fork").start("--network ~/next --validator ~/next/validator-1.wallet");
+            for (String part : Files.readAllLines(directory.resolve("next/inheritance.txs"))) {
+                fork.run("wallet submit %s --wait final", Files.writeString(directory.resolve("part"), part))
+                        .ok();
+            }
+
+            club.play("""
+                    fork$ tab settle ~/ben.wallet --without-key
+                    out: received 2.00 EUR from Anna
+                    $ tab accept ~/ben.wallet %s
+                    exit: 4
+                    $ tab accept ~/ben.wallet %s
+                    fork$ tab settle ~/ben.wallet --close --passphrase-file ~/secret
+                    out: received 3.00 EUR from Anna … 35.00 EUR have returned
+                    """, before, pay(club, "3"));
+        }
+    }
+
+    /** Everyone knows the key that sends them, and can use up its nonces. */
+    private static void useUpFreeSettlements(TestNetwork club, Hash id) throws Exception {
+        KindlingClient client = KindlingClient.connect(club.me().directory());
+        Wallet collector = Wallet.of(new Pledge(id).collector());
+        Wallet treasury = Wallet.open(Path.of(club.founder()));
+        client.awaitFinal(client.pay(treasury, client.address(collector), Tab.FREE_CLAIMS_MAX)
+                .id());
+        for (int sent = 1; sent <= Tab.FREE_CLAIMS_MAX; sent++) {
+            Hash last = client.pay(collector, client.address(treasury), 1).id();
+            if (sent % 64 == 0) {
+                client.awaitFinal(last);
+            }
+        }
+    }
+}

@@ -13,7 +13,8 @@ import picocli.CommandLine.Command;
             FileListCommand.class,
             FileRemoveCommand.class,
             FileRestoreCommand.class,
-            FileCheckCommand.class
+            FileCheckCommand.class,
+            FileRentCommand.class
         },
         footerHeading = "%nExamples:%n",
         footer = {"  kindling file add anna.wallet minutes.pdf --copies 1", "  kindling file get minutes.pdf"})

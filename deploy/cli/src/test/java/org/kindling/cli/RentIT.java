@@ -1,0 +1,76 @@
+package org.kindling.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.kindling.tracker.Patience;
+
+/** {@code kindling file rent}, between real peers. */
+final class RentIT {
+    private final String rent = "file rent ~/club/founder.wallet --per-audit 1 --budget 3 --until "
+            + LocalDate.now(ZoneOffset.UTC).plusDays(30);
+
+    @TempDir
+    private Path directory;
+
+    @Test
+    void aHolderIsPaidOnceForEachAuditThatItPassesAndSettlesByItself() throws IOException {
+        try (TestNetwork club = Networks.club(directory)) {
+            TestPeer anna = club.join("Anna");
+            TestPeer ben = club.join("Ben");
+            ben.stop();
+            ben.start("--file-quota 0");
+            add(club, "minutes.txt");
+
+            JsonNode first = club.me().run(rent + " --json").json();
+            assertThat(first.path("holders")).as("Ben stores nothing").hasSize(1);
+            assertThat(first.at("/holders/0/name").asText()).isEqualTo("Anna");
+            assertThat(first.at("/holders/0/audits").asInt()).isEqualTo(1);
+            Patience.until(
+                    "Anna has the cheque on disk",
+                    () -> Files.exists(anna.directory().resolve("rent")));
+
+            JsonNode again = club.me().run(rent + " --json").json();
+            assertThat(again.at("/holders/0/tab")).isEqualTo(first.at("/holders/0/tab"));
+
+            anna.kill();
+            anna.start();
+            add(club, "budget.txt");
+            add(club, "rules.txt");
+            add(club, "songs.txt");
+            Patience.until(
+                    "all audits have passed",
+                    () -> club.me()
+                                    .run(rent + " --json")
+                                    .json()
+                                    .at("/holders/0/audits")
+                                    .asInt()
+                            == 4);
+            String tab = "/v1/tabs/" + first.at("/holders/0/tab").asText();
+            Patience.until(
+                    "Anna's peer has settled",
+                    () -> club.me().read(tab).path("state").asText().equals("closed"));
+
+            JsonNode last = club.me().run(rent + " --json").json();
+            assertThat(last.at("/holders/0/paid").asLong()).isZero();
+            assertThat(club.me()
+                            .read("/v1/accounts/"
+                                    + last.at("/holders/0/account").asText())
+                            .path("balance")
+                            .asLong())
+                    .isEqualTo(3 * first.at("/holders/0/paid").asLong());
+        }
+    }
+
+    private void add(TestNetwork club, String name) throws IOException {
+        Files.writeString(directory.resolve(name), name);
+        club.me().run("file add ~/club/founder.wallet ~/%s --copies 1", name).text();
+    }
+}

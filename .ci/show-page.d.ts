@@ -1,4 +1,4 @@
-// What figures.js and delivery.js use of show.html, into which they are inserted.
+// What figures.js, delivery.js and bar.js use of show.html, into which they are inserted.
 
 declare const KILLED: Member['state'];
 declare const SERVER: number;

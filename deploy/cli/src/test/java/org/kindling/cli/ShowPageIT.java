@@ -185,6 +185,39 @@ final class ShowPageIT {
         }
     }
 
+    @Test
+    void aTabPaysWhileAllAreKilledAndIsSettledExactly() throws Exception {
+        PlaywrightAssertions.setDefaultAssertionTimeout(120_000);
+        try (Kindling show = Kindling.start(directory, "show", "--peers", "4", "--json");
+                BrowserPage browser = new BrowserPage()) {
+            Page page = browser.open(show.ready().path("page").asText(), BrowserPage.Screen.DESKTOP, ColorScheme.DARK);
+            Network server = Network.of(page, "Client-server");
+            List<Network> peers = List.of(Network.of(page, "Pure P2P"), Network.of(page, "Hybrid"));
+            peers.forEach(network -> network.shows("100%final"));
+
+            press(page, "Blackout");
+            server.shows("✕ Accepts no purchase");
+            for (Network network : peers) {
+                network.shows("✓ The tab still pays");
+                assertThat(network.panel()).containsText(Pattern.compile("\\d\\dpurchases0refused.*settled 0"));
+                assertThat(network.panel().getByRole(AriaRole.IMG))
+                        .hasAccessibleName(Pattern.compile("0 of 4 members"));
+            }
+            picture(page, "show-blackout");
+
+            press(page, "Restore");
+            for (Network network : peers) {
+                network.shows("✓ Settled exactly");
+                assertThat(network.panel()).containsText(Pattern.compile("sold for (\\d+), settled \\1(?!\\d)"));
+            }
+            assertThat(page.getByRole(AriaRole.STATUS)).containsText("purchases took 1 settlement");
+            server.shows("sold for 0, settled 0");
+            picture(page, "show-settled");
+            assertThat(browser.complaints()).isEmpty();
+            assertThat(show.interrupt().exitCode()).isZero();
+        }
+    }
+
     /** The page of {@code kindling up} shows what people do, and its buttons act on the real network. */
     @Test
     void theNetworkOfUpHasThePageToo() throws Exception {

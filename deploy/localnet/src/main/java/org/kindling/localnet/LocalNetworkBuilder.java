@@ -38,6 +38,7 @@ public final class LocalNetworkBuilder {
     private Duration slot = Duration.ofMillis(500);
     private Optional<NetworkSpec> spec = Optional.empty();
     private boolean isPrivate;
+    private boolean hasLatestRules;
     private boolean hasTracker = true;
     private boolean isProcesses;
     private Optional<Limits> limits = Optional.empty();
@@ -114,6 +115,12 @@ public final class LocalNetworkBuilder {
      */
     public LocalNetworkBuilder membersOnly(boolean isWanted) {
         isPrivate = isWanted;
+        return this;
+    }
+
+    /** Whether a new open network has the latest rules, which tabs need; by default it has the first ones. */
+    public LocalNetworkBuilder latestRules(boolean isWanted) {
+        hasLatestRules = isWanted;
         return this;
     }
 
@@ -228,9 +235,10 @@ public final class LocalNetworkBuilder {
         List<KeyPair> validators = StakeNetwork.freshKeys(Math.min(peers, StakeNetwork.VALIDATORS_MAX));
         NetworkSpec network = StakeNetwork.development(name, validators, slot.toMillis(), accounts);
         StakeNetwork.writeKeys(directory, validators);
+        RuleSet latest = new RuleSet(RuleSet.LATEST_VERSION, /* idleMillis= */ 0, /* quotaBytes= */ 0);
         return isPrivate
                 ? MemberNetwork.spec(network, MembershipRules.Access.PRIVATE, 1, List.of(DevKeys.key(name, 0)))
-                        .with(new RuleSet(RuleSet.LATEST_VERSION, /* idleMillis= */ 0, /* quotaBytes= */ 0))
-                : network;
+                        .with(latest)
+                : hasLatestRules ? network.with(latest) : network;
     }
 }

@@ -58,7 +58,7 @@ abstract class LiveNetwork implements AutoCloseable {
     /** In each network, killed ones included. */
     static final int MEMBERS_MAX = 100;
 
-    /** One for each member, then one that adds files, and the last one for double spends. */
+    /** One for each member, then one that adds files and has a tab, and the last one for double spends. */
     static final int ACCOUNTS = MEMBERS_MAX + 2;
 
     private static final int PROMPT_BLOCKS = 5;
@@ -77,6 +77,7 @@ abstract class LiveNetwork implements AutoCloseable {
     private final FinalityGaps gaps = new FinalityGaps();
     private final Set<Integer> suspecting = new ConcurrentSkipListSet<>();
     private final Transfers transfers = new Transfers();
+    private final ClubBar bar;
 
     /** Empty in a network of another command, whose payments are those that others submit to its peers. */
     private final Optional<PaymentLoad> load;
@@ -101,6 +102,7 @@ abstract class LiveNetwork implements AutoCloseable {
         this.payments = new Payments(promptSeconds);
         this.doubleSpends =
                 new DoubleSpends(network.spec(), network.wallet(ACCOUNTS - 1).key());
+        this.bar = new ClubBar(network, network.wallet(MEMBERS_MAX));
         this.load = isOwn
                 ? Optional.of(new PaymentLoad(network, MEMBERS_MAX, Optional.of(new SplittableRandom()), new Counter()))
                 : Optional.empty();
@@ -120,6 +122,10 @@ abstract class LiveNetwork implements AutoCloseable {
 
     final Payments payments() {
         return payments;
+    }
+
+    final ClubBar bar() {
+        return bar;
     }
 
     final Transfers transfers() {
@@ -181,6 +187,7 @@ abstract class LiveNetwork implements AutoCloseable {
                 add(chosen, design == Design.PURE);
             }
             case RESTORE -> {
+                bar.setSelling(false);
                 network.restore();
                 members().forEach(member -> member.setAlive(true));
                 cutOff = Set.of();
@@ -188,10 +195,18 @@ abstract class LiveNetwork implements AutoCloseable {
         }
     }
 
+    /** Kills the server or tracker and all members, and then lets the bar sell until they are restored. */
+    final void blackOut() {
+        killServer();
+        perform(FailurePlan.Kind.KILL_MEMBERS, List.copyOf(members.keySet()));
+        bar.setSelling(true);
+    }
+
     // ------------------------------------------------------------------ payments
 
-    /** Lets one member pay that runs and has joined before. */
+    /** Lets one member pay that runs and has joined before, or buy at the bar. */
     final void payOnce() {
+        bar.sell();
         load.ifPresent(own -> own.payOnce(payers().toList(), this::peerOf));
     }
 
@@ -405,12 +420,14 @@ abstract class LiveNetwork implements AutoCloseable {
                 hasFinality ? Optional.of((int) gaps.longestSeconds(now)) : Optional.empty(),
                 peers(),
                 hasServer(),
-                fileState());
+                fileState(),
+                bar.state());
     }
 
     /** Closes the network only if it is the page's own. */
     @Override
     public final void close() {
+        bar.close();
         endDownloads();
         load.ifPresent(own -> {
             own.close();

@@ -60,7 +60,8 @@ record PageFrame(
             Optional<Integer> longestWithoutFinality,
             @JsonInline Optional<Peers> peers,
             Optional<Boolean> server,
-            Optional<Delivery.State> file) {}
+            Optional<Delivery.State> file,
+            ClubBar.State bar) {}
 
     /** @param branch 0 for that of most members; empty if the member knows no tip */
     record MemberState(int number, Member.State state, boolean hasJoined, Optional<Integer> branch) {}

@@ -114,6 +114,11 @@ final class Show implements AutoCloseable {
         return queue(() -> run.killOrigin());
     }
 
+    /** Queues the end of all servers and peers; false while the networks start. */
+    boolean blackOut() {
+        return queue(() -> run.blackOut());
+    }
+
     /** Queues the start of new networks; false while the networks start. */
     boolean restart() {
         return queue(this::replaceRun);

@@ -33,6 +33,7 @@ final class ShowRun implements AutoCloseable {
     static final String FILE = "file";
 
     static final String KILL_ORIGIN = "kill-origin";
+    static final String BLACKOUT = "blackout";
 
     private static final int NEWCOMERS = 3;
     /**
@@ -56,6 +57,7 @@ final class ShowRun implements AutoCloseable {
     private int members;
     private String notice = "";
     private int files;
+    private boolean isBlackout;
 
     /** The file whose origin is still to be killed. */
     private volatile Optional<Sent> sent = Optional.empty();
@@ -81,6 +83,7 @@ final class ShowRun implements AutoCloseable {
                     .peers(isServer ? 1 : founders)
                     .accounts(LiveNetwork.ACCOUNTS)
                     .slot(plan.slot())
+                    .latestRules(true)
                     .tracker(design.hasTracker())
                     .limits(standard.withLinks(standard.links().withOutboundMax(LINKS)))
                     .files(SampleFile.SETTINGS)
@@ -156,6 +159,10 @@ final class ShowRun implements AutoCloseable {
      * five are killed, and a split cuts off half of them. A double spend first splits networks that are not split.
      */
     void perform(Kind action) {
+        if (isBlackout && action != Kind.RESTORE) {
+            say("all are killed; restore them first");
+            return;
+        }
         if (action == Kind.DOUBLE_SPEND && networks.get(0).cutOff().isEmpty()) {
             perform(Kind.SPLIT);
         }
@@ -168,6 +175,28 @@ final class ShowRun implements AutoCloseable {
         List<Integer> chosen = chosen(action);
         note(name(action), chosen.size());
         inEach(network -> network.perform(action, chosen));
+        if (isBlackout) {
+            isBlackout = false;
+            networks.forEach(network -> workers.execute(network.bar()::settle));
+        }
+    }
+
+    /** Opens a tab where the members run peers, and kills everything. The server stands for a design without tabs. */
+    void blackOut() {
+        if (isBlackout) {
+            return;
+        }
+        say("a member opens a tab at the bar, before everything is killed");
+        inEach(network -> {
+            if (network.design() != Design.CLIENT_SERVER) {
+                network.bar().openTab();
+            }
+        });
+        say("");
+        isBlackout = true;
+        sent = Optional.empty();
+        note(BLACKOUT, living().size());
+        inEach(LiveNetwork::blackOut);
     }
 
     private synchronized void note(String action, int concerned) {

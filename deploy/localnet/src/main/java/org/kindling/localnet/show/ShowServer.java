@@ -63,6 +63,7 @@ final class ShowServer {
         this.show = show;
         others.put(ShowRun.FILE, show::sendFile);
         others.put(ShowRun.KILL_ORIGIN, show::killOrigin);
+        others.put(ShowRun.BLACKOUT, show::blackOut);
         others.put("restart", show::restart);
         this.isOpenToOthers = isOpenToOthers;
         this.readers = new EventReaders(vertx, loop);

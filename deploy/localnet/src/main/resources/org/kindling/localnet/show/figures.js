@@ -44,6 +44,7 @@
    * @property {number} [linkedValidators] in the linked group with the most stake
    * @property {boolean} [hasQuorum] whether that group can make blocks final
    * @property {Delivery} [file] the last one that was sent to all members
+   * @property {Bar} bar
    */
   /** @typedef {{action: string, seconds: number, members: number, running: number}} ShowEvent */
   /** @typedef {{text: string, tone: 'good'|'accepting'|'bad'|''}} Verdict */
@@ -187,6 +188,7 @@
   function verdicts(shown) {
     const past = pastEvents(), last = past.at(-1), cause = past.findLast(event => event.action !== 'restore');
     if (isFileShown()) return shown.map(fileVerdict);
+    if (isBarShown()) return shown.map(barVerdict);
     if (cause?.action === 'double-spend') return shown.map(doubleSpendVerdict);
     if (last && ADDING.includes(last.action)) return shown.map(network => joinVerdict(network, last));
     const all = shown.map(shares);

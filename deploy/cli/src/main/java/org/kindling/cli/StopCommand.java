@@ -20,6 +20,7 @@ import org.kindling.cli.support.Printer;
 import org.kindling.cli.support.ShellWord;
 import org.kindling.files.DirectoryLock;
 import org.kindling.files.FileFailure;
+import org.kindling.localnet.PartnerClubs;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.ParentCommand;
@@ -121,7 +122,11 @@ final class StopCommand implements Runnable {
     }
 
     private CommandFailed shared(Path directory, KindlingProcess holder) {
-        Path network = directory.toAbsolutePath().normalize().resolveSibling("");
+        Path parent = directory.toAbsolutePath().normalize().resolveSibling("");
+        // With several ledgers, the directory of a club lies between.
+        Path network = PartnerClubs.directories(parent.resolveSibling("")).contains(parent)
+                ? parent.resolveSibling("")
+                : parent;
         return new CommandFailed(
                         ExitCode.REFUSED,
                         "'" + directory + "' is used by 'kindling " + holder.command() + "' (process "

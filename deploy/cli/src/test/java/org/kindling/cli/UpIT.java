@@ -11,6 +11,8 @@ import java.util.TreeSet;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.kindling.client.KindlingClient;
+import org.kindling.client.wallet.Wallet;
 import org.kindling.tracker.Patience;
 
 /** {@code kindling up}: runs a network until Ctrl-C and resumes it at the next start. */
@@ -50,6 +52,41 @@ final class UpIT {
             awaitHeight("peer-2", height + 1);
             assertThat(block("peer-2", 1)).isEqualTo(block);
         }
+    }
+
+    @Test
+    void severalLedgersPayEachOtherAndAreResumed() throws Exception {
+        try (Kindling up = Kindling.start(directory, "up", "--ledgers", "2", "--data", "net", "--json")) {
+            assertThat(up.ready().findValuesAsText("name")).containsExactly("rowing", "chess");
+            payBenAt("chess", 101_200);
+
+            assertThat(Kindling.run(directory, "stop", "--data", "net").exitCode())
+                    .isZero();
+            assertThat(up.end().exitCode()).isZero();
+        }
+        try (Kindling up = Kindling.start(directory, "up", "--ledgers", "3", "--data", "net", "--json")) {
+            assertThat(up.ready().path("ledgers")).hasSize(3);
+            payBenAt("chess", 102_400);
+            payBenAt("choir", 101_200);
+
+            assertThat(up.interrupt().exitCode()).isZero();
+        }
+    }
+
+    private void payBenAt(String club, long balance) throws Exception {
+        Kindling.ask(
+                directory,
+                "wallet",
+                "send",
+                "net/rowing/anna.wallet",
+                "--to",
+                "Ben@" + club + "=12",
+                "--data",
+                "net/rowing/peer-1",
+                "--json");
+        Wallet ben = Wallet.open(directory.resolve("net/" + club + "/ben.wallet"));
+        KindlingClient partner = KindlingClient.connect(directory.resolve("net/" + club + "/peer-1"));
+        Patience.until("Ben has the payment", () -> partner.balance(ben) == balance);
     }
 
     @Test

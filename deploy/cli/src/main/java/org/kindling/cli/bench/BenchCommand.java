@@ -28,6 +28,8 @@ import picocli.CommandLine.Option;
             BenchThroughputCommand.class,
             BenchPaymentsCommand.class,
             BenchFinalityCommand.class,
+            BenchPledgeCommands.Cheques.class,
+            BenchPledgeCommands.Partnered.class,
             BenchTrafficCommand.class,
             BenchFilesCommand.class,
             BenchPeerCommands.Propagation.class,

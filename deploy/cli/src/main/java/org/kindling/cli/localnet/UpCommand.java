@@ -7,7 +7,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -30,6 +29,7 @@ import org.kindling.files.DirectoryLock;
 import org.kindling.files.FileFailure;
 import org.kindling.localnet.LocalNetwork;
 import org.kindling.localnet.LocalTracker;
+import org.kindling.localnet.PartnerClubs;
 import org.kindling.localnet.process.StartFailed;
 import org.kindling.localnet.process.Stopper;
 import org.kindling.localnet.show.NetworkPage;
@@ -62,7 +62,8 @@ import picocli.CommandLine.Spec;
             "  kindling up --peers 4 --data net               all peers in this process",
             "  kindling up --peers 4 --data net --processes   one process per peer",
             "  kindling up --peers 4 --data net --no-tracker  without a tracker",
-            "  kindling up --data net --consensus pow         a new network with miners"
+            "  kindling up --data net --consensus pow         a new network with miners",
+            "  kindling up --ledgers 3 --data clubs           clubs that are partners of each other"
         })
 public final class UpCommand implements Runnable {
     static final int DEV_ACCOUNTS = 4;
@@ -77,8 +78,16 @@ public final class UpCommand implements Runnable {
     @Option(
             names = "--peers",
             paramLabel = "N",
-            description = "Number of peers, 1 to 200 (default: as many as the directory has, or 4 in a new one).")
+            description = "Number of peers, 1 to 200 (default: as many as the directory has, or 4 in a new one; with"
+                    + " --ledgers, 1 for each).")
     private @Nullable Integer requested;
+
+    @Option(
+            names = "--ledgers",
+            paramLabel = "N",
+            description = "Run 2 to 8 clubs with members, which are all partners of each other (default: as many as the"
+                    + " directory has).")
+    private @Nullable Integer ledgers;
 
     private int peers;
 
@@ -108,7 +117,10 @@ public final class UpCommand implements Runnable {
 
     @Override
     public void run() {
-        peers = requested == null ? existingPeers().orElse(PEERS) : requested;
+        List<Path> clubs = PartnerClubs.directories(data);
+        boolean hasClubs = ledgers != null || !clubs.isEmpty();
+        int existing = peerDirectories(clubs.isEmpty() ? data : clubs.get(0)).size();
+        peers = requested != null ? requested : existing > 0 ? existing : hasClubs ? 1 : PEERS;
         if (peers < 1 || peers > 200) {
             throw new CommandFailed(ExitCode.USAGE, "--peers is " + peers + "; it must be 1 to 200");
         }
@@ -121,7 +133,7 @@ public final class UpCommand implements Runnable {
                             + ShellWord.of(data));
         }
         FileSettings files = storage.settings();
-        NetworkSpec network = network();
+        Consumer<Stopper> running = hasClubs ? clubs(clubs, files) : single(network(), files);
         Stopper stopper = new Stopper();
         ShutdownSignal.prepare(stopper::stop);
         try {
@@ -132,7 +144,7 @@ public final class UpCommand implements Runnable {
                 stopper.stop();
             });
             try (lock) {
-                run(network, files, stopper);
+                running.accept(stopper);
             } finally {
                 watch.stop();
             }
@@ -148,12 +160,44 @@ public final class UpCommand implements Runnable {
         return data.resolve(".up");
     }
 
-    /** The data directories of the peers of a network. */
+    /** The data directories of the peers of a network, or of all its clubs. */
     public static List<Path> peerDirectories(Path data) {
-        return Stream.iterate(0, number -> number + 1)
-                .map(number -> NetworkDirectory.peer(data, number))
-                .takeWhile(Files::exists)
+        return Stream.concat(Stream.of(data), PartnerClubs.directories(data).stream())
+                .flatMap(network -> Stream.iterate(0, number -> number + 1)
+                        .map(number -> NetworkDirectory.peer(network, number))
+                        .takeWhile(Files::exists))
                 .toList();
+    }
+
+    private Consumer<Stopper> clubs(List<Path> existing, FileSettings files) {
+        int count = ledgers == null ? Math.max(2, existing.size()) : ledgers;
+        if (count < 2 || count > PartnerClubs.NAMES.size()) {
+            throw new CommandFailed(
+                    ExitCode.USAGE, "--ledgers is " + count + "; it must be 2 to " + PartnerClubs.NAMES.size());
+        }
+        if (isProcesses || !consensus.isStake()) {
+            throw new CommandFailed(
+                    ExitCode.USAGE,
+                    "several ledgers run in one process, and have validators; leave out --processes and --consensus");
+        }
+        if (Files.exists(data.resolve(NetworkFiles.SPEC_FILE))) {
+            throw new CommandFailed(
+                    ExitCode.REFUSED,
+                    "'" + data + "' has a single network; leave out --ledgers, or choose another directory");
+        }
+        existing.forEach(club -> slot.requireSame(NetworkFiles.read(club), club));
+        Printer printer = new Printer(spec);
+        PartnerClubs.Plan plan = new PartnerClubs.Plan(
+                data,
+                count,
+                peers,
+                slot.millis(count * peers, PartnerClubs.SLOT_MILLIS),
+                club -> club.tracker(peers > 1 && !isTrackerless).files(files).onExit(printer::message));
+        return stopper -> UpLedgers.run(plan, stopper, printer, isJson);
+    }
+
+    private Consumer<Stopper> single(NetworkSpec network, FileSettings files) {
+        return stopper -> run(network, files, stopper);
     }
 
     private void run(NetworkSpec network, FileSettings files, Stopper stopper) {
@@ -184,12 +228,6 @@ public final class UpCommand implements Runnable {
         } finally {
             keys.forEach(ValidatorKey::close);
         }
-    }
-
-    /** The number of peers with a directory; empty for a new network. */
-    private OptionalInt existingPeers() {
-        int count = peerDirectories(data).size();
-        return count == 0 ? OptionalInt.empty() : OptionalInt.of(count);
     }
 
     /** If only links are missing, the network keeps running with a warning. */

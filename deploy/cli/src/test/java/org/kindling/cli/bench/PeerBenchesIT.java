@@ -16,7 +16,9 @@ import org.kindling.bench.file.FilesBench;
 import org.kindling.bench.ledger.StallBench;
 import org.kindling.bench.ledger.StartupBench;
 import org.kindling.bench.ledger.StorageBench;
+import org.kindling.bench.network.ChequesBench;
 import org.kindling.bench.network.MemoryBench;
+import org.kindling.bench.network.PartnersBench;
 import org.kindling.bench.network.PropagationBench;
 import org.kindling.localnet.process.StartFailed;
 
@@ -35,6 +37,26 @@ final class PeerBenchesIT {
 
         assertThat(result.path("paymentMillis").path("median").asDouble()).isPositive();
         assertThat(result.path("paymentsInBlock").path("median").asDouble()).isGreaterThanOrEqualTo(270);
+    }
+
+    @Test
+    void chequesAreComparedWithAppendsAndTakeTwoTransactions() {
+        ChequesBench.Result result = new ChequesBench(
+                        new ChequesBench.Load(/* purchases= */ 50, /* callers= */ 2), directory, message -> {})
+                .run();
+
+        assertThat(result.oneCaller().chequesPerSecond()).isPositive();
+        assertThat(result.severalCallers().chequesPerSecond()).isPositive();
+        assertThat(result.transactions()).isEqualTo(2);
+        assertThat(result.settledUnits()).isEqualTo(50);
+    }
+
+    @Test
+    void paymentsToAPartnerAreTimedAndTheirClaimsAreSmall() {
+        PartnersBench.Result result = new PartnersBench(1, directory, message -> {}).run();
+
+        assertThat(result.outOfRestMillis().median()).isPositive();
+        assertThat(result.claimBytes().worst()).isBetween(1L, 4_000L);
     }
 
     @Test

@@ -54,8 +54,8 @@ final class TabsIT {
     @TempDir
     private Path directory;
 
-    private TestNetwork club(String options) throws IOException {
-        TestNetwork club = Clubs.found(directory, options);
+    private TestNetwork club() throws IOException {
+        TestNetwork club = Clubs.found(directory, "");
         Clubs.admit(club);
         club.play("me$ treasury deposit ~/club/founder.wallet --to Anna=200 --to Cleo=50 --wait available:1");
         return club;
@@ -71,7 +71,7 @@ final class TabsIT {
 
     @Test
     void purchasesWithoutAPeerAreSettledExactly() throws Exception {
-        try (TestNetwork club = club("")) {
+        try (TestNetwork club = club()) {
             club.play("""
                     $ tab accept ~/ben.wallet text
                     exit: 4
@@ -208,7 +208,7 @@ final class TabsIT {
     @Test
     @Tag("processes")
     void tenThousandPurchasesThroughAPublicListenerAreTwoTransactions() throws Exception {
-        try (TestNetwork club = club("")) {
+        try (TestNetwork club = club()) {
             club.play("admin@me$ network set --private-debts on --wait final");
             club.me().serveWallets();
             KindlingClient own = KindlingClient.connect(club.me().directory());
@@ -259,7 +259,7 @@ final class TabsIT {
     @Test
     @Tag("processes")
     void aKilledTillHasEveryChequeThatItHasConfirmed() throws Exception {
-        try (TestNetwork club = club("")) {
+        try (TestNetwork club = club()) {
             String id = club.me()
                     .run("tab open ~/anna.wallet --with Ben=100 --until %s", until)
                     .text();
@@ -306,7 +306,7 @@ final class TabsIT {
     @Test
     @Tag("processes")
     void theRestReturnsByItselfAfterANoticeOfThePayerOrAnAdministrator() throws Exception {
-        try (TestNetwork club = club("")) {
+        try (TestNetwork club = club()) {
             KindlingClient client = KindlingClient.connect(club.me().directory());
             for (Wallet payer : List.of(wallet("anna"), wallet("cleo"))) {
                 Tab over = new Tab(
@@ -338,7 +338,7 @@ final class TabsIT {
     @Test
     @Tag("processes")
     void severalSignersChangedKeysCreditAndABlockedFreeSettlementWork() throws Exception {
-        try (TestNetwork club = club("")) {
+        try (TestNetwork club = club()) {
             club.play("""
                     $ wallet new ~/new.wallet
                     admin@me$ credit set 20
@@ -376,8 +376,8 @@ final class TabsIT {
 
     @Test
     @Tag("processes")
-    void chequesOfEncryptedWalletsAreSettledInAForkWithFees() throws Exception {
-        try (TestNetwork club = club("--fee 1")) {
+    void chequesOfEncryptedWalletsAreSettledInAFork() throws Exception {
+        try (TestNetwork club = club()) {
             club.shell("umask 077; echo 'a long passphrase of the bar' > secret");
             club.play("""
                     $ wallet passphrase ~/ben.wallet --new-passphrase-file ~/secret
@@ -403,6 +403,33 @@ final class TabsIT {
                     fork$ tab settle ~/ben.wallet --close --passphrase-file ~/secret
                     out: received 3.00 EUR from Anna … 35.00 EUR have returned
                     """, before, pay(club, "3"));
+        }
+    }
+
+    @Test
+    @Tag("processes")
+    void whereThereAreFeesAPayeeWithoutUnitsSettlesFreeAndThenCanClose() throws Exception {
+        try (TestNetwork open = Networks.withOneValidator(directory, "")) {
+            String bar = open.run("wallet new ~/bar.wallet --json")
+                    .json()
+                    .path("address")
+                    .asText();
+            open.play("""
+                    me$ tab open ~/club/founder.wallet --with %s=500 --until %s
+                    me$ tab settle ~/bar.wallet
+                    """, bar, until);
+            String cheque =
+                    open.run("tab pay ~/club/founder.wallet %s=100", bar).text();
+
+            open.play("""
+                    $ tab accept ~/bar.wallet %s
+                    me$ tab settle ~/bar.wallet --close
+                    exit: 4
+                    out: received 100
+                    err: is not closed … the wallet has 0 units
+                    me$ tab settle ~/bar.wallet
+                    out: 400 have returned
+                    """, cheque);
         }
     }
 

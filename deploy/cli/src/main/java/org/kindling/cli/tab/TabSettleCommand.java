@@ -232,7 +232,9 @@ final class TabSettleCommand implements Runnable {
                         .toList(),
                 open);
         if (!printer.isJson()) {
-            round.stream().filter(each -> each.failure().isEmpty()).forEach(each -> printer.line(line(each, words)));
+            round.stream()
+                    .filter(each -> each.failure().isEmpty() || each.paid() > 0)
+                    .forEach(each -> printer.line(line(each, words)));
         } else if (!keepsRunning) {
             printer.json(output);
         } else if (!round.isEmpty()) {
@@ -254,11 +256,13 @@ final class TabSettleCommand implements Runnable {
                 CommandFailed failure = cause.getCause() instanceof CommandFailed own ? own : peer.failure(cause);
                 code = failure.exitCode();
                 reasons.add("tab " + Dispatch.shortId(each.tab().id()) + " of " + words.name(words.other(each.tab()))
-                        + " is not settled: " + failure.getMessage());
+                        + (each.tab().unsettled() > 0 ? " is not settled: " : " is not closed: ")
+                        + failure.getMessage());
             }
         }
         if (!reasons.isEmpty()) {
-            throw new CommandFailed(code, String.join("\n", reasons) + "; the till keeps its cheques for the next run");
+            throw new CommandFailed(
+                    code, String.join("\n", reasons) + "; nothing is lost, and the next run tries again");
         }
     }
 

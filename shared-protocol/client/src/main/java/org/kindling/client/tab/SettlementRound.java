@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -38,6 +39,7 @@ final class SettlementRound {
     private final @Nullable TabSender sender;
     private final Charter charter;
     private final Map<Tab, Attempt> attempts = new LinkedHashMap<>();
+    private final Map<Tab, IOException> unclosed = new HashMap<>();
     private final long startNanos = System.nanoTime();
     private boolean hasSigned;
 
@@ -80,6 +82,11 @@ final class SettlementRound {
                 throw new InterruptedIOException("interrupted while settling");
             }
             attempts.put(tab.terms(), new Attempt(tab, closes, null, e));
+            // A payee that cannot close, as for lack of a fee, must still be paid.
+            if (closes && tab.unsettled() > 0) {
+                send(tab, /* closes= */ false);
+                unclosed.put(tab.terms(), e);
+            }
         }
     }
 
@@ -164,7 +171,7 @@ final class SettlementRound {
             HeldTab after = till.tab(attempt.before().id()).orElse(attempt.before());
             Optional<Hash> id = Optional.ofNullable(attempt.transaction());
             Optional<IOException> failure = attempt.isDone(after.status())
-                    ? Optional.empty()
+                    ? Optional.ofNullable(unclosed.get(after.terms())).filter(any -> after.isOpen())
                     : Optional.ofNullable(attempt.failure())
                             .or(() -> id.map(Tabs::notFinal))
                             .or(() -> Optional.of(new IOException("an earlier settlement is not final yet")));

@@ -105,12 +105,15 @@ public final class Tabs {
     public HeldTab open(ChequeBook book, Tab terms) throws IOException {
         Check.argument(book.holds(terms), "the cheque book is of another account");
         Check.argument(terms.untilMillis() > book.clock.millis(), "the end of the tab has passed");
-        refresh(book);
+        String payer = book.account().text(refreshed(book).rules().addressPrefix());
         Hash id = requireSender().send().of(Payload.Pledging.of(new PledgeAct.OpenTab(terms)));
-        if (!await(timeout, () -> seen(List.of(terms)).get(0).status().stage() != Tab.Stage.UNKNOWN)) {
-            throw notFinal(id);
-        }
-        refresh(book, List.of(terms));
+        // Where debts are private, a peer proves only the tabs that it lists.
+        await(
+                timeout,
+                () -> list(payer, /* isOnlyAlive= */ true).stream()
+                                .anyMatch(tab -> tab.id().equals(terms.id()))
+                        && seen(List.of(terms)).get(0).status().stage() != Tab.Stage.UNKNOWN);
+        refreshed(book);
         return book.tab(terms.id()).orElseThrow(() -> notFinal(id));
     }
 
@@ -141,21 +144,20 @@ public final class Tabs {
 
     /** Brings a till or a cheque book up to the final state, also an empty or a restored one, and returns its tabs. */
     public List<HeldTab> refresh(TabStore store) throws IOException {
-        refresh(store, List.of());
+        refreshed(store);
         return store.tabs();
     }
 
     /** The trust is older than the list. Rationale: a till refuses the proofs of tabs that are older than its trust. */
-    private Charter refresh(TabStore store, List<Tab> expected) throws IOException {
+    private Charter refreshed(TabStore store) throws IOException {
         Trust.Proven first = peer.prove(List.of());
         Charter charter = first.next().charter();
         Set<Tab> wanted = new LinkedHashSet<>();
-        store.tabs().forEach(tab -> wanted.add(tab.terms()));
+        store.tabs().stream().filter(HeldTab::isOpen).forEach(tab -> wanted.add(tab.terms()));
         try {
             for (TabAnswer tab : list(store.account().text(charter.rules().addressPrefix()), /* isOnlyAlive= */ true)) {
                 Optional.of(tab.terms()).filter(store::holds).ifPresent(wanted::add);
             }
-            wanted.addAll(expected);
             store.learn(first, seen(List.copyOf(wanted)));
             if (store instanceof ChequeBook book) {
                 for (HeldTab tab : book.tabs()) {
@@ -241,7 +243,7 @@ public final class Tabs {
     }
 
     private List<Settlement> settle(Till till, Predicate<HeldTab> isDue) throws IOException {
-        SettlementRound round = new SettlementRound(peer, sender, refresh(till, List.of()));
+        SettlementRound round = new SettlementRound(peer, sender, refreshed(till));
         for (HeldTab tab : till.tabs()) {
             if (!tab.isOpen()) {
                 continue;

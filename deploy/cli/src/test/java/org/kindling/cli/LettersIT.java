@@ -151,6 +151,13 @@ final class LettersIT {
             assertThatThrownBy(() -> chess.partners().payee("Cleo@rowing"))
                     .hasMessageContaining("no member of 'rowing'");
             assertThatThrownBy(() -> rowing.partners().payee("Anna@chess")).hasMessageContaining("knows no URL");
+            for (Club club : List.of(chess, rowing)) {
+                club.network
+                        .me()
+                        .await(
+                                "it rests",
+                                status -> status.at("/rules/restsUntil").isTextual());
+            }
             strangersGetNoLetter(chess, rowing);
             theBooksNameTabsAndForeignAccounts(rowing, ben);
 
@@ -176,7 +183,7 @@ final class LettersIT {
 
         assertThat(arrival.reference()).contains("regatta");
         assertThat(me.run("tx %s", arrival.id().hex()).ok().out())
-                .contains("enters a final state of 'chess'", "7.00 EUR to", "(Bén), from chess@chess: regatta");
+                .contains("enters a final state of 'chess'", "7.00 EUR to", "(Bén), from treasury@chess: regatta");
         assertThat(peer.call(PeerRoutes.TABS.at()).tabs())
                 .extracting(TabAnswer::id)
                 .containsExactly(tab.id());

@@ -12,6 +12,7 @@ import org.kindling.api.json.Answer;
 import org.kindling.api.ledger.PayloadSummary;
 import org.kindling.api.ledger.TransactionAnswer;
 import org.kindling.api.ledger.TransactionSummary;
+import org.kindling.api.member.People;
 import org.kindling.api.pledge.PartnerAnswer;
 import org.kindling.api.pledge.PledgeSummary;
 import org.kindling.cli.option.LedgerWords;
@@ -214,9 +215,11 @@ public final class TxCommand implements Runnable {
     }
 
     private static Optional<String> foreigner(PledgeSummary.Move move, PartnerAnswer ledger) {
-        return move.foreignName()
-                .map(Printable::line)
-                .or(() -> move.foreignHex().map(hex -> new Address(Bytes.fromHex(hex)).text(ledger.addressPrefix())))
+        return move.foreignHex()
+                .map(hex -> new Address(Bytes.fromHex(hex)).text(ledger.addressPrefix()))
+                .map(address -> address.equals(ledger.treasury())
+                        ? People.TREASURY
+                        : move.foreignName().map(Printable::line).orElse(address))
                 .map(account -> account + "@" + ledger.name());
     }
 

@@ -10,6 +10,7 @@ import org.kindling.peer.core.chain.ConflictSide;
 import org.kindling.protocol.Printable;
 import org.kindling.protocol.Slug;
 import org.kindling.protocol.crypto.Hash;
+import org.kindling.protocol.internal.Payloads;
 import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.BlockHeader;
 import org.kindling.protocol.ledger.Height;
@@ -18,8 +19,12 @@ import org.kindling.protocol.ledger.Payment;
 import org.kindling.protocol.ledger.PaymentReference;
 import org.kindling.protocol.ledger.Transaction;
 
-/** What one side of a conflict has and the other lacks, for people and as JSON. */
-record SideReport(Height finalHeight, Instant finalTime, List<Line> transactions) {
+/**
+ * What one side of a conflict has and the other lacks, for people and as JSON.
+ *
+ * @param concernsOtherLedgers whether any of the transactions is an act of a partnership
+ */
+record SideReport(Height finalHeight, Instant finalTime, List<Line> transactions, boolean concernsOtherLedgers) {
 
     /**
      * One payment, or another transaction.
@@ -46,7 +51,11 @@ record SideReport(Height finalHeight, Instant finalTime, List<Line> transactions
         return new SideReport(
                 side.lastFinal().height(),
                 time(side.lastFinal()),
-                side.missingOn(other).stream().map(entry -> line(entry, words)).toList());
+                side.missingOn(other).stream().map(entry -> line(entry, words)).toList(),
+                side.missingOn(other).stream()
+                        .flatMap(entry ->
+                                Payloads.pledgeAct(entry.transaction().body().payload()).stream())
+                        .anyMatch(act -> act.tabConcerned().isEmpty()));
     }
 
     private static Line line(ConflictSide.Entry entry, TransactionWords words) {
@@ -91,6 +100,11 @@ record SideReport(Height finalHeight, Instant finalTime, List<Line> transactions
                                                     .map(text -> " (" + Printable.line(text) + ")")
                                                     .orElse("")))
                             .toList());
+        }
+        if (concernsOtherLedgers) {
+            printer.line(
+                    "A partner, a child or the parent may have taken payments of this side. If it is abandoned, and"
+                            + " payments then stay under way, end that partnership and compare the books with its treasurer.");
         }
     }
 

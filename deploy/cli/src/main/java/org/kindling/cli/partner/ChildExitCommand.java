@@ -126,7 +126,7 @@ final class ChildExitCommand implements Runnable {
                                 + child.network().name() + "'; nothing was signed");
             }
             payee.ifPresent(
-                    address -> choose(child, keys, address.text(club.network().addressPrefix()), club));
+                    address -> choose(child, parent.state().partner(new Pledge(before.id())), keys, address.text(club.network().addressPrefix()), club));
             if (!LedgerLists.hasEnded(before)) {
                 end(before, keys, club);
             }
@@ -136,7 +136,7 @@ final class ChildExitCommand implements Runnable {
         }
     }
 
-    private void choose(Side child, List<KeyPair> keys, String payee, Club club) {
+    private void choose(Side child, StoredPartner stored, List<KeyPair> keys, String payee, Club club) {
         StateView state = child.state();
         List<PublicKey> given = keys.stream().map(KeyPair::publicKey).toList();
         List<PublicKey> accounts = Stream.concat(
@@ -153,6 +153,10 @@ final class ChildExitCommand implements Runnable {
                     "'" + wallets.get(0) + "' signs for no account with a balance in this copy; nothing was signed");
         }
         ChildAccount account = ChildAccount.in(state, accounts.get(0));
+        if (stored.hasExited(account.firstKey())) {
+            dispatch.printer().message("the balance of this wallet was paid before, so --to has no effect");
+            return;
+        }
         int needed = signers(account).needed();
         if (given.stream().distinct().count() != needed || given.size() != needed) {
             throw new CommandFailed(

@@ -9,6 +9,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.kindling.api.PeerRoutes;
 import org.kindling.api.member.MemberAnswer;
 import org.kindling.api.member.People;
 import org.kindling.api.pledge.PartnerAnswer;
@@ -198,6 +199,10 @@ final class ChildCreateCommand implements Runnable {
 
     /** Opens the side of the child, and returns the act that opens that of the parent. */
     private PledgeAct.Open openChild(Side parent, Side child, KeyPair founder, Duration notice, long silenceMillis) {
+        WaitOption.untilNothingMissing("the first final block of the child", timeout(), () -> {
+            child.read(PeerRoutes.PROOF.at());
+            return Optional.empty();
+        });
         child.awaitBlock(founder.publicKey(), timeout());
         Optional<StoredPartner> earlier =
                 child.others().stream().findFirst().map(other -> child.state().partner(new Pledge(other.id())));

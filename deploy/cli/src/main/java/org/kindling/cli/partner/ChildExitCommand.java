@@ -125,8 +125,12 @@ final class ChildExitCommand implements Runnable {
                         "'" + copy + "' has the ledger of another network, '"
                                 + child.network().name() + "'; nothing was signed");
             }
-            payee.ifPresent(
-                    address -> choose(child, parent.state().partner(new Pledge(before.id())), keys, address.text(club.network().addressPrefix()), club));
+            payee.ifPresent(address -> choose(
+                    child,
+                    parent.state().partner(new Pledge(before.id())),
+                    keys,
+                    address.text(club.network().addressPrefix()),
+                    club));
             if (!LedgerLists.hasEnded(before)) {
                 end(before, keys, club);
             }

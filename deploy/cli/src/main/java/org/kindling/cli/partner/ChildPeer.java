@@ -1,7 +1,10 @@
 package org.kindling.cli.partner;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -13,8 +16,11 @@ import org.kindling.cli.option.WaitOption;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.ExitCode;
 import org.kindling.cli.support.NetworkFiles;
+import org.kindling.files.ChecksummedFile;
 import org.kindling.files.DirectoryLock;
 import org.kindling.files.FileFailure;
+import org.kindling.files.NodeKeyFile;
+import org.kindling.files.PrivateFiles;
 import org.kindling.files.ScratchDirectory;
 import org.kindling.localnet.process.Await;
 import org.kindling.localnet.process.RunningPeer;
@@ -25,10 +31,14 @@ import org.kindling.peer.shell.NatOptions;
 import org.kindling.peer.shell.PeerOptions;
 import org.kindling.peer.shell.Production;
 import org.kindling.peer.shell.disk.store.PeerBackup;
+import org.kindling.protocol.crypto.KeyPair;
 
 /** A peer of a child for the time of one command: the one that runs in a directory, or one on loopback in this process. */
 final class ChildPeer implements AutoCloseable {
     private static final Duration READY_TIMEOUT = Duration.ofMinutes(2);
+
+    /** Where a peer keeps the choices that accounts have given it. */
+    private static final String CHOICES_FILE = "exit.choices";
 
     private final Deque<Runnable> closers = new ArrayDeque<>();
     private Path data;
@@ -60,6 +70,15 @@ final class ChildPeer implements AutoCloseable {
                 peer.closers.push(scratch::close);
                 peer.data = scratch.path().resolve("copy");
                 new PeerBackup(data).copyLedgerTo(peer.data);
+                byte[] seed = KeyPair.generate(new SecureRandom()).seed().toArray();
+                PrivateFiles.rewrite(
+                        NodeKeyFile.in(peer.data).path(), ChecksummedFile.encoded(ChecksummedFile.VERSION, seed));
+                if (Files.exists(data.resolve(CHOICES_FILE))) {
+                    Files.copy(
+                            data.resolve(CHOICES_FILE),
+                            peer.data.resolve(CHOICES_FILE),
+                            StandardCopyOption.REPLACE_EXISTING);
+                }
             } catch (IOException e) {
                 throw new CommandFailed(
                         ExitCode.FAILED, "'" + data + "' cannot be read as a copy: " + FileFailure.reason(e), e);

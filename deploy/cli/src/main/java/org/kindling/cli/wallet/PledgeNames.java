@@ -7,10 +7,8 @@ import org.kindling.api.ApiRoute;
 import org.kindling.api.PeerRoutes;
 import org.kindling.api.chain.NetworkAnswer;
 import org.kindling.api.ledger.HistoryAnswer;
-import org.kindling.api.ledger.PayloadSummary;
-import org.kindling.api.ledger.TransactionAnswer;
-import org.kindling.api.ledger.TransactionSummary;
 import org.kindling.api.pledge.PartnerAnswer;
+import org.kindling.api.pledge.PledgeSummary;
 import org.kindling.api.pledge.TabAnswer;
 import org.kindling.api.pledge.TabsAnswer;
 import org.kindling.cli.option.LedgerWords;
@@ -88,16 +86,12 @@ final class PledgeNames {
         return words.name(address).isEmpty() ? address : words.name(address);
     }
 
-    private String inLedger(PartnerAnswer other, HistoryAnswer.Line line) {
-        PayloadSummary payload = peer.query(client -> client.transaction(line.id()))
-                .flatMap(TransactionAnswer::transaction)
-                .map(TransactionSummary::payload)
-                .orElse(null);
-        if (!(payload instanceof PayloadSummary.Pledging pledging)) {
+    private static String inLedger(PartnerAnswer other, HistoryAnswer.Line line) {
+        PledgeSummary pledge = line.pledge().orElse(null);
+        if (pledge == null) {
             return other.name();
         }
-        List<String> parties = pledging.pledge().moves().stream()
-                .filter(move -> move.from().equals(account) || move.to().equals(account))
+        List<String> parties = pledge.moves().stream()
                 .flatMap(move -> move
                         .foreignName()
                         .or(() -> move.foreignHex()
@@ -105,7 +99,7 @@ final class PledgeNames {
                         .stream())
                 .distinct()
                 .toList();
-        return switch (pledging.pledge().act()) {
+        return switch (pledge.act()) {
             case "return" -> "back from " + other.name();
             case "exit" -> "balance in " + other.name();
             default ->

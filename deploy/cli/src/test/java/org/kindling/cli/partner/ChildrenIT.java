@@ -1,11 +1,14 @@
 package org.kindling.cli.partner;
 
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.kindling.cli.TestNetwork;
 import org.kindling.cli.TestPeer;
+import org.kindling.client.KindlingClient;
+import org.kindling.protocol.crypto.KeyPair;
 
 /** A camp that runs on money which is deposited in a club. */
 class ChildrenIT {
@@ -84,9 +87,14 @@ class ChildrenIT {
                     $ wallet new ~/guest.wallet
                     $ member promote ~/guest.wallet --role member --admin-key ~/camp/founder.wallet --wait final --data ~/camp/data
                     $ backup ~/old --data ~/camp/data
-                    $ wallet send ~/anna.wallet --to Ben=8 --to ~/guest.wallet=3 --wait final --data ~/camp/data
-                    $ backup ~/new --data ~/camp/data
+                    $ wallet send ~/anna.wallet --to Ben=8 --to ~/guest.wallet=3 --to treasury=2 --wait final --data ~/camp/data
                     """);
+            KeyPair treasury = club.keyPair("camp/founder.wallet");
+            String ben = club.run("wallet address ~/ben.wallet").text();
+            KindlingClient.connect(camp.directory())
+                    .partners()
+                    .chooseExit(treasury.publicKey(), List.of(treasury), ben);
+            camp.run("backup ~/new").ok();
             camp.kill();
 
             club.play("""
@@ -113,9 +121,9 @@ class ChildrenIT {
                     me$ child exit camp --copy ~/new
                     out: paid now  0.00 EUR
                     me$ wallet balance Anna
-                    out: 89.00 EUR
+                    out: 87.00 EUR
                     me$ wallet balance Ben
-                    out: 111.00 EUR
+                    out: 113.00 EUR
                     """);
         }
     }

@@ -168,7 +168,9 @@ export async function payPartner(client, {partner, payee, name}, amount, {refere
   check(partner.state === 'open', 'pledge-closed', 'This partnership has ended.');
   check(amount <= sendable, 'partner-limit', 'This is beyond the limit. Pay less, or ask the treasurer.', {sendable});
   const payment = {payer: addressOf(payer), payee, amount, reference: checkedReference(reference)};
-  const payerName = listedName(await client.prove(wordsOf(lineOf(payer), LINE_BYTES_MAX)), payer);
+  // Under private debts a peer proves only the words that exist.
+  const size = accountIn(await client.prove([lineOf(payer)(0)]), lineOf(payer)(0)).nonce;
+  const payerName = listedName(await client.prove(wordsOf(lineOf(payer), size)), payer);
   const send = {payment: {...payment, payerName}, payeeName: storedName(name)};
   return {pledging: {act: {pledge: fromHex(partner.id), send}, free: 0}};
 }

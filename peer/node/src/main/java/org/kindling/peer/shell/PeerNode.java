@@ -173,15 +173,19 @@ public final class PeerNode implements PeerAccess {
         this.addressWatch = new AddressWatch(facilities.vertx(), AddressWatch::ofThisMachine, this::addressesChanged);
         LongSupplier nowMillis = () -> clock.now().toEpochMilli();
         this.collector = new Collector(facilities.vertx(), this, nowMillis);
-        this.postOffice = new PostOffice(
+        this.postOffice = newPostOffice(directory, nowMillis);
+        this.rent = new RentTill(
+                facilities.vertx(), new RentTill.Peer(this::ask, this::files, this::submit), directory, nowMillis);
+        transport.onSameKey(this::sameKeyProven);
+    }
+
+    private PostOffice newPostOffice(Path directory, LongSupplier nowMillis) {
+        return new PostOffice(
                 context,
                 this,
                 facilities.wayOut(),
                 name -> new SmallFile(directory.resolve(name), openDirectory.reports()),
                 nowMillis);
-        this.rent = new RentTill(
-                facilities.vertx(), new RentTill.Peer(this::ask, this::files, this::submit), directory, nowMillis);
-        transport.onSameKey(this::sameKeyProven);
     }
 
     private Transport transport() {

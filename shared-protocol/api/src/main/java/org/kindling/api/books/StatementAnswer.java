@@ -65,7 +65,8 @@ public record StatementAnswer(
     }
 
     /**
-     * @param name the latest one of a present or former member; or such as {@code Tab of Anna at Bar} and {@code Ben@rowing}
+     * @param name the latest one of a present or former member; or such as {@code Tab of Anna at Bar} and
+     *     {@code Ben@rowing}
      * @param ledger the name of another ledger, if this is the account of the partnership with it
      */
     @SuppressWarnings("OptionalUsedAsFieldOrParameterType")

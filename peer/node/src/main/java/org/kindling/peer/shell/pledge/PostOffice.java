@@ -30,8 +30,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Carries the letters of a peer's partnerships, and submits the claims that they give. It keeps no letter on disk: after
- * a restart the other side sends its letter again.
+ * Carries the letters of a peer's partnerships, and submits the claims that they give. It keeps no letter on disk:
+ * after a restart the other side sends its letter again.
  *
  * <p>Methods that return a future may be called from any thread; the others belong on the peer's event loop.
  */

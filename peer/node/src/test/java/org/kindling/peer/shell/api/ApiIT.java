@@ -90,6 +90,7 @@ final class ApiIT {
         theProposals();
         theWallets();
         theBooks();
+        thePledges();
         theFiles();
         theRest();
 
@@ -150,6 +151,29 @@ final class ApiIT {
             assertThat(get("/v1/statement" + form).status()).as(form).isEqualTo(200);
         }
         assertThat(get("/v1/statement/proof").status()).isEqualTo(404);
+    }
+
+    /** This network has none; other tests have two clubs. */
+    private void thePledges() throws Exception {
+        assertThat(get("/v1/tabs").json().getJsonArray("tabs")).isEmpty();
+        assertThat(get("/v1/tabs/{id}", "/v1/tabs/" + NOWHERE.hex()).text()).contains("unknown-tab");
+        assertThat(get("/v1/partners").json().getJsonArray("partners")).isEmpty();
+        assertThat(get("/v1/partners/{name}", "/v1/partners/rowing").text()).contains("unknown-partner");
+        assertThat(get("/v1/partners/{name}/member", "/v1/partners/rowing/member")
+                        .status())
+                .isEqualTo(400);
+        assertThat(get("/v1/partners/{name}/payments", "/v1/partners/rowing/payments")
+                        .status())
+                .isEqualTo(404);
+        assertThat(get("/v1/partners/{name}/letter", "/v1/partners/rowing/letter")
+                        .status())
+                .isEqualTo(401);
+        assertThat(get("/v1/letters/member", "/v1/letters/member?called=Ben").status())
+                .isEqualTo(403);
+        assertThat(post("/v1/letters", "/v1/letters", "{}").text()).contains("no letter");
+        String choice = "{\"account\": \"" + NOWHERE.hex() + "\", \"payee\": \"\", \"approvals\": []}";
+        assertThat(post("/v1/exit-choices", "/v1/exit-choices", choice).text()).contains("has no parent");
+        assertThat(post("/v1/rent-cheques", "/v1/rent-cheques", "{}").status()).isEqualTo(400);
     }
 
     private void theFiles() throws Exception {

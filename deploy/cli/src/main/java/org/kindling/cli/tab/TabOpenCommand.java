@@ -71,7 +71,7 @@ final class TabOpenCommand implements Runnable {
 
     @Option(
             names = "--notice",
-            paramLabel = "DURATION",
+            paramLabel = "TIME",
             description = "Time that the payee has to settle after the end; tills refuse less than the default"
                     + " (default: 7d).")
     private String notice = "7d";

@@ -16,7 +16,7 @@ public final class ChequeRefused extends IOException {
         FORGED("the signature is not that of the tab, so the cheque was altered"),
         OVERDRAWN("the tab does not cover this"),
         /** The payer continues from {@link #latest}. */
-        STALE("this cheque was used before, or its payer has lost later ones"),
+        STALE("nothing is paid: this cheque was used before, or its payer has lost later ones"),
         WRONG_PRICE("the cheque is not for this price"),
         OVER("the tab has reached its end"),
         CLOSED("the tab is closed"),

@@ -226,7 +226,7 @@ public final class Tabs {
         return new Settler(this, till, interval, listener).start();
     }
 
-    /** Accepts no further cheques of these tabs, settles them, and returns their rests; the payee must be the sender. */
+    /** Accepts no further cheques of these tabs, settles them, and returns their rests. Only for the payee. */
     public List<Settlement> close(Till till, Collection<Hash> ids) throws IOException {
         Check.argument(isPayee(till), "only the payee can close a tab before its notice is over");
         refresh(till);

@@ -73,6 +73,8 @@ import org.kindling.peer.lab.scenario.membership.InvitationUsedTwice;
 import org.kindling.peer.lab.scenario.membership.MembersOnly;
 import org.kindling.peer.lab.scenario.membership.RandomAdministration;
 import org.kindling.peer.lab.scenario.membership.SecretsMissed;
+import org.kindling.peer.lab.scenario.pledge.ChildLosesValidators;
+import org.kindling.peer.lab.scenario.pledge.LedgersDivideLoad;
 import org.kindling.peer.lab.scenario.rules.AdministratorsRecover;
 import org.kindling.peer.lab.scenario.rules.JoinFromSnapshot;
 import org.kindling.peer.lab.scenario.rules.MinersUpgrade;
@@ -80,6 +82,7 @@ import org.kindling.peer.lab.scenario.rules.NetworkAtRest;
 import org.kindling.peer.lab.scenario.rules.RollingUpdate;
 import org.kindling.peer.lab.scenario.rules.RulesAtRandom;
 import org.kindling.peer.lab.scenario.rules.ShortSlots;
+import org.kindling.peer.lab.search.TwoLedgersAtRandom;
 
 /** The catalogue of scenarios. */
 public final class Scenarios {
@@ -194,7 +197,10 @@ public final class Scenarios {
             new SmallQuotas(),
             FilesForMembers.privately(),
             FilesForMembers.inACommunity(),
-            new FilesErased());
+            new FilesErased(),
+            new TwoLedgersAtRandom(),
+            new LedgersDivideLoad(),
+            new ChildLosesValidators());
 
     private Scenarios() {}
 

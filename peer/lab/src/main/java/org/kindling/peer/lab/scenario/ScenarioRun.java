@@ -1,11 +1,13 @@
 package org.kindling.peer.lab.scenario;
 
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BinaryOperator;
 import java.util.function.Predicate;
 import org.kindling.peer.boundary.Instruction;
 import org.kindling.peer.core.Peer;
@@ -26,6 +28,7 @@ import org.kindling.peer.lab.scenario.setup.Participants;
 import org.kindling.peer.lab.scenario.setup.SimulatedPayments;
 import org.kindling.peer.lab.scenario.setup.SimulatedSpec;
 import org.kindling.peer.lab.scenario.setup.UntrustedPeers;
+import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.identity.Door;
 import org.kindling.protocol.identity.NodeId;
 import org.kindling.protocol.ledger.Address;
@@ -57,6 +60,7 @@ public final class ScenarioRun {
     private final List<Address> addresses = new ArrayList<>();
     private final Map<String, Double> figures = new LinkedHashMap<>();
     private final List<String> failures = new ArrayList<>();
+    private final List<Simulation> included = new ArrayList<>();
     private final List<String> events = new ArrayList<>();
 
     /** A run whose peers are at home only where the scenario says so. */
@@ -414,15 +418,33 @@ public final class ScenarioRun {
         expect(simulation.faultCounts().of(fault) > 0, "the fault '" + fault + "' never fired");
     }
 
+    /** Adds the simulation of a further ledger to the report. */
+    public void include(Simulation other) {
+        included.add(other);
+        other.faultCounts().all().forEach(simulation.faultCounts()::add);
+    }
+
+    private String fingerprint() {
+        String all = included.stream().map(Simulation::fingerprint).reduce(simulation.fingerprint(), String::concat);
+        return included.isEmpty()
+                ? all
+                : Hash.sha256(all.getBytes(StandardCharsets.UTF_8))
+                        .hex()
+                        .substring(0, simulation.fingerprint().length());
+    }
+
     public RunReport report() {
         String history = events.isEmpty() ? "" : "; after: " + String.join("; ", events);
         String verdict = failures.isEmpty() ? RunReport.OK : String.join("; ", failures) + history;
         return new RunReport(
                 simulation.seed(),
-                simulation.fingerprint(),
+                fingerprint(),
                 verdict,
-                seconds(simulation.elapsed()),
-                simulation.steps(),
+                seconds(included.stream()
+                        .map(Simulation::elapsed)
+                        .reduce(simulation.elapsed(), BinaryOperator.maxBy(Comparator.naturalOrder()))),
+                simulation.steps()
+                        + included.stream().mapToLong(Simulation::steps).sum(),
                 figures,
                 simulation.faultCounts().all());
     }

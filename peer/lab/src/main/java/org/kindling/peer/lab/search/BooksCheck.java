@@ -14,6 +14,7 @@ import org.kindling.peer.lab.scenario.rules.Bookkeeper;
 import org.kindling.peer.lab.scenario.rules.LedgerAudit;
 import org.kindling.peer.lab.scenario.rules.SimulatedCollector;
 import org.kindling.protocol.crypto.KeyPair;
+import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.ledger.AccountKeys;
 import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Payload;
@@ -53,6 +54,14 @@ final class BooksCheck {
 
     Bookkeeper at(LabPeer running) {
         return staff.at(running);
+    }
+
+    /** The pair of any key that can sign for an account. */
+    KeyPair keyOf(PublicKey key) {
+        return club.people().stream()
+                .filter(pair -> pair.publicKey().equals(key))
+                .findFirst()
+                .orElseGet(() -> staff.keyOf(key));
     }
 
     /** The key that has paid from a removed member's account does not read as a signer of the treasury. */

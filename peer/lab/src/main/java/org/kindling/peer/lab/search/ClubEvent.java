@@ -27,6 +27,14 @@ public record ClubEvent(Kind kind, int machine) {
     private static final List<Kind> OF_BOOKS = List.copyOf(EnumSet.range(Kind.ADOPT, Kind.OBJECT));
     private static final List<Kind> OF_FILES = List.copyOf(EnumSet.range(Kind.ADD_FILE, Kind.POWER_CUT));
 
+    /** Rationale for the repetitions: after the last three kinds, little more can happen between the ledgers. */
+    private static final List<Kind> OF_PLEDGES = Stream.of(
+                    EnumSet.range(Kind.TAB, Kind.MOVE),
+                    EnumSet.range(Kind.TAB, Kind.END),
+                    EnumSet.of(Kind.TAB, Kind.ELSEWHERE))
+            .flatMap(EnumSet::stream)
+            .toList();
+
     /** What can happen. A command is given at the next machine that runs, if the named one does not. */
     public enum Kind {
         /** The machine sleeps, or wakes if it does. */
@@ -120,7 +128,30 @@ public record ClubEvent(Kind kind, int machine) {
         FILL_DISK(SECOND),
 
         /** A machine loses power while a file spreads, and starts again. */
-        POWER_CUT(FOUNDER);
+        POWER_CUT(FOUNDER),
+
+        /** Purchases on a tab; then it is settled, closed or given notice, or both sides try to cheat. */
+        TAB(FOUNDER),
+        /** Payments to a second ledger and from it. That is a partner, unless an earlier event has made a child. */
+        PARTNER(FOUNDER),
+        /** The same with a child. The following events make either, and have payments under way. */
+        CHILD(FOUNDER),
+        /** Any general event, or one of the books, happens to the second ledger. */
+        ELSEWHERE(FOUNDER),
+        /** A validator of the second ledger is appointed, removed or excluded. */
+        NEW_VALIDATORS(SECOND),
+        /** One of the ledgers changes its rules. */
+        UPGRADE(FOUNDER),
+        /** No letters pass, or they do again. */
+        CUT(FOUNDER),
+        /** One side ends the partnership, and old letters are offered. */
+        END(FOUNDER),
+        /** The validators of the second ledger sign false states, or two histories. */
+        BETRAY(FOUNDER),
+        /** The second ledger loses its validators. */
+        VANISH(FOUNDER),
+        /** One side goes on in a fork, and leaves its network. */
+        MOVE(FOUNDER);
 
         private final int usualMachine;
 
@@ -146,7 +177,16 @@ public record ClubEvent(Kind kind, int machine) {
         return new ClubEvent(OF_FILES.get(random.nextInt(OF_FILES.size())), random.nextInt(MACHINES_MAX));
     }
 
-    /** Whether it concerns neither the books nor files. */
+    /** Any event of tabs, or with a second ledger, at any machine. */
+    static ClubEvent drawOfPledges(SplittableRandom random) {
+        return new ClubEvent(OF_PLEDGES.get(random.nextInt(OF_PLEDGES.size())), random.nextInt(MACHINES_MAX));
+    }
+
+    boolean isOfPledges() {
+        return OF_PLEDGES.contains(kind);
+    }
+
+    /** Whether it concerns neither the books, files nor pledges. */
     boolean isGeneral() {
         return GENERAL.contains(kind);
     }

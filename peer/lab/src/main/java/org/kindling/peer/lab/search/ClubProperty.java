@@ -28,5 +28,7 @@ public enum ClubProperty {
     OBJECTION,
 
     /** Files have the state that their records give them, are copied and counted truly, and are erased on time. */
-    FILES
+    FILES,
+    /** Cheques are paid, a payment to another ledger arrives once or comes back, and each pledge can be emptied. */
+    PLEDGES
 }

@@ -23,7 +23,7 @@ public final class ClubSearch {
     private static final int BATCH = 256;
 
     /** Rationale: verifying the same signatures at each peer and in each history takes 31 % of a search. */
-    private static final int VERDICTS_MAX = 65_536;
+    static final int VERDICTS_MAX = 65_536;
 
     /** A broken property, and the smallest history that was found to break it. */
     public record Finding(ClubProperty property, String failure, ClubHistory history) {}
@@ -57,12 +57,13 @@ public final class ClubSearch {
      * The random history of this seed, with one of these sizes and stall rules.
      *
      * @param length its events, besides an operation of the books before two of three; one of files follows a quarter
-     *     of all
+     *     of all, and with every fourth seed one of pledges precedes a quarter
      */
     public static ClubHistory random(int length, List<Integer> validators, List<Voting.Stall> stalls, long seed) {
         SplittableRandom random = new RandomStreams(seed).stream("history");
         SplittableRandom books = new RandomStreams(seed).stream("operations");
         SplittableRandom files = new RandomStreams(seed).stream("operations of files");
+        SplittableRandom pledges = new RandomStreams(seed).stream("operations of pledges");
         return new ClubHistory(
                 validators.get(random.nextInt(validators.size())),
                 stalls.get(random.nextInt(stalls.size())),
@@ -74,6 +75,9 @@ public final class ClubSearch {
                                 : Stream.of(event))
                         .flatMap(event -> files.nextInt(4) == 0
                                 ? Stream.of(event, ClubEvent.drawOfFiles(files))
+                                : Stream.of(event))
+                        .flatMap(event -> Math.floorMod(seed, 4) == 1 && pledges.nextInt(4) == 0
+                                ? Stream.of(ClubEvent.drawOfPledges(pledges), event)
                                 : Stream.of(event))
                         .toList());
     }

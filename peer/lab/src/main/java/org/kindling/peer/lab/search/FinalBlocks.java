@@ -58,6 +58,11 @@ final class FinalBlocks implements StepListener {
         return hasDiverged;
     }
 
+    /** The height of the latest block that was ever final. */
+    int greatestHeight() {
+        return longest.size() - 1;
+    }
+
     /** Whether a final block is on no disk that is left. */
     boolean hasLostBlocks() {
         return club.machines().stream()

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.kindling.peer.boundary.KeyStatus;
 import org.kindling.peer.boundary.Limits;
@@ -14,6 +15,7 @@ import org.kindling.peer.boundary.PeerView;
 import org.kindling.peer.core.Peer;
 import org.kindling.peer.core.chain.Fork;
 import org.kindling.peer.core.chain.ForkState;
+import org.kindling.peer.core.chain.entry.Pauses;
 import org.kindling.peer.core.chain.entry.StateView;
 import org.kindling.peer.lab.engine.LabPeer;
 import org.kindling.peer.lab.engine.Simulation;
@@ -39,6 +41,8 @@ import org.kindling.protocol.membership.MemberRole;
 /** Founds a fork at a peer, starts it, and compares what its peer shows with what the old one does. */
 final class ForkCheck {
 
+    static final KeyPair ADMINISTRATOR = Founding.key("new administrator 1");
+
     private static final Duration INHERITED_MAX = Duration.ofSeconds(30);
 
     private final SmallClub club;
@@ -51,23 +55,37 @@ final class ForkCheck {
     /** The accounts whose recoveries the fork does not take. */
     private final List<PublicKey> leftBehind = new ArrayList<>();
 
+    /**
+     * A fork that runs in a simulation of its own.
+     *
+     * @param inherited the final blocks of the old network
+     * @param audit of both networks so far
+     */
+    record Forked(LabPeer peer, List<Block> inherited, LedgerAudit audit) {}
+
     private ForkCheck(SmallClub club, PeerView old) {
         this.club = club;
         this.old = old;
     }
 
-    static void run(SmallClub club, LabPeer at) {
+    /** Empty for a child, which has no fork. */
+    static Optional<Forked> run(SmallClub club, LabPeer at) {
+        if (club.founding().kind() == Founding.Kind.CHILD) {
+            return Optional.empty();
+        }
         ForkCheck check = new ForkCheck(club, view(at));
         Fork fork = check.found();
         check.leftBehind.addAll(fork.leftBehind().getOrDefault(Fork.Loss.KEY_RECOVERY, List.of()));
-        PeerView next = check.start(fork);
+        LabPeer peer = check.start(fork);
+        PeerView next = view(peer);
         club.count("fork-compared");
         check.expect("the number of unexplained entries", 0L, fork.unexplained());
         check.expect("the rules", view(at).rules().active(), next.rules().active());
         check.expectNoEarlyRecovery(next);
-        check.audit(next);
+        LedgerAudit audit = check.audit(next);
         check.expectNothingUnexplainedInItsFork(next);
         check.compare(next, /* isClockRight= */ !club.hasWrongClock(at) && view(at).pausedUntilMillis() == 0);
+        return Optional.of(new Forked(peer, check.finalBlocks, audit));
     }
 
     private Fork found() {
@@ -84,14 +102,14 @@ final class ForkCheck {
         return state.at(club.simulation().now().toEpochMilli());
     }
 
-    private PeerView start(Fork fork) {
+    private LabPeer start(Fork fork) {
         KeyPair validator = Founding.key("validator of the fork");
         NetworkSpec spec = fork.spec(
                 "club-2",
                 Founding.key("secret of the fork").seed(),
                 List.of(validator.publicKey()),
                 Founding.sorted(club.founding().operators()),
-                Founding.sorted(List.of(Founding.key("new administrator 1"), Founding.key("new administrator 2"))));
+                Founding.sorted(List.of(ADMINISTRATOR, Founding.key("new administrator 2"))));
         Simulation simulation = new Simulation(club.simulation().seed(), NetworkConditions.fair());
         simulation.run(club.simulation().elapsed());
         LabPeer peer = simulation.add(
@@ -113,12 +131,18 @@ final class ForkCheck {
         Address executor = Founding.addressOf(fork.inheritance().executor());
         if (!simulation.runUntil(
                 () -> next.account(executor).nonce() == fork.parts().size()
-                        && next.rules().isResting(),
+                        && (next.rules().isResting() || hasNotice(next)),
                 Founding.SLOT,
                 INHERITED_MAX)) {
             club.fail(ClubProperty.FORK, "what the fork inherits does not become final");
         }
-        return next;
+        return peer;
+    }
+
+    /** The notice of an inherited partnership keeps a fork awake. */
+    private static boolean hasNotice(PeerView next) {
+        return Pauses.nextDeadline(next::account).isPresent()
+                && next.finality().lastHeight().value() > 2;
     }
 
     private void compare(PeerView next, boolean isClockRight) {
@@ -189,11 +213,12 @@ final class ForkCheck {
     }
 
     /** An audit of the old network goes on in the fork, whose state must fit it. */
-    private void audit(PeerView next) {
+    private LedgerAudit audit(PeerView next) {
         LedgerAudit audit = new LedgerAudit(club.spec(), club.simulation().peers());
         audit.read(old, Height.of(finalBlocks.size()));
         audit.continueIn(next.spec(), List.of());
         audit.findings(next).forEach(finding -> club.fail(ClubProperty.FORK, "in a fork, " + finding));
+        return audit;
     }
 
     private void expectNothingUnexplainedInItsFork(PeerView next) {

@@ -11,6 +11,7 @@ import org.kindling.peer.lab.engine.Simulation;
 import org.kindling.peer.lab.model.PeerPlan;
 import org.kindling.peer.lab.scenario.ScenarioRun;
 import org.kindling.peer.lab.scenario.membership.Club;
+import org.kindling.protocol.Slug;
 import org.kindling.protocol.crypto.KeyPair;
 import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.identity.Door;
@@ -34,7 +35,17 @@ import org.kindling.protocol.membership.MembershipRules;
  * <p>With the stall rule {@code operators} two of three administrators must agree, and the club has yet to adopt a
  * treasury; otherwise one decides.
  */
-record Founding(int validators, Voting.Stall stall) {
+record Founding(int validators, Voting.Stall stall, Kind kind) {
+
+    /** Each has another network; all have the same people. */
+    enum Kind {
+        CLUB,
+        PARTNER,
+        /** It begins with version 2 of the rules. */
+        OLD_PARTNER,
+        /** Its treasury has all its units. */
+        CHILD
+    }
 
     static final Duration SLOT = Duration.ofMillis(500);
 
@@ -52,11 +63,22 @@ record Founding(int validators, Voting.Stall stall) {
     /** A member that also signs for that account. */
     static final KeyPair BOB = key("Bob");
 
-    private static final Amount UNITS = Amount.of(1_000_000_000);
+    static final Amount UNITS = Amount.of(1_000_000_000);
     private static final int PORT = 7_000;
 
     static KeyPair key(String name) {
         return KEYS.computeIfAbsent(name, Club::key);
+    }
+
+    /** The second ledgers. Rationale for so few: each is founded once, which costs more than a history. */
+    static List<Founding> others(Kind kind) {
+        return kind == Kind.CHILD
+                ? List.of(new Founding(1, Voting.Stall.WAIT, kind), new Founding(2, Voting.Stall.WAIT, kind))
+                : List.of(
+                        new Founding(1, Voting.Stall.WAIT, Kind.OLD_PARTNER),
+                        new Founding(2, Voting.Stall.WAIT, kind),
+                        new Founding(2, Voting.Stall.OPERATOR, kind),
+                        new Founding(2, Voting.Stall.LEAK, kind));
     }
 
     static Address addressOf(KeyPair key) {
@@ -90,7 +112,7 @@ record Founding(int validators, Voting.Stall stall) {
                 List.of(new Voting.Founder(key("first validator").publicKey(), UNITS)),
                 new Voting.Operators(operators().size(), sorted(operators())));
         return new NetworkSpec(
-                        "club",
+                        Slug.of(kind),
                         Simulation.ORIGIN.toEpochMilli(),
                         "club",
                         /* branch= */ 1,
@@ -104,7 +126,10 @@ record Founding(int validators, Voting.Stall stall) {
                                 key("secret").seed(),
                                 admins().size(),
                                 sorted(admins())))
-                .with(new RuleSet(RuleSet.LATEST_VERSION, Duration.ofHours(1).toMillis(), /* quotaBytes= */ 1 << 20));
+                .with(new RuleSet(
+                        kind == Kind.OLD_PARTNER ? RuleSet.SECOND_VERSION : RuleSet.LATEST_VERSION,
+                        Duration.ofHours(1).toMillis(),
+                        /* quotaBytes= */ 1 << 20));
     }
 
     private List<NetworkSpec.Allocation> allocations() {

@@ -12,20 +12,24 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.kindling.peer.boundary.PeerView;
 import org.kindling.peer.boundary.Voter;
 import org.kindling.peer.core.membership.ReadAccess;
 import org.kindling.peer.lab.engine.InvariantViolation;
 import org.kindling.peer.lab.engine.LabDisk;
 import org.kindling.peer.lab.engine.LabPeer;
+import org.kindling.peer.lab.engine.Simulation;
 import org.kindling.peer.lab.model.PeerPlan;
 import org.kindling.peer.lab.scenario.membership.Club;
 import org.kindling.peer.lab.scenario.rules.Bookkeeper;
 import org.kindling.protocol.Check;
+import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.KeyPair;
 import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.NetworkSpec;
+import org.kindling.protocol.ledger.Payload;
 import org.kindling.protocol.membership.MemberRole;
 
 /** Runs one history: its events, then the end of all outages, and silence. */
@@ -64,8 +68,26 @@ final class HistoryRun {
     private final BooksCheck books;
     private final FilesCheck files;
 
+    /** From the first event of pledges on. */
+    private Optional<PledgesCheck> pledges = Optional.empty();
+
     HistoryRun(ClubHistory history) {
-        Founding founding = new Founding(history.validators(), history.stall());
+        this(history, new Founding(history.validators(), history.stall(), Founding.Kind.CLUB));
+    }
+
+    /** The second ledger of a club; its machines are off. */
+    HistoryRun(Founding founding, SmallClub first) {
+        this(
+                new ClubHistory(
+                        founding.validators(),
+                        founding.stall(),
+                        ~first.simulation().seed(),
+                        List.of()),
+                founding);
+        club.reportTo(first);
+    }
+
+    private HistoryRun(ClubHistory history, Founding founding) {
         Founded founded = FOUNDED.computeIfAbsent(founding, HistoryRun::found);
         this.history = history;
         this.club = new SmallClub(founding, founded.plans(), history.seed());
@@ -115,11 +137,14 @@ final class HistoryRun {
             club.heal();
             pause();
             for (ClubEvent event : history.events()) {
-                club.note("event " + event);
-                actionOf(event).run();
-                pause();
+                if (event.isOfPledges() || !hasMoved()) {
+                    perform(event);
+                }
             }
-            end();
+            if (!hasMoved()) {
+                end();
+            }
+            pledges.ifPresent(PledgesCheck::finish);
         } catch (InvariantViolation e) {
             club.fail(ClubProperty.INVARIANTS, e.description());
         }
@@ -127,12 +152,57 @@ final class HistoryRun {
                 history,
                 club.broken(),
                 club.log(),
-                club.simulation().steps(),
+                simulations().stream().mapToLong(Simulation::steps).sum(),
                 club.simulation().faultCounts().all());
     }
 
     SmallClub club() {
         return club;
+    }
+
+    /** That of the club, and that of its second ledger. */
+    List<Simulation> simulations() {
+        return Stream.concat(Stream.of(club.simulation()), pledges.stream().flatMap(PledgesCheck::others))
+                .toList();
+    }
+
+    BooksCheck books() {
+        return books;
+    }
+
+    FinalBlocks finals() {
+        return finals;
+    }
+
+    boolean hasForked() {
+        return operator.hasForked();
+    }
+
+    private boolean hasMoved() {
+        return pledges.filter(PledgesCheck::hasMoved).isPresent();
+    }
+
+    private PledgesCheck pledges() {
+        pledges = pledges.or(() -> Optional.of(new PledgesCheck(this)));
+        return pledges.orElseThrow();
+    }
+
+    void perform(ClubEvent event) {
+        club.note("event " + event);
+        actionOf(event).run();
+        if (!hasMoved()) {
+            pause();
+        }
+    }
+
+    /** All outages end, and the peers must agree, also after a new block. */
+    void recover() {
+        followAdvice();
+        club.heal();
+        if (converges()
+                && submissions.submit(club.machines().get(0), Founding.EVE, new Payload.Notarisation(Hash.ZERO))) {
+            converges();
+        }
     }
 
     List<VerifierCase> verifierCases() {
@@ -242,6 +312,8 @@ final class HistoryRun {
             case ROT -> () -> place.ifPresent(files::damage);
             case FILL_DISK -> () -> files.fillOrFree(machine);
             case POWER_CUT -> () -> place.ifPresent(files::cutPower);
+            case TAB, PARTNER, CHILD, ELSEWHERE, NEW_VALIDATORS, UPGRADE, CUT, END, BETRAY, VANISH, MOVE ->
+                () -> pledges().perform(event);
         };
     }
 

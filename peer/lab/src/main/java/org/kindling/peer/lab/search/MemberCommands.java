@@ -48,12 +48,12 @@ final class MemberCommands {
         this.submissions = submissions;
     }
 
-    /** Admits the members that have only a wallet, and gives units to each machine. */
+    /** Admits the members that have only a wallet, and gives units to each machine, except in a child. */
     void admitMembers(LabPeer at) {
         join(at, "Eve", MemberRole.ADMIN);
         join(at, "Anna", MemberRole.MEMBER);
         join(at, "Bob", MemberRole.MEMBER);
-        for (LabPeer machine : club.machines()) {
+        for (LabPeer machine : club.founding().kind() == Founding.Kind.CHILD ? List.<LabPeer>of() : club.machines()) {
             submissions.submit(
                     at,
                     FOUNDER,

@@ -50,6 +50,11 @@ final class SmallClub {
     private final Map<LabPeer, Duration> wrongClocks = new HashMap<>();
     private final Map<ClubProperty, String> broken = new EnumMap<>(ClubProperty.class);
     private final List<String> log = new ArrayList<>();
+    private final List<Address> holders = new ArrayList<>();
+
+    /** The club whose log and results this one shares, as its second ledger. */
+    private Optional<SmallClub> first = Optional.empty();
+
     private int moves;
 
     SmallClub(Founding founding, List<PeerPlan> plans, long seed) {
@@ -58,8 +63,7 @@ final class SmallClub {
         this.simulation = new Simulation(seed, NetworkConditions.fair());
         simulation.addTracker(ScenarioRun.TRACKER);
         plans.forEach(plan -> simulation.add(plan, Peer::new));
-        List<Address> holders =
-                new ArrayList<>(people().stream().map(Founding::addressOf).toList());
+        people().forEach(key -> holders.add(Founding.addressOf(key)));
         spec.voting().founders().forEach(founder -> holders.add(Bond.founding(founder.validator())));
         this.invariants = new InvariantChecker(
                 simulation, Invariants.exceptFinality(spec, holders, simulation.faultCounts()), any -> true);
@@ -76,6 +80,15 @@ final class SmallClub {
 
     Simulation simulation() {
         return simulation;
+    }
+
+    void reportTo(SmallClub club) {
+        first = Optional.of(club);
+    }
+
+    /** Lets the invariants count the units of a further account. */
+    void watch(Address account) {
+        holders.add(account);
     }
 
     /** The keys that can be members or own units. */
@@ -283,17 +296,22 @@ final class SmallClub {
     }
 
     void note(String what) {
-        log.add(simulation.now().toString().substring(0, "2026-01-01T00:00:00".length()) + "  " + what);
+        String time = simulation.now().toString().substring(0, "2026-01-01T00:00:00".length());
+        first.orElse(this).log.add(time + "  " + where() + what);
+    }
+
+    private String where() {
+        return first.isPresent() ? "in the " + spec.name() + ", " : "";
     }
 
     /** Counts a step that a search should reach. */
     void count(String what) {
-        simulation.faultCounts().count(what);
+        first.orElse(this).simulation.faultCounts().count(what);
     }
 
     /** Keeps the first failure of each property. */
     void fail(ClubProperty property, String how) {
-        if (broken.putIfAbsent(property, how) == null) {
+        if (first.orElse(this).broken.putIfAbsent(property, where() + how) == null) {
             note("broken: " + how);
         }
     }

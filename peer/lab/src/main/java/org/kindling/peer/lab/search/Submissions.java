@@ -105,6 +105,7 @@ final class Submissions implements StepListener {
                 .map(reason -> switch (reason.fault()) {
                     case NONCE_USED, CONFLICTING_TRANSACTION -> body.nonce() != next || isExpired;
                     case TRANSACTION_EXPIRED -> isExpired;
+                    case CHILD_ENDED -> true;
                     default -> !Payloads.isTransfer(one.transaction());
                 })
                 .orElseGet(() -> view.waiting(one.transaction().id()).isPresent()

@@ -128,7 +128,10 @@ final class ScenarioRunnerTest {
                         "small-quotas",
                         "files-for-members",
                         "files-in-a-community",
-                        "files-erased");
+                        "files-erased",
+                        "two-ledgers-at-random",
+                        "ledgers-divide-load",
+                        "child-loses-validators");
         assertThat(Scenarios.all()).allSatisfy(scenario -> {
             assertThat(scenario.sentence()).endsWith(".");
             assertThat(Scenarios.find(scenario.name())).contains(scenario);

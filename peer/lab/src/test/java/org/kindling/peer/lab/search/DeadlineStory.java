@@ -28,7 +28,7 @@ final class DeadlineStory {
 
     @Test
     void aRestingClubWakesBeforeARecoveryIsDue() {
-        Founding founding = new Founding(1, Voting.Stall.WAIT);
+        Founding founding = new Founding(1, Voting.Stall.WAIT, Founding.Kind.CLUB);
         NetworkSpec spec = founding.spec();
         SmallClub club = new SmallClub(
                 founding,

@@ -73,6 +73,9 @@ final class SmallClubsStory {
             a file outlasts faults of power and disks | 2 | WAIT | power-cut rot fill-disk restore:2 | file-copied
             a removed file is gone after six weeks | 1 | WAIT | add-file remove-file remove-file off off heal | file-deleted
             a clock a year ahead erases no file | 2 | WAIT | add-file remove-file remove-file ahead | file-copied
+            cheques stay good in a fork | 1 | WAIT | tab tab tab fork | cheque-accepted
+            a ledger follows its partner's validators | 1 | WAIT | partner new-validators partner | act-follow
+            a vanished child is repaid | 1 | WAIT | child child vanish end | act-exit
             """)
     @Tag("processes")
     void aFixedSequenceKeepsAllProperties(

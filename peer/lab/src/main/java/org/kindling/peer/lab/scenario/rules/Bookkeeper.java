@@ -137,7 +137,8 @@ public final class Bookkeeper {
             return successor;
         }
 
-        private KeyPair keyOf(PublicKey key) {
+        /** The pair of a key of any of these people. */
+        public KeyPair keyOf(PublicKey key) {
             return Stream.of(List.of(treasurer), admins, members, successors, otherSigners.get())
                     .flatMap(List::stream)
                     .filter(pair -> pair.publicKey().equals(key))

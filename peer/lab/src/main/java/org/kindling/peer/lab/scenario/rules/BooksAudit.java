@@ -149,7 +149,15 @@ final class BooksAudit {
                 || !removed.contains(key) && isPerson(account) && signers.keys().size() == 1;
     }
 
-    private boolean isAdmin(PublicKey key) {
+    Optional<PublicKey> treasury() {
+        return treasury;
+    }
+
+    boolean isMember(PublicKey key) {
+        return roles.containsKey(key);
+    }
+
+    boolean isAdmin(PublicKey key) {
         return roles.getOrDefault(key, MemberRole.MEMBER).includes(MemberRole.ADMIN);
     }
 

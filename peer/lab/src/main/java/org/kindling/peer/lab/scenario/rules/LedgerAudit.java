@@ -40,8 +40,8 @@ import org.kindling.protocol.membership.MemberChange;
 /**
  * Reads a whole chain as an auditor would, with its own simple books: only the signers of an account use it, nothing
  * expired or above the quota is included, no payment exceeds a limit, the state has the names, and each balance, less
- * the debt, is the sum of its payments. {@link KeysAudit} follows the keys, and {@link BooksAudit}
- * settings and requests.
+ * the debt, is the sum of its payments. {@link KeysAudit} follows the keys, {@link BooksAudit} settings and
+ * requests, and {@link PledgesAudit} tabs and partnerships.
  */
 public final class LedgerAudit {
     private static final long DAY_MILLIS = Duration.ofDays(1).toMillis();
@@ -57,6 +57,7 @@ public final class LedgerAudit {
 
     private final List<String> findings = new ArrayList<>();
     private final BooksAudit books = new BooksAudit(this::find);
+    private final PledgesAudit pledges = new PledgesAudit(books, this::find, this::debit, this::credit);
     private final GivenNames names = new GivenNames();
     private NetworkSpec spec;
     private KeysAudit keys;
@@ -101,6 +102,7 @@ public final class LedgerAudit {
         height = 0;
         freeBytes.clear();
         books.found(fork);
+        pledges.fork(fork.genesisTimeMillis());
         addProducers(peers);
     }
 
@@ -129,6 +131,7 @@ public final class LedgerAudit {
                     .ifPresent(status -> find("an account has other signers, or a recovery has ended early"));
         }
         books.compare(state);
+        pledges.compare(state);
         List<Inheritance.Member> listed = StoredNames.all(state);
         for (PublicKey member : names.keys()) {
             if (!listed.contains(new Inheritance.Member(
@@ -141,7 +144,12 @@ public final class LedgerAudit {
 
     /** The orders that could have been collected by this time. */
     public List<Request> uncollected(long millis) {
-        return books.uncollected(millis, address -> balances.getOrDefault(address, 0L));
+        return books.uncollected(millis, this::balance);
+    }
+
+    /** The balance, less the debt, after the last block that was read. */
+    public long balance(Address account) {
+        return balances.getOrDefault(account, 0L);
     }
 
     /** Whether this is a removed member, or another key of one. */
@@ -257,7 +265,7 @@ public final class LedgerAudit {
                         sender,
                         keys.allows(sender, transaction.body().signers().orElse(Signers.of(sender))),
                         (Payload.Configure) payload);
-            case PLEDGING -> () -> find("an act of a pledge, which this audit does not book");
+            case PLEDGING -> () -> pledges.book(sender, (Payload.Pledging) payload, now);
             case COSIGN ->
                 () -> keys.signersWith(((Payload.Cosign) payload).account(), sender)
                         .ifPresentOrElse(
@@ -296,6 +304,9 @@ public final class LedgerAudit {
     }
 
     private void debit(PublicKey payer, long units) {
+        if (units > 0 && pledges.isFrozen()) {
+            find("units move in a child that has ended");
+        }
         if (units > 0
                 && balances.merge(Address.of(payer), -units, Long::sum) < -books.limitOf(payer)
                 && !producers.contains(Address.of(payer))) {
@@ -304,6 +315,10 @@ public final class LedgerAudit {
     }
 
     private void credit(Payment payment) {
-        balances.merge(payment.to(), payment.amount().units(), Long::sum);
+        credit(payment.to(), payment.amount().units());
+    }
+
+    private void credit(Address account, long units) {
+        balances.merge(account, units, Long::sum);
     }
 }

@@ -1,0 +1,5 @@
+/** Models of tills and couriers, and scenarios with several ledgers. */
+@NullMarked
+package org.kindling.peer.lab.scenario.pledge;
+
+import org.jspecify.annotations.NullMarked;

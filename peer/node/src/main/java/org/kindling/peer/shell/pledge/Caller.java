@@ -62,6 +62,7 @@ final class Caller {
 
     /** It has one call at a time. */
     private static final class Line {
+        private final Pace pace = new Pace();
         private boolean isBusy;
         private long begunMillis;
 
@@ -89,8 +90,10 @@ final class Caller {
     }
 
     /** Makes the calls that are due. */
-    void advance(Standing standing, Correspondence.Edition edition) {
+    void advance(Standing standing, Correspondence.Edition edition, int partnerships) {
         long now = around.now();
+        telling.pace.share(partnerships);
+        listening.pace.share(partnerships);
         note(standing, now);
         if (urls.isEmpty() || other.isOver()) {
             problem = Optional.empty();
@@ -100,12 +103,15 @@ final class Caller {
         if (!isCarrier && now < pollAtMillis || isBackingOff(standing, edition, now)) {
             return;
         }
+        // Only the calls of a running exchange are paced.
+        boolean isRunning = working.isPresent() && told.isPresent() && standing.stage() == Partnership.Stage.OPEN;
         if (!isCarrier || working.isEmpty() || !told.equals(Optional.of(edition))) {
-            if (telling.isFree(now)) {
+            if (telling.isFree(now) && (!isRunning || telling.pace.allows(now))) {
+                telling.pace.count(isRunning ? 1 : 0, now);
                 tell(edition);
             }
-        } else if (listening.isFree(now)) {
-            listen();
+        } else if (listening.isFree(now) && (!isRunning || listening.pace.allows(now))) {
+            listen(isRunning);
         }
     }
 
@@ -159,7 +165,7 @@ final class Caller {
     }
 
     /** The URLs take turns while there are no news. Rationale: a peer may answer although it has fallen behind. */
-    private void listen() {
+    private void listen(boolean isPaced) {
         WalletUrl url = urls.get(turn % urls.size());
         ApiRoute.Target<byte[], byte[]> target = PeerRoutes.LETTERS.at();
         call(
@@ -170,6 +176,8 @@ final class Caller {
                 .onComplete(hasNews -> {
                     if (hasNews.failed() || !hasNews.result()) {
                         turn++;
+                    } else if (isPaced) {
+                        listening.pace.count(1, around.now());
                     }
                     other.wake();
                 });

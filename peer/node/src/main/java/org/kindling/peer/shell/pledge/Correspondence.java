@@ -101,8 +101,12 @@ final class Correspondence {
         wake.run();
     }
 
-    /** Does what is due in this state. */
-    void advance(PledgeRegister.Partner latest, Standing now) {
+    /**
+     * Does what is due in this state.
+     *
+     * @param partnerships the number of those that are open
+     */
+    void advance(PledgeRegister.Partner latest, Standing now, int partnerships) {
         partner = latest;
         standing = now;
         Edition next = new Edition(now.news(), theirRoot, exits.version());
@@ -110,8 +114,8 @@ final class Correspondence {
             edition = Optional.of(next);
             release(true);
         }
-        inbox.work(partner, standing);
-        caller.advance(standing, next);
+        inbox.work(partner, standing, partnerships);
+        caller.advance(standing, next, partnerships);
     }
 
     /** Ends the wait of all requests that are held. */

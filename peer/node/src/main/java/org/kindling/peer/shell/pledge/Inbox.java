@@ -17,11 +17,6 @@ import org.slf4j.LoggerFactory;
 final class Inbox {
     private static final Logger LOG = LoggerFactory.getLogger(Inbox.class);
 
-    /** After a burst, a small claim is made only so often. Rationale: its evidence takes 2 kB of a block. */
-    private static final long CLAIM_MILLIS = 3_000;
-
-    private static final int BURST = 8;
-
     /** A claim with so many payments does not wait, because the evidence is its smaller part. */
     private static final int LARGE_PAYMENTS = 128;
 
@@ -38,8 +33,8 @@ final class Inbox {
     private final Runnable onLoss;
     private final Runnable wake;
     private final Map<Place, Kept> letters = new EnumMap<>(Place.class);
+    private final Pace pace = new Pace();
     private long nonce = -1;
-    private long pacedUntilMillis;
     private boolean isWorking;
 
     /** Rationale for two exits: a letter that is posted cannot displace the one that this peer has fetched. */
@@ -77,7 +72,8 @@ final class Inbox {
     }
 
     /** Submits the next claim, unless one is under way. */
-    void work(PledgeRegister.Partner partner, Standing standing) {
+    void work(PledgeRegister.Partner partner, Standing standing, int partnerships) {
+        pace.share(partnerships);
         pace(standing.collectorNonce());
         if (standing.stage() == Partnership.Stage.ENDED) {
             letters.clear();
@@ -103,12 +99,9 @@ final class Inbox {
 
     /** The claims of all peers count, by the nonce of their common sender. */
     private void pace(long latestNonce) {
-        long now = around.now();
         if (nonce >= 0 && latestNonce > nonce) {
-            long spentMillis = Math.min(BURST, latestNonce - nonce) * CLAIM_MILLIS;
-            pacedUntilMillis = Math.max(pacedUntilMillis, now - (BURST - 1) * CLAIM_MILLIS) + spentMillis;
+            pace.count(latestNonce - nonce, around.now());
         }
-        pacedUntilMillis = Math.min(pacedUntilMillis, now + CLAIM_MILLIS);
         nonce = latestNonce;
     }
 
@@ -127,7 +120,7 @@ final class Inbox {
     private boolean isPaced(PledgeAct claim) {
         return claim instanceof PledgeAct.Report
                 && claim.payouts().size() < LARGE_PAYMENTS
-                && around.now() < pacedUntilMillis;
+                && !pace.allows(around.now());
     }
 
     private Future<Void> submit(PledgeAct claim, Kept kept) {

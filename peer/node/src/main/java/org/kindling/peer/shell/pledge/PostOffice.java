@@ -137,6 +137,10 @@ public final class PostOffice {
                         .map(partner -> Standing.of(view, partner, office.writer(), around.now()))
                         .toList())
                 .map(standings -> {
+                    int open = (int) standings.stream()
+                            .flatMap(Optional::stream)
+                            .filter(standing -> standing.stage() == Partnership.Stage.OPEN)
+                            .count();
                     for (int i = 0; i < known.size() && !isStopped; i++) {
                         PledgeRegister.Partner partner = known.get(i);
                         standings
@@ -144,7 +148,7 @@ public final class PostOffice {
                                 .ifPresent(standing -> others.computeIfAbsent(
                                                 partner.pledge(),
                                                 first -> new Correspondence(office, partner, standing))
-                                        .advance(partner, standing));
+                                        .advance(partner, standing, open));
                     }
                     return standings;
                 })

@@ -180,7 +180,7 @@ final class FileRentCommand implements Runnable {
         PublicKey payer =
                 club.firstKey(wallet.address().text(club.words().prefix())).orElse(wallet.publicKey());
         // A key of its own keeps 'kindling tab' from spending these tabs.
-        byte[] label = ("kindling rent " + club.network().id().hex()).getBytes(StandardCharsets.US_ASCII);
+        byte[] label = ("kindling/rent/" + club.network().id().hex()).getBytes(StandardCharsets.US_ASCII);
         KeyPair signer =
                 KeyPair.fromSeed(Hash.sha256(wallet.key().sign(label).toArray()).bytes());
         return new Terms(wallet, payer, signer, price.units(), most, endMillis);

@@ -14,6 +14,7 @@ import org.kindling.peer.boundary.file.FileStatus;
 import org.kindling.peer.boundary.step.Outbox;
 import org.kindling.peer.boundary.step.PeerSetup;
 import org.kindling.peer.core.chain.Chain;
+import org.kindling.peer.core.rent.ChequeInbox;
 import org.kindling.peer.core.session.Session;
 import org.kindling.peer.core.session.Sessions;
 import org.kindling.peer.core.transaction.FinalHeight;
@@ -46,7 +47,7 @@ public final class FileHandler {
     private final PieceServer server;
     private final Audits audits;
     private final Scrub scrub;
-    private final RentPost rent;
+    private final ChequeInbox rent;
 
     /** Requests that came while the disk was read for the first time. */
     private final List<FileEvent.Asked> early = new ArrayList<>();
@@ -82,7 +83,7 @@ public final class FileHandler {
                 shelf, partners, announcer, uploadLimit, NodeId.of(setup.key().publicKey()));
         audits = new Audits(shelf, partners, setup.random(), nowMillis);
         scrub = new Scrub(shelf, setup.random());
-        rent = new RentPost(partners, out);
+        rent = new ChequeInbox(out);
     }
 
     public FileStatus status() {
@@ -139,7 +140,7 @@ public final class FileHandler {
             server.lost(partner);
             audits.lost(partner);
             downloads.lost(partner);
-            rent.lost(partner);
+            rent.lost(link);
         });
     }
 
@@ -254,6 +255,14 @@ public final class FileHandler {
         }
     }
 
+    private FileReply pay(FileRequest.Pay pay) {
+        Optional<Partner> holder = partners.all().stream()
+                .filter(partner -> partner.node().equals(pay.holder()) && partners.isWelcome(partner))
+                .findFirst();
+        holder.ifPresent(partner -> partners.send(partner.link(), pay.rent()));
+        return holder.isPresent() ? new FileReply.Begun() : new FileReply.Refused(FileRefusal.UNAVAILABLE);
+    }
+
     private final class Events implements FileEvent.Cases {
 
         @Override
@@ -277,7 +286,7 @@ public final class FileHandler {
             if (event.request() instanceof FileRequest.Collect) {
                 rent.collect(event.number());
             } else if (event.request() instanceof FileRequest.Pay pay) {
-                rent.pay(event.number(), pay);
+                out.answerFiles(event.number(), pay(pay));
             } else if (isScanned || !hasBegun) {
                 answer(event);
             } else {
@@ -365,7 +374,7 @@ public final class FileHandler {
 
         @Override
         public Optional<Fault> rent(FileStep.Rent step) {
-            rent.received(from, step);
+            rent.received(from.link(), step);
             return Optional.empty();
         }
     }

@@ -1,50 +1,38 @@
-package org.kindling.peer.core.file;
+package org.kindling.peer.core.rent;
 
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.OptionalLong;
-import org.kindling.peer.boundary.file.FileRefusal;
+import org.kindling.peer.boundary.LinkId;
 import org.kindling.peer.boundary.file.FileReply;
-import org.kindling.peer.boundary.file.FileRequest;
 import org.kindling.peer.boundary.step.Outbox;
 import org.kindling.protocol.file.FileStep;
 
-/** Carries cheques for rent between the links and the runtime, which checks, keeps and settles them. */
-final class RentPost {
+/** Passes the cheques that links send on to the runtime, which checks, keeps and settles them. */
+public final class ChequeInbox {
 
     /** From one link, between two collections. Further ones are dropped, which a later cheque makes good. */
     private static final int WAITING_MAX = 16;
 
-    private final Partners partners;
     private final Outbox out;
-    private final Map<Partner, List<FileStep.Rent>> waiting = new LinkedHashMap<>();
+    private final Map<LinkId, List<FileStep.Rent>> waiting = new LinkedHashMap<>();
 
     /** The number of the request that waits for cheques. */
     private OptionalLong collection = OptionalLong.empty();
 
-    RentPost(Partners partners, Outbox out) {
-        this.partners = partners;
+    public ChequeInbox(Outbox out) {
         this.out = out;
     }
 
-    void pay(long number, FileRequest.Pay pay) {
-        Optional<Partner> holder = partners.all().stream()
-                .filter(partner -> partner.node().equals(pay.holder()) && partners.isWelcome(partner))
-                .findFirst();
-        holder.ifPresent(partner -> partners.send(partner.link(), pay.rent()));
-        out.answerFiles(
-                number, holder.isPresent() ? new FileReply.Begun() : new FileReply.Refused(FileRefusal.UNAVAILABLE));
-    }
-
-    void collect(long number) {
+    /** Answers the request with this number once there are cheques. */
+    public void collect(long number) {
         collection = OptionalLong.of(number);
         deliver();
     }
 
-    void received(Partner from, FileStep.Rent rent) {
+    public void received(LinkId from, FileStep.Rent rent) {
         List<FileStep.Rent> ofLink = waiting.computeIfAbsent(from, first -> new ArrayList<>());
         if (ofLink.size() < WAITING_MAX) {
             ofLink.add(rent);
@@ -52,8 +40,8 @@ final class RentPost {
         deliver();
     }
 
-    void lost(Partner partner) {
-        waiting.remove(partner);
+    public void lost(LinkId link) {
+        waiting.remove(link);
     }
 
     private void deliver() {

@@ -68,7 +68,7 @@ import picocli.CommandLine.Option;
         },
         mixinStandardHelpOptions = true,
         footerHeading = "%nExample:%n",
-        footer = "  kindling file rent anna.wallet --per-audit 0.01 --budget 5 --until 2027-12-31")
+        footer = "  kindling file rent anna.wallet --per-audit 0.01 --budget 5 --until 2027-12-31 --data me")
 final class FileRentCommand implements Runnable {
     private static final Duration PAUSE = Duration.ofMinutes(10);
 

@@ -25,10 +25,10 @@ public final class WalletFiles {
                     + " partners payloads peers pledges proofs requests schedules schema state stores tabs text till"
                     + " validators waiting wordlist words";
     private static final String WALLET =
-            "asking attachments books chart contents cosign creation database decisions deeds documents dom fields files"
-                    + " handover home language main migration more navigation origin pay picker pictures receive"
-                    + " recovery refusals repeats requests retry settings sharing start statement storage succession"
-                    + " tabs treasurer treasury uploads wallet"
+            "asking attachments books camera chart cheques contents cosign creation database decisions deeds documents"
+                    + " dom fields files frames handover home language main migration modules more navigation origin"
+                    + " partners pay picker pictures pledges receive recovery refusals repeats requests retry settings"
+                    + " sharing start statement storage succession tabs till treasurer treasury uploads wallet"
                     + " texts/de texts/en texts/es texts/fr";
 
     /** By path; the page loads its libraries from its own host. */

@@ -6,16 +6,21 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.Test;
 import org.kindling.protocol.Fault;
 
 class WalletFilesTest {
     private static final Pattern IMPORT = Pattern.compile("(?:from |import |src=|href=|new URL\\()['\"]([^'\"]+)['\"]");
+    private static final Pattern ON_DEMAND = Pattern.compile("=> import\\('([^']+)'");
 
     @Test
     void everyFileThatThePageLoadsIsAmongThem() {
@@ -24,13 +29,12 @@ class WalletFilesTest {
 
         List<String> loaded = WalletFiles.all().stream()
                 .filter(file -> !file.path().startsWith("lib/"))
-                .flatMap(file -> IMPORT.matcher(new String(file.content().toArray(), StandardCharsets.UTF_8))
-                        .results()
-                        .map(found ->
-                                URI.create(file.path()).resolve(found.group(1)).toString()))
+                .flatMap(file -> Stream.concat(named(file, IMPORT), named(file, ON_DEMAND)))
                 .toList();
 
-        assertThat(loaded).contains("lib/nacl.js", "wallet/main.js").isSubsetOf(paths);
+        assertThat(loaded)
+                .contains("lib/nacl.js", "wallet/main.js", "wallet/till.js")
+                .isSubsetOf(paths);
     }
 
     @Test
@@ -38,6 +42,7 @@ class WalletFilesTest {
         Set<Fault> faults = EnumSet.range(Fault.TRANSACTION_OF_ANOTHER_NETWORK, Fault.TOO_MANY_UNSETTLED);
         faults.addAll(EnumSet.range(Fault.RULES_TOO_OLD, Fault.NOT_INHERITED));
         faults.addAll(EnumSet.range(Fault.NO_TREASURY, Fault.SIGNER_REMOVED));
+        faults.addAll(EnumSet.range(Fault.UNKNOWN_PLEDGE, Fault.CHILD_ENDED));
         faults.removeIf(fault -> fault.name().matches("STAK.*|VALIDATOR_.*"));
         String refusals = WalletFiles.all().stream()
                 .filter(file -> file.path().equals("wallet/refusals.js"))
@@ -50,14 +55,37 @@ class WalletFilesTest {
     }
 
     @Test
-    void allTogetherAreSmallEnoughForAPhone() throws IOException {
+    void theFirstLoadAndAllFilesTogetherAreSmallEnoughForAPhone() throws IOException {
+        Map<String, WalletFiles.Entry> all =
+                WalletFiles.all().stream().collect(Collectors.toMap(WalletFiles.Entry::path, file -> file));
+        List<String> first = new ArrayList<>(List.of(WalletFiles.PAGE));
+        for (int next = 0; next < first.size(); next++) {
+            if (!first.get(next).startsWith("lib/")) {
+                first.addAll(named(all.get(first.get(next)), IMPORT)
+                        .distinct()
+                        .filter(path -> !first.contains(path))
+                        .toList());
+            }
+        }
+
+        assertThat(first).contains("wallet/home.js").doesNotContain("wallet/till.js", "kindling/partners.js");
+        assertThat(bytesSent(first.stream().map(all::get).toList())).isLessThan(240_000);
+        assertThat(bytesSent(WalletFiles.all())).isLessThan(280_000);
+    }
+
+    private static Stream<String> named(WalletFiles.Entry file, Pattern pattern) {
+        return pattern.matcher(new String(file.content().toArray(), StandardCharsets.UTF_8))
+                .results()
+                .map(found -> URI.create(file.path()).resolve(found.group(1)).toString());
+    }
+
+    private static int bytesSent(List<WalletFiles.Entry> files) throws IOException {
         ByteArrayOutputStream sent = new ByteArrayOutputStream();
-        for (WalletFiles.Entry file : WalletFiles.all()) {
+        for (WalletFiles.Entry file : files) {
             try (GZIPOutputStream out = new GZIPOutputStream(sent)) {
                 out.write(file.content().toArray());
             }
         }
-
-        assertThat(sent.size()).isLessThan(240_000);
+        return sent.size();
     }
 }

@@ -2,6 +2,7 @@
 import {addressOf, fromHex, hex, keysOf, listRequests, readBooks, standingOf} from '../kindling/index.js';
 import {transactionOf} from '../kindling/outbox.js';
 import {isRefusal} from '../kindling/peers.js';
+import {partnersModule} from './modules.js';
 
 /** @typedef {import('./wallet.js').Wallet} Wallet */
 /**
@@ -68,10 +69,12 @@ export async function loadBooks(wallet) {
   if (!books) return;
   if (books.treasury) books.control = await controlOf(wallet, fromHex(books.treasury.key));
   else if (wallet.stored.proven?.role) books.isProposed = await isProposed(wallet);
+  const partners = wallet.stored.proven?.pledges ? await (await partnersModule()).listPartners(client) : [];
   const opened = wallet.stored.shared ?? [];
   const needed = await stillSigned(wallet);
   await wallet.store(({outbox}) => ({
     books,
+    partners,
     needed,
     shared: opened.filter(account => account in needed),
     outbox: outbox.filter(entry => !isHandedOver(entry, books))

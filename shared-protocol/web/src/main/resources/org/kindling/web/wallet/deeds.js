@@ -1,9 +1,19 @@
 // What a transaction does, in the words of a member.
-import {addressOf, fileRecords, hex, movements, payloads, schedules, shownName} from '../kindling/index.js';
-import {day, t} from './language.js';
+import {
+  addressOf,
+  addressText,
+  fileRecords,
+  hex,
+  movements,
+  payloads,
+  schedules,
+  shownName
+} from '../kindling/index.js';
+import {day, t, when} from './language.js';
 
 /** @import {Fields} from '../kindling/schema.js' */
 /** @typedef {import('./wallet.js').Wallet} Wallet */
+/** @typedef {import('../kindling/books.js').Movement} Movement */
 /** @typedef {[string, string | false | undefined]} Row */
 
 export const ROLE_WORDS = [t('roleNone'), t('roleMember'), t('roleValidator'), t('roleAdmin'), t('roleBoth')];
@@ -82,6 +92,45 @@ function requestDeed(wallet, account, {ask, answer}) {
 }
 
 /**
+ * The account of another ledger, as in `Ben@rowing`.
+ * @type {(wallet: Wallet, pledge: string | undefined, foreign: {address: Uint8Array, name: string}) => string}
+ */
+function foreignLabel({stored}, pledge, {address, name}) {
+  const partner = stored.partners?.find(each => each.id === pledge);
+  const text = partner ? addressText(partner.addressPrefix, address) : hex(address);
+  const known = shownName(name) || (text === partner?.treasury ? t('treasury') : t('unnamed', {tail: text.slice(-4)}));
+  return partner ? `${known}@${partner.name}` : `${known} (${t('otherClub')})`;
+}
+
+/**
+ * An act of a tab or of a partnership.
+ * @type {(wallet: Wallet, act: Fields<'PledgeAct'>, own: Movement[]) => {title: string, note?: string}}
+ */
+function pledgeDeed(wallet, act, own) {
+  const tab = act.openTab ?? act.notice ?? act.settle?.tab;
+  if (tab) {
+    const isPayee = hex(tab.payee) === hex(addressOf(wallet.account));
+    const [payer, payee] = [addressOf(tab.payer), tab.payee].map(address => wallet.label(address));
+    const title = isPayee ? t('tabOfName', {name: payer}) : t('tabAtName', {name: payee});
+    const terms = {amount: wallet.amount(tab.amount), time: when(tab.untilMillis)};
+    if (!act.settle) return {title, note: t(act.openTab ? 'tabOpened' : 'restAsked', terms)};
+    const {paid, total, closes} = act.settle;
+    const settled = total > paid && t('purchasesSettled', {amount: wallet.amount(total - paid)});
+    return {title, note: [settled, closes && t('closedWithRest')].filter(Boolean).join(' · ')};
+  }
+  const names = own.flatMap(({pledge, foreign}) => (foreign ? foreignLabel(wallet, pledge, foreign) : []));
+  if (names.length) {
+    const name = [...new Set(names)].join(', ');
+    const note = own.flatMap(each => each.purpose.reference || []).join(', ');
+    if (act.exit) return {title: t('fromName', {name}), note: t('balanceClaimed')};
+    return {title: t(act.send ? 'toName' : act.giveBack ? 'cameBackFrom' : 'fromName', {name}), note};
+  }
+  const partner = wallet.stored.partners?.find(each => each.id === hex(act.pledge ?? []));
+  const note = act.open ? 'partnershipOpened' : act.end ? 'partnershipEnded' : act.release && 'reserveBack';
+  return {title: `${t('otherClub')}: ${act.open?.name ?? partner?.name ?? '…'}`, note: t(note ?? 'partnerNews')};
+}
+
+/**
  * One line of a history.
  * @type {(wallet: Wallet, body: Fields<'Body'>) => {title: string, units?: number, note?: string}}
  */
@@ -100,6 +149,8 @@ export function deed(wallet, body) {
   const units = sum(received) - sum(sent);
   const note = moved.length ? purposeText(moved[0].purpose) : undefined;
   if (body.inherit) return {title: t(units ? 'carriedOver' : 'otherEntry'), units: units || undefined};
+  const act = body.pledging?.act;
+  if (act) return {...pledgeDeed(wallet, act, [...sent, ...received]), units: units || undefined};
   if (sent.length) {
     const name = recipients(sent.filter(each => !isOwn(each.to)));
     return {title: name ? t('toName', {name}) : t('toYourself'), units, note};
@@ -147,22 +198,38 @@ export function deed(wallet, body) {
  * @param {(address: Uint8Array) => string} words.address
  * @param {(units: number) => string} words.amount
  * @param {(key: Uint8Array) => string} [words.key]
+ * @param {(pledge: string | undefined, account: {address: Uint8Array, name: string}) => string} [words.foreign]
  * @returns {{rows: Row[], isKnown: boolean}}
  */
-export function details(body, {address, amount, key = hex}) {
+export function details(body, words) {
+  const {address, amount, key = hex, foreign = (_, each) => `${shownName(each.name)} (${hex(each.address)})`} = words;
   const keys = body.setKeys;
   const days = keys && keys.recoveryMillis / 86_400_000;
   const moved = body.inherit ? [] : movements(body);
   const waived = payloads.ACTIONS[body.answer?.action ?? 0] === 'withdraw' ? body.answer?.request : undefined;
   const purpose = moved[0]?.purpose ?? waived?.purpose;
-  const isKnown = Boolean(purpose ?? body.notarisation ?? keys);
-  /** @type {(each: Fields<'Payment'>) => Row} */
-  const payment = each => [t('paysTo', {amount: amount(each.amount)}), address(each.to)];
+  const act = body.pledging?.act;
+  const tab = act?.openTab ?? act?.notice ?? act?.settle?.tab;
+  // The terms of a partnership need a comparison of fingerprints.
+  const isKnown = Boolean(purpose ?? body.notarisation ?? keys ?? tab) && !act?.open;
+  const isDeposit = Boolean(act?.openTab ?? act?.send ?? act?.open);
+  /** The address of a pledge means nothing to a member. @param {Movement} each */
+  const pledge = each => {
+    if (tab) return t('tabAtName', {name: address(tab.payee)});
+    return each.foreign ? foreign(each.pledge, each.foreign) : t('otherClub');
+  };
+  /** @type {(each: Movement) => Row} */
+  const payment = each => [t('paysTo', {amount: amount(each.amount)}), isDeposit ? pledge(each) : address(each.to)];
+  const sources = act && !isDeposit ? [...new Set(moved.map(pledge))].join(', ') : '';
   return {
     isKnown,
     rows: [
-      [t('account'), address(moved[0]?.from ?? addressOf(body.sender))],
+      [t('account'), sources || address(moved[0]?.from ?? addressOf(body.sender))],
       ...moved.map(payment),
+      [t('until'), act?.openTab && when(act.openTab.untilMillis)],
+      [t('signsCodes'), act?.openTab && key(act.openTab.signer)],
+      [t('askForRest'), act?.notice && t('tabAtName', {name: address(act.notice.payee)})],
+      [t('closeTab'), tab && Boolean(act?.settle?.closes) && t('tabOfName', {name: address(addressOf(tab.payer))})],
       [t('withdrawRequest'), waived && `${address(addressOf(waived.payer))}: ${amount(waived.amount)}`],
       ...(purpose ? purposeRows(purpose) : []),
       [t('notarisesHash'), body.notarisation && hex(body.notarisation)],
@@ -189,6 +256,13 @@ export const wordsOf = wallet => ({
   key(key) {
     const address = addressOf(key);
     return wallet.isKnownByName(wallet.client.addressText(address)) ? wallet.label(address) : hex(key);
+  },
+  /** @type {(pledge: string | undefined, account: {address: Uint8Array, name: string}) => string} */
+  foreign(pledge, account) {
+    // The sender chooses the name, so a signer also needs the address.
+    const prefix = wallet.stored.partners?.find(each => each.id === pledge)?.addressPrefix;
+    const address = prefix ? addressText(prefix, account.address) : hex(account.address);
+    return `${foreignLabel(wallet, pledge, account)} (${address})`;
   },
   /** @param {number} units */
   amount: units => wallet.amount(units)

@@ -16,6 +16,7 @@ import {button, confirmation, fill, h, open, p, part} from './dom.js';
 import {fileLinks, uploadsPart} from './files.js';
 import {isBehindGap} from './handover.js';
 import {t, when} from './language.js';
+import {chequesModule, partnersModule, tillModule} from './modules.js';
 import {moreScreen} from './more.js';
 import {payScreen} from './pay.js';
 import {receiveScreen} from './receive.js';
@@ -84,12 +85,19 @@ function outboxLine(wallet, entry) {
   );
 }
 
+/** @type {(wallet: Wallet, line: Pick<import('./wallet.js').Line, 'from' | 'pledge'>) => string} */
+function reportedTitle(wallet, {from, pledge}) {
+  const partner = wallet.stored.partners?.find(each => each.id === pledge?.id);
+  if (partner) return t('fromName', {name: `${pledge?.moves[0]?.foreignName ?? ''}@${partner.name}`});
+  return from ? t('fromName', {name: wallet.label(wallet.client.parseAddress(from))}) : t('carriedOver');
+}
+
 /** @type {(wallet: Wallet, line: import('./wallet.js').Line) => HTMLElement} */
-const reportedLine = (wallet, {from, received, reference, time}) =>
+const reportedLine = (wallet, {received, reference, time, ...rest}) =>
   h(
     'li',
     {},
-    h('strong', {}, from ? t('fromName', {name: wallet.label(wallet.client.parseAddress(from))}) : t('carriedOver')),
+    h('strong', {}, reportedTitle(wallet, rest)),
     h('strong', {}, `+${wallet.amount(received)}`),
     reference && p(reference),
     p(`${t('reported')} · ${when(Date.parse(time))}`, 'quiet')
@@ -123,6 +131,33 @@ function waitingLines(wallet) {
   ];
 }
 
+/** The way to the tabs, the till, and a ledger that needs attention. @type {(wallet: Wallet) => Child[]} */
+function pledgeLines(wallet) {
+  const {tabs, tillAccount, unsettled, silent} = wallet.pledges;
+  const {hasStopped, proven} = wallet.stored;
+  const toTabs = async () => {
+    const {tabScreen, tabsScreen} = await chequesModule();
+    open(tabs.length === 1 ? tabScreen(wallet, tabs[0].id) : tabsScreen(wallet));
+  };
+  const toTill = async () => open((await tillModule()).tillScreen(wallet));
+  const toClubs = async () => open((await partnersModule()).partnersScreen(wallet));
+  const toClaim = async () => open(await (await partnersModule()).claimScreen(wallet));
+  /** @type {(text: string, action: HTMLElement) => HTMLElement} */
+  const notice = (text, action) => h('section', {class: 'card stack'}, p(text), action);
+  const isOver = tabs.length > 0 && tabs.every(tab => tab.untilMillis <= Date.now());
+  return [
+    tabs.length > 0 && button(t(isOver ? 'tabs' : 'payFromTab'), toTabs),
+    tillAccount && button(t('till'), toTill),
+    unsettled > 0 && p(t('unsettled', {amount: wallet.amount(unsettled)}), 'quiet'),
+    hasStopped && proven?.units !== 0 && notice(t('childStopped'), button(t('claim'), toClaim, 'main')),
+    ...silent.map(({network}) => notice(`${network}: ${t('childSilent')}`, button(t('otherClubs'), toClubs)))
+  ];
+}
+
+/** What has become of a payment to another ledger. @param {string | undefined} state */
+const arrival = state =>
+  state === 'arrived' ? p(t('arrived'), 'good') : state === 'returned' ? p(t('cameBack'), 'bad') : p(t('onItsWay'));
+
 /** @type {(wallet: Wallet) => {text: string, style: string}} */
 function status({failure, isFresh, stored: {proven, needsLink}, client}) {
   if (failure) {
@@ -144,6 +179,7 @@ export function homeScreen(wallet, onSwitch) {
   const owner = p('', 'quiet');
   const balance = p('', 'amount');
   const credit = p('', 'quiet');
+  const inTabs = p('', 'quiet');
   const state = h('p', {role: 'status'});
   const actions = h(
     'div',
@@ -154,6 +190,8 @@ export function homeScreen(wallet, onSwitch) {
   );
   const warning = h('div', {class: 'stack'});
   const showWarning = part(warning, () => [...objections(wallet), ...waitingLines(wallet)]);
+  const pledges = h('div', {class: 'stack'});
+  const showPledges = part(pledges, () => pledgeLines(wallet));
   const total = h('div', {});
   const showTotal = part(total, () => [wallet.treasury && !wallet.isTreasury(wallet.account) && totalsLines(wallet)]);
   const toTreasury = button(t('treasury'), () => open(treasuryScreen(wallet)));
@@ -165,11 +203,15 @@ export function homeScreen(wallet, onSwitch) {
   const finalText = wallet.client.charter.rules.voting ? t('final') : t('recorded');
   let shown = '';
   const onChange = () => {
-    const {proven, outbox, members, books} = wallet.stored;
+    const {proven, outbox, members, books, hasStopped, partners = [], arrivals} = wallet.stored;
     const {text, style} = status(wallet);
     const {heading, amount, note} = ownBalance(wallet);
     fill(owner, heading);
     fill(credit, note);
+    const {tabs, tillAccount, unsettled, silent} = wallet.pledges;
+    fill(inTabs, tabs.length > 0 && t('inTabs', {amount: wallet.amount(wallet.pledges.inTabs)}));
+    const ends = tabs.map(tab => [tab.id, tab.untilMillis <= Date.now()]);
+    showPledges([ends, tillAccount, unsettled, hasStopped, proven?.units === 0, silent.map(each => each.id)]);
     if (state.textContent !== text) fill(state, text);
     fill(balance, amount);
     balance.classList.toggle('bad', (proven?.units ?? 0) < 0);
@@ -181,7 +223,7 @@ export function homeScreen(wallet, onSwitch) {
     uploads.onChange();
     const records = wallet.uploads.all.flatMap(upload => (upload.stage === 'record' ? [upload.ticket] : []));
     club.hidden = !wallet.treasury || !(wallet.signsForTreasury || wallet.isAdmin);
-    if (!club.hidden) showTotal([books?.treasury]);
+    if (!club.hidden) showTotal([books?.treasury, partners.map(each => [each.owed, each.state])]);
     club.className = club.hidden || total.hidden ? 'stack' : 'card stack club';
     const {history} = wallet;
     // Drawn anew only after a change, so that a keyboard or a screen reader keeps its place.
@@ -189,7 +231,7 @@ export function homeScreen(wallet, onSwitch) {
       outbox.map(entry => [entry.ticket, progress(wallet, entry), entry.id, entry.isHidden, entry.isCopied]),
       history.map(each => each.id),
       names,
-      [books?.treasury?.key, wallet.reported, attached, records],
+      [books?.treasury?.key, wallet.reported, attached, records, arrivals, partners.map(each => each.id)],
       !wallet.failure
     ]);
     older.hidden = !wallet.older;
@@ -204,7 +246,8 @@ export function homeScreen(wallet, onSwitch) {
         'plain'
       );
       const links = fileLinks(wallet, subjectsOf({...each, body}, wallet.account).shown);
-      return {millis: each.timeMillis, element: line(wallet, body, receipt, ...links)};
+      const way = body.pledging?.act.send && arrival(arrivals?.[each.id]);
+      return {millis: each.timeMillis, element: line(wallet, body, way, receipt, ...links)};
     });
     const reported = wallet.reported
       .filter(each => !history.some(({id}) => id === each.id))
@@ -225,8 +268,9 @@ export function homeScreen(wallet, onSwitch) {
     onChange,
     content: [
       // The status changes its height by itself; above the buttons it would move them away from under a finger.
-      h('section', {class: 'card stack'}, h('div', {}, owner, balance, credit), actions, state),
+      h('section', {class: 'card stack'}, h('div', {}, owner, balance, inTabs, credit), actions, state),
       warning,
+      pledges,
       club,
       h('h2', {}, t('history')),
       uploads.element,

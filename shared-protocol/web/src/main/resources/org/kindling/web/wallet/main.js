@@ -6,6 +6,7 @@ import {isCode} from './handover.js';
 import {homeScreen} from './home.js';
 import {language, t} from './language.js';
 import {migrate} from './migration.js';
+import {chequesModule, tillModule} from './modules.js';
 import {setHome} from './navigation.js';
 import {lastingOrigin, originFirst} from './origin.js';
 import {payScreen} from './pay.js';
@@ -125,6 +126,8 @@ async function route() {
     await storage.load();
     if (/^#(join|pay)=/.test(hash)) await follow(href);
     else start();
+    if (hash.startsWith('#till=')) open((await tillModule()).tillScreen(wallet, href));
+    if (hash.startsWith('#tab=') && wallet) open((await chequesModule()).resumeScreen(wallet, href));
   } catch (error) {
     const notice = sentence(error);
     restart({

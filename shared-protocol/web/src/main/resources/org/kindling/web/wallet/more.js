@@ -1,19 +1,25 @@
 // Everything besides paying and receiving.
 import {decode, fromBase64, linkOf, linkText} from '../kindling/index.js';
-import {cosignScreen} from './cosign.js';
 import {checkScreen, notariseScreen} from './documents.js';
 import {VERBATIM, button, facts, field, form, h, open, p} from './dom.js';
+import {checkbox} from './fields.js';
 import {documentsScreen} from './files.js';
 import {t} from './language.js';
+import {
+  chequesModule,
+  cosignModule,
+  partnersModule,
+  statementModule,
+  tillModule,
+  treasurerModule
+} from './modules.js';
 import {accountScreen, recoveryScreen} from './recovery.js';
 import {demand} from './refusals.js';
 import {requestsScreen} from './requests.js';
 import {adoptScreen} from './settings.js';
 import {page, shared} from './sharing.js';
 import {codeButton, wordList} from './start.js';
-import {statementScreen} from './statement.js';
 import * as storage from './storage.js';
-import {treasurerScreen} from './treasurer.js';
 import {totals} from './treasury.js';
 import {dropUnneeded} from './uploads.js';
 
@@ -42,7 +48,9 @@ export function moreScreen(wallet, onSwitch) {
   const hasMembers = hasBooks && Boolean(wallet.client.charter.rules.membership);
   /** @param {boolean} areOrders */
   const showRequests = async areOrders => open(await requestsScreen(wallet, wallet.account, areOrders));
-  const treasurer = button(t('treasurer'), async () => open(await treasurerScreen(wallet)), 'main');
+  const showMembers = async () => open(await (await treasurerModule()).treasurerScreen(wallet));
+  const showStatement = async () => open(await (await statementModule()).statementScreen(wallet, false));
+  const treasurer = button(t('treasurer'), showMembers, 'main');
   return {
     title: t('more'),
     // The role may be proven a moment after the join.
@@ -55,13 +63,18 @@ export function moreScreen(wallet, onSwitch) {
         button(t('adopt'), async () => open(await adoptScreen(wallet))),
       hasMembers && button(t('requestsAndBills'), () => showRequests(false)),
       hasMembers && button(t('orders'), () => showRequests(true)),
-      hasBooks && button(t('statement'), async () => open(await statementScreen(wallet, false))),
+      wallet.pledges.arePossible && button(t('tabs'), async () => open((await chequesModule()).tabsScreen(wallet))),
+      wallet.pledges.arePossible && button(t('till'), async () => open((await tillModule()).tillScreen(wallet))),
+      wallet.pledges.partners.length > 0 &&
+        button(t('otherClubs'), async () => open((await partnersModule()).partnersScreen(wallet))),
+      hasBooks && button(t('statement'), showStatement),
       button(t('documents'), () => open(documentsScreen(wallet))),
       button(t('notariseFile'), () => open(notariseScreen(wallet))),
       button(t('checkProof'), () => open(checkScreen(wallet.fingerprint))),
-      button(t('cosign'), () => open(cosignScreen(wallet))),
+      button(t('cosign'), async () => open((await cosignModule()).cosignScreen(wallet))),
       wallet.treasury && p(`${totals(wallet).heading} ${totals(wallet).amount}.`, 'quiet'),
       h('h2', {}, t('thisWallet')),
+      unsettledNote(wallet),
       button(t('showWords'), () => open(words)),
       button(t('move'), () => open(moveScreen(wallet, use))),
       wallet.has('key-changes') &&
@@ -70,10 +83,14 @@ export function moreScreen(wallet, onSwitch) {
       wallet.has('key-changes') && button(t('otherAccount'), () => open(accountScreen(wallet, onSwitch))),
       button(t('thisNetwork'), () => open(networkScreen(wallet))),
       ...others,
-      button(t('forget'), () => open(forgetScreen(wallet, onSwitch)))
+      button(t('forget'), async () => open(await forgetScreen(wallet, onSwitch)))
     ]
   };
 }
+
+/** A till settles only on this device, and only while its wallet is shown. @param {Wallet} wallet */
+const unsettledNote = wallet =>
+  wallet.pledges.unsettled > 0 && p(t('settleFirst', {amount: wallet.amount(wallet.pledges.unsettled)}), 'bad');
 
 /** @type {(wallet: Wallet, onTaken: (fingerprint: string) => void) => Screen} */
 function moveScreen(wallet, onTaken) {
@@ -81,7 +98,10 @@ function moveScreen(wallet, onTaken) {
     const code = shared(await wallet.handOver(), t('moveCode'), {isSecret: true});
     open({title: t('move'), content: [p(t('moveSecret'), 'bad'), code]});
   };
-  return {title: t('move'), content: [p(t('moveHow')), button(t('showCode'), show, 'main'), codeButton(onTaken)]};
+  return {
+    title: t('move'),
+    content: [p(t('moveHow')), unsettledNote(wallet), button(t('showCode'), show, 'main'), codeButton(onTaken)]
+  };
 }
 
 /** @type {(wallet: Wallet) => Screen} */
@@ -99,8 +119,12 @@ const networkScreen = ({client, fingerprint, validators}) => ({
   ]
 });
 
-/** @type {(wallet: Wallet, onSwitch: () => void) => Screen} */
-function forgetScreen(wallet, onSwitch) {
+/** @type {(wallet: Wallet, onSwitch: () => void) => Promise<Screen>} */
+async function forgetScreen(wallet, onSwitch) {
+  await wallet.pledges.read();
+  const note = unsettledNote(wallet);
+  const anyway = checkbox(t('forgetAnyway'), false);
+  anyway.box.required = true;
   const last = h('input', {...VERBATIM, required: ''});
   const forget = async () => {
     demand(wallet.stored.words.endsWith(` ${last.value.trim().toLowerCase()}`), t('notLastWord'));
@@ -111,6 +135,10 @@ function forgetScreen(wallet, onSwitch) {
   };
   return {
     title: t('forget'),
-    content: [p(t('forgetWarning')), form(t('remove'), forget, field(t('lastWord'), last))]
+    content: [
+      p(t('forgetWarning')),
+      note,
+      form(t('remove'), forget, note && anyway.element, field(t('lastWord'), last))
+    ]
   };
 }

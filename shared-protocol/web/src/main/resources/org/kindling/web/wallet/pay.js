@@ -20,9 +20,10 @@ import {purposeRows} from './deeds.js';
 import {VERBATIM, button, confirmation, facts, field, fill, form, h, open, p} from './dom.js';
 import {actingFor, creditNote, reviewScreen} from './fields.js';
 import {t, typedAmount} from './language.js';
+import {partnersModule} from './modules.js';
 import {goHome} from './navigation.js';
 import {filePart, fileRow} from './picker.js';
-import {demand} from './refusals.js';
+import {demand, hasCode} from './refusals.js';
 import {repetition, requestsOf} from './repeats.js';
 import {waitingButton} from './requests.js';
 import {scanner, shared} from './sharing.js';
@@ -85,22 +86,32 @@ export function payScreen(wallet, request) {
   };
   // Without a connection the stored names serve.
   const loaded = wallet.loadMembers().catch(() => undefined);
-  const review = async () => {
-    if (to.value.includes('#pay=')) take(to.value);
-    await loaded;
-    const address = recipient(
-      wallet.client,
-      wallet.stored.members,
-      to.value === requested.shown ? requested.address : to.value.trim()
-    );
+  const readOrder = () => {
     const units = wallet.parseAmount(amount.value);
     demand(units > 0, t('amountZero'));
     demand(units <= wallet.available, t('haveOnly', {amount: wallet.amount(wallet.available)}));
-    const text = wallet.has('references') ? checkedReference(reference.value) : '';
-    const order = {to: wallet.client.parseAddress(address), amount: units, reference: text, isRequested};
+    return {amount: units, reference: wallet.has('references') ? checkedReference(reference.value) : ''};
+  };
+  const clubs = (wallet.stored.partners ?? []).filter(partner => partner.state === 'open');
+  const examples = clubs.map(partner => `${t('name')}@${partner.name}`).join(', ');
+  const review = async () => {
+    if (to.value.includes('#pay=')) take(to.value);
+    await loaded;
+    const payee = to.value === requested.shown ? requested.address : to.value.trim();
+    let address;
+    try {
+      address = recipient(wallet.client, wallet.stored.members, payee);
+    } catch (error) {
+      if (!wallet.stored.partners?.length || !hasCode(error, 'unknown-member', 'bad-address')) throw error;
+      const order = {...readOrder(), file: await attachment.read()};
+      const foreign = await (await partnersModule()).foreignScreen(wallet, payee, order);
+      if (!foreign) throw error;
+      return open(foreign);
+    }
+    const order = {...readOrder(), to: wallet.client.parseAddress(address), isRequested};
     const isShared = wallet.signersNeeded(wallet.account) > 1;
     const requests = isShared ? await requestsOf(wallet, wallet.account) : [];
-    open(confirmScreen(wallet, order, requests, await attachment.read()));
+    return open(confirmScreen(wallet, order, requests, await attachment.read()));
   };
   to.addEventListener('input', () => {
     if (to.value.includes(`network=${wallet.fingerprint.slice(0, 8)}`) && to.value.includes('#pay=')) take(to.value);
@@ -119,6 +130,7 @@ export function payScreen(wallet, request) {
         field(t(wallet.client.charter.rules.membership ? 'payTo' : 'payToAddress'), to),
         suggestions,
         more,
+        examples && p(t('foreignHow', {examples}), 'quiet'),
         field(unit.symbol ? t('amountIn', {unit: unit.symbol}) : t('amount'), amount),
         wallet.has('references') &&
           field(t(wallet.stored.books?.privateDebts ? 'optionalReference' : 'publicReference'), reference),
@@ -189,7 +201,7 @@ export function payBackButton(wallet, id, body) {
   const {account} = wallet;
   const own = hex(addressOf(account));
   const received = movements(body).filter(({from, to}) => hex(to) === own && hex(from) !== own);
-  if (!received.length || body.inherit || !wallet.has('books')) return false;
+  if (!received.length || body.inherit || body.pledging || !wallet.has('books')) return false;
   const mistake = {...received[0], amount: received.reduce((sum, {amount}) => sum + amount, 0)};
   const moved = wallet.history.flatMap(line => movements(decode('Body', fromBase64(line.body))));
   if (moved.some(({from, corrects = []}) => hex(from) === own && hex(corrects) === id)) return p(t('paidBack'), 'good');

@@ -113,7 +113,7 @@ export function repetition({history, stored}, account, {to, amount, reference, i
       each =>
         hex(each.from) === hex(addressOf(account)) &&
         each.purpose.reference === reference &&
-        hex(each.to) === hex(to) &&
+        hex(each.foreign?.address ?? each.to) === hex(to) &&
         each.amount === amount
     );
   const known = new Map([...(stored.requests ?? []), ...requests].map(request => [request.id, request]));

@@ -12,17 +12,18 @@ const platform = /** @type {any} */ (globalThis);
 export const page = () => location.origin + location.pathname;
 
 /** @type {(text: string, label: string) => HTMLCanvasElement} */
-function qr(text, label) {
+export function qr(text, label) {
   const canvas = h('canvas', {role: 'img', 'aria-label': t('qrCode', {label})});
   platform.QrCreator.render({text, ecLevel: 'L', radius: 0, fill: '#000', background: '#fff', size: 900}, canvas);
   return canvas;
 }
 
 /**
- * A text as a QR code, and to copy or, unless it is secret, to send.
- * @type {(text: string, label: string, options?: {isSecret?: boolean, isProse?: boolean}) => HTMLElement}
+ * A text as a QR code, and to copy or, unless it is secret, to send. A bare one has only the text and the buttons.
+ * @type {(text: string, label: string, options?: {isSecret?: boolean, isProse?: boolean, isBare?: boolean}) =>
+ *     HTMLElement}
  */
-export function shared(text, label, {isSecret, isProse} = {}) {
+export function shared(text, label, {isSecret, isProse, isBare} = {}) {
   const box = h('textarea', {readonly: '', rows: '3', class: 'code', 'aria-label': label}, text);
   const asText = folded(t('asText'), box);
   const copy = button(t('copy'), async () => {
@@ -38,6 +39,7 @@ export function shared(text, label, {isSecret, isProse} = {}) {
   });
   const send =
     !isSecret && 'share' in navigator && button(t('share'), () => navigator.share({text}).catch(() => undefined));
+  if (isBare) return h('div', {class: 'stack'}, box, h('div', {class: 'row'}, copy, send));
   return h(
     'div',
     {class: 'stack'},

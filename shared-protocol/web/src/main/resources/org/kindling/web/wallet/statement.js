@@ -86,8 +86,12 @@ async function yearScreen(wallet, isClub, year) {
   const statement = await patiently(wallet, peer => peer.json(`/v1/statement?${query}`));
   const {scope, since, until, asOf, opening, closing, rows, sums, months, members = []} = statement;
   const club = wallet.client.charter.rules.name;
-  /** By the proven name. @param {Party | undefined} party */
-  const who = party => (party ? wallet.label(wallet.client.parseAddress(party.address)) : club);
+  /** A member by the proven name; only the peer names a tab or another ledger. @param {Party | undefined} party */
+  const who = party => {
+    if (!party) return club;
+    const pledge = wallet.stored.proven?.pledges && !wallet.memberAt(party.address) && party.name;
+    return pledge || wallet.label(wallet.client.parseAddress(party.address));
+  };
   /** @param {number} units */
   const number = units => wallet.amount(units).replace(wallet.client.unit.symbol, '').trim();
   /** A payment between members does not change what the club owes. @param {Sum} sum */

@@ -13,6 +13,8 @@ import {transact} from './database.js';
  * @property {boolean} [isRecovering] whether that can still be stopped
  * @property {number} [noticeDue] from when on other administrators can remove this one, at the earliest
  * @property {number} version of the rules
+ * @property {number} [pledges] how many tabs and partnerships the ledger has ever had
+ * @property {boolean} [isChild] whether the ledger is one
  */
 
 /**
@@ -28,6 +30,10 @@ import {transact} from './database.js';
  * @property {Status} [proven]
  * @property {import('./books.js').KeptBooks} [books] from version 3 of the rules on
  * @property {import('../kindling/requests.js').ProvenRequest[]} [requests] what its accounts may still have to pay
+ * @property {boolean} [hasTabs] whether the account has been the payer of one; cheques have a database of their own
+ * @property {import('../kindling/partners.js').Partner[]} [partners]
+ * @property {Record<string, string>} [arrivals] the state of each payment to a partner, by the word of a peer
+ * @property {boolean} [hasStopped] whether the ledger is a child that has ended or lost its validators
  * @property {boolean} [needsLink] whether the trusted validators no longer lead to the present ones
  * @property {import('./handover.js').Entry[]} outbox
  * @property {import('./uploads.js').Upload[]} [uploads] files that no peer has whole yet

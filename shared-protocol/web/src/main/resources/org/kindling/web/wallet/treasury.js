@@ -7,6 +7,7 @@ import {KIND_WORDS, purposeRows} from './deeds.js';
 import {button, fill, folded, form, h, open, p} from './dom.js';
 import {actingFor, amountPart, memberPart, nameOf, purposePart, reviewScreen} from './fields.js';
 import {t, typedAmount} from './language.js';
+import {partnersModule, statementModule, treasurerModule} from './modules.js';
 import {sendOrPassOn} from './pay.js';
 import {filePart, fileRow} from './picker.js';
 import {demand} from './refusals.js';
@@ -14,9 +15,7 @@ import {repetition, requestsOf} from './repeats.js';
 import {isAlive, requestLine, requestsScreen, waitingButton} from './requests.js';
 import {limitScreen, privacyScreen} from './settings.js';
 import {message, page} from './sharing.js';
-import {statementScreen} from './statement.js';
 import {handOverScreen, signersScreen} from './succession.js';
-import {treasurerScreen} from './treasurer.js';
 
 /** @typedef {import('./wallet.js').Wallet} Wallet */
 /** @typedef {import('./dom.js').Screen} Screen */
@@ -38,7 +37,12 @@ export function totals(wallet) {
 /** @param {Wallet} wallet */
 export function totalsLines(wallet) {
   const {heading, amount, note} = totals(wallet);
-  return h('div', {}, p(heading, 'quiet'), p(amount, 'total'), note && p(note, 'quiet'));
+  const others = wallet.pledges.partners
+    .filter(({owed, relation}) => owed && relation !== 'parent')
+    .map(({owed, network: name}) =>
+      p(t(owed > 0 ? 'owedToClub' : 'owedByClub', {name, amount: wallet.amount(Math.abs(owed))}))
+    );
+  return h('div', {}, p(heading, 'quiet'), p(amount, 'total'), note && p(note, 'quiet'), ...others);
 }
 
 /** For its signers, and for administrators. @type {(wallet: Wallet) => Screen} */
@@ -68,8 +72,10 @@ export function treasuryScreen(wallet) {
             to(t('kindDues'), () => duesScreen(wallet))
           )
         : p(t('onlySigners'), 'quiet'),
-      to(t('members'), () => treasurerScreen(wallet)),
-      to(t('clubStatement'), () => statementScreen(wallet, true)),
+      to(t('members'), async () => (await treasurerModule()).treasurerScreen(wallet)),
+      to(t('clubStatement'), async () => (await statementModule()).statementScreen(wallet, true)),
+      wallet.pledges.partners.length > 0 &&
+        to(t('otherClubs'), async () => (await partnersModule()).partnersScreen(wallet)),
       signs && to(t('requests'), () => requestsScreen(wallet, treasury, false)),
       signs && to(t('kindCorrection'), () => bookingScreen(wallet, 'correction')),
       h('h2', {}, t('settings')),

@@ -33,6 +33,7 @@ import {codeOf, isLive, keptPinned, pinned} from './handover.js';
 import {readAmount, shownAmount, t, typedAmount} from './language.js';
 import {migrate} from './migration.js';
 import {originFirst} from './origin.js';
+import {Pledges} from './pledges.js';
 import {Refusal, demand, hasCode} from './refusals.js';
 import * as storage from './storage.js';
 import {whileChosen} from './tabs.js';
@@ -40,7 +41,10 @@ import {Uploads} from './uploads.js';
 
 /** @import {Fields} from '../kindling/schema.js' */
 /** @typedef {import('../kindling/proofs.js').ProvenTransaction} ProvenTransaction */
-/** @typedef {{id: string, time: string, received: number, from?: string, reference?: string}} Line of a history */
+/**
+ * @typedef {{id: string, time: string, received: number, from?: string, reference?: string,
+ *     pledge?: {id: string, moves: {foreignName?: string}[]}}} Line of a history
+ */
 
 const PAGE_LINES = 20;
 const HISTORY_KEPT = 200;
@@ -90,6 +94,7 @@ export class Wallet {
     this.outbox = this.#outboxWith(() => ({}));
     this.attachments = new Attachments(this);
     this.uploads = new Uploads(this, this.#stop.signal, onChange);
+    this.pledges = new Pledges(this, () => this.#stop.signal.aborted || onChange());
   }
 
   /** @param {(stored: storage.Stored) => Partial<storage.Stored> | undefined} along without it, nothing changes */
@@ -317,6 +322,8 @@ export class Wallet {
   async run() {
     const {signal} = this.#stop;
     if (this.client.charter.rules.voting) whileChosen(this.fingerprint, chosen => this.#listen(chosen), signal);
+    // A failure shows when a tab or the till is opened.
+    this.pledges.read().catch(() => undefined);
     while (!signal.aborted) {
       this.#isDue = false;
       try {
@@ -331,8 +338,9 @@ export class Wallet {
       if (signal.aborted) return;
       // Not awaited: no payment waits for a file.
       this.uploads.advance();
+      this.pledges.refresh();
       if (!this.failure) this.#loadAttachments();
-      const isBusy = this.stored.outbox.some(isOpen);
+      const isBusy = this.stored.outbox.some(isOpen) || this.pledges.awaitsArrival;
       const millis = this.failure ? RETRY_MILLIS : isBusy ? BUSY_MILLIS : QUIET_MILLIS;
       if (!this.#isDue) {
         await new Promise(resolve => {
@@ -412,7 +420,8 @@ export class Wallet {
 
   async #prove() {
     const role = this.isOwn(this.key.publicKey) ? [] : [entries.role(this.key.publicKey)];
-    const proven = await this.client.prove([...standingEntries(this.account), ...role]);
+    const pledges = [entries.pledges(), entries.child()];
+    const proven = await this.client.prove([...standingEntries(this.account), ...role, ...pledges]);
     const state = stateOf(proven);
     const member = state.member(this.key.publicKey);
     const {keyChanges, ...standing} = standingIn(proven, this.account, this.isTreasury(this.account));
@@ -422,7 +431,9 @@ export class Wallet {
       role: member.role,
       hasSigners: keyChanges > 0,
       noticeDue: member.role === ROLES.admin ? await this.#noticeDue() : 0,
-      version: proven.header.version
+      version: proven.header.version,
+      pledges: state.pledges(),
+      isChild: state.child() > 0
     };
     await this.store(stored => {
       // Another tab may have proven a later state.

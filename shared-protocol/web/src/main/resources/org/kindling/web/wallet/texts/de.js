@@ -646,5 +646,168 @@ export default {
     'Guthaben.',
   noAccess: 'Diese Wallet unterschreibt nicht mehr für das Konto.',
   signerRemoved: 'Ein ehemaliges Mitglied kann für dieses Konto nicht unterschreiben. Frage einen Admin.',
-  keptPrivate: 'In diesem Verein sehen das nur der Kassenwart und die Admins.'
+  keptPrivate: 'In diesem Verein sehen das nur der Kassenwart und die Admins.',
+
+  // Tabs
+  tabs: 'Deckel',
+  tabsHow:
+    'Ein Deckel legt Geld für eine Stelle zurück, etwa die Theke. Dort zahlst du dann mit einem Code, auch ohne ' +
+    'Verbindung.',
+  newTab: 'Neuer Deckel',
+  tabAt: 'Zum Zahlen bei',
+  tabLastDay: 'Letzter Tag',
+  until: 'Bis',
+  untilTime: 'Bis {time}',
+  endedOn: 'Abgelaufen am {time}',
+  tabBinds:
+    'Das geht jetzt von deinem Guthaben ab. Den Rest bekommst du, wenn die Ladenkasse den Deckel schließt, oder ' +
+    'eine Woche nachdem du ihn anforderst. Das geht nach dem letzten Tag.',
+  keepPageOpen:
+    'Dieser Browser behält die Seite nicht. Öffne sie, solange du eine Verbindung hast, und lass sie offen.',
+  openTheTab: 'Deckel eröffnen',
+  inTabs: 'Dazu {amount} auf Deckeln',
+  payFromTab: 'Vom Deckel zahlen',
+  tabAtName: 'Deckel bei {name}',
+  tabOfName: 'Deckel von {name}',
+  leftInTab: 'Noch übrig',
+  price: 'Preis',
+  tabHasOnly: 'Auf diesem Deckel sind nur noch {amount}.',
+  codeFor: 'Code über {amount}',
+  tillAccepted: 'Er wurde angenommen',
+  takeBack: 'Nicht angenommen: zurücknehmen',
+  cannotTakeBack: 'Dieser Code lässt sich nicht zurücknehmen: Die Ladenkasse hat ihn, oder es gibt einen neueren.',
+  lastCode: 'Letzten Code noch einmal zeigen ({amount})',
+  tillRefuses: 'Wenn er abgelehnt wird',
+  scanTill: 'Code der Ladenkasse scannen',
+  scanTillHow:
+    'Die Ladenkasse zeigt einen Code, wenn sie Käufe kennt, die dieses Gerät nicht kennt, etwa bei einem neuen Handy.',
+  code: 'Code',
+  resumed: '✓ Der Deckel ist auf dem neuesten Stand. Wurde dein Kauf abgelehnt, zahle ihn noch einmal.',
+  showTabProof: 'Nachweis des Deckels zeigen',
+  tabProof: 'Nachweis des Deckels',
+  tabProofHow: 'Für eine Ladenkasse, die den Deckel noch nicht kennt. Lass sie scannen, bis sie alle Teile hat.',
+  partOf: 'Teil {position} von {count}',
+  nextPart: 'Teile einzeln zeigen',
+  restHow: 'Die Ladenkasse hat dann {days} Tage, um deine Käufe abzurechnen. Danach kommt der Rest von selbst zurück.',
+  askForRest: 'Rest anfordern',
+  restComes: 'Der Rest kommt frühestens am {time} zurück',
+  signsCodes: 'Wer davon zahlen kann',
+  tabOpened: '{amount} zurückgelegt bis {time}',
+  restAsked: 'Der Rest wurde angefordert',
+  purchasesSettled: 'Käufe über {amount} abgerechnet',
+  closedWithRest: 'Geschlossen; ein Rest ging zurück',
+
+  // The till
+  till: 'Ladenkasse',
+  tillHow:
+    'Eine Ladenkasse nimmt die Codes von Mitgliedern an, die bei dir einen Deckel haben, auch ohne Verbindung. Sie ' +
+    'rechnet von selbst ab, sobald diese Wallet offen und online ist.',
+  oneTill:
+    'Nur ein Gerät darf die Ladenkasse eines Kontos sein. Bei zweien könnte ein Mitglied an beiden mit demselben ' +
+    'Geld zahlen.',
+  beTill: 'Dieses Gerät zur Ladenkasse machen',
+  stopTill: 'Nicht mehr Ladenkasse sein',
+  priceFirst: 'Gib zuerst den Preis ein.',
+  mayBeDeleted:
+    'Dieser Browser kann löschen, was nicht abgerechnet ist. Öffne die Ladenkasse jeden Tag mit Verbindung.',
+  useCameraApp:
+    'Scanne mit der Kamera-App, und öffne den Link. Er muss zu {host} führen: Jede andere Seite kann sich als ' +
+    'diese ausgeben.',
+  codeWaits: 'Noch nicht bezahlt. Gib den Preis ein, und tippe auf „Prüfen“.',
+  notTheTill:
+    'Nichts ist bezahlt: Dieser Browser ist unter dieser Adresse nicht die Ladenkasse. Kopiere den Code, und füge ' +
+    'ihn dort ein.',
+  noCamera: 'Die Seite kann die Kamera nicht nutzen. Erlaube das im Browser, oder scanne mit der Kamera-App.',
+  stopCamera: 'Kamera ausschalten',
+  scannerCode: 'Code, vom Handscanner oder eingefügt',
+  partsRead: 'Gelesene Teile: {have} von {count}',
+  tabLearnt: 'Die Ladenkasse kennt jetzt den Deckel von {name}. Noch ist nichts bezahlt: Scanne den Code für den Kauf.',
+  tillPaid: '✓ Bezahlt',
+  tillRefused: '✗ Abgelehnt',
+  unseenPurchases: 'Der Code zahlt auch {amount} aus früheren Codes, die diese Ladenkasse nicht gesehen hat.',
+  otherPrice:
+    'Der Code lautet auf {amount}, und das ist nicht der Preis. Wer zahlt, nimmt ihn zurück und macht einen neuen.',
+  handBackHow: 'Für einen neuen Kauf: „Code der Ladenkasse scannen“ antippen, dies scannen und noch einmal zahlen.',
+  tillCode: 'Code der Ladenkasse',
+  allSettled: '✓ Alles ist abgerechnet',
+  unsettled: 'Noch nicht abgerechnet: {amount}',
+  onlineBy: 'Öffne diese Wallet vor dem {time} mit Verbindung, sonst kann das Geld an die Zahlenden zurückgehen.',
+  settleFirst:
+    'Die Ladenkasse hat {amount} noch nicht abgerechnet, und nur dieses Gerät kennt sie. Lass diese Wallet mit ' +
+    'Verbindung offen, bis das geschehen ist.',
+  forgetAnyway:
+    'Trotzdem entfernen. Abgerechnet wird nur, wenn ich die Wallet rechtzeitig in diesem Browser wiederherstelle.',
+  settledTooLate: 'Der Deckel von {name} wurde geschlossen, bevor {amount} abgerechnet waren. Fordere das Geld an.',
+  tillTabs: 'Deckel an dieser Ladenkasse',
+  closeTab: 'Deckel schließen',
+  closeHow:
+    'Die Käufe werden abgerechnet, und dieser Rest geht zurück. Die Ladenkasse nimmt keinen Code dieses Deckels ' +
+    'mehr an.',
+  beingClosed: 'Wird geschlossen',
+
+  // Other ledgers
+  otherClub: 'Anderer Verein',
+  otherClubs: 'Andere Vereine',
+  foreignHow: 'Für ein Mitglied eines anderen Vereins: {examples}.',
+  foreignReaders: 'Der andere Verein erfährt deinen Namen, den Betrag und den Betreff.',
+  partnerHasRoom: 'An diesen Verein können gerade höchstens {amount} gehen. Zahle weniger, oder frag den Kassenwart.',
+  onItsWay: 'Unterwegs',
+  arrived: '✓ Angekommen',
+  cameBack: 'Vom anderen Verein nicht bestätigt; du hast es zurück',
+  cameBackFrom: 'Zurück von {name}',
+  balanceClaimed: 'Das letzte Guthaben dort',
+  partnershipOpened: 'Partnerschaft eröffnet',
+  partnershipEnded: 'Partnerschaft beendet',
+  reserveBack: 'Die Rücklage ging an die Kasse zurück',
+  partnerNews: 'Auf den neuesten Stand gebracht',
+  owedToClub: 'Schulden bei {name}: {amount}',
+  owedByClub: '{name} schuldet: {amount}',
+  canBeSent: 'Kann jetzt gesendet werden',
+  childHolds: 'Die Konten dort haben',
+  partnerEnding: 'Wird beendet. Es kann nichts mehr gesendet werden.',
+  partnerEndsOn: 'Wird beendet. Was noch offen ist, wird spätestens ab {time} gezahlt.',
+  partnerDecided: 'Ist beendet. Was noch offen ist, wird gezahlt.',
+  childSilent: 'Von dort kam lange nichts mehr. Jedes Mitglied kann die Guthaben jetzt zurückholen.',
+  beginExit: 'Guthaben zurückholen',
+  exitHow:
+    'Das beendet jenes Kassenbuch endgültig, für alle seine Mitglieder. Nach einer Frist werden ihre Guthaben hier ' +
+    'gezahlt, sofern einer seiner Computer noch die Daten hat.',
+  childStopped: 'Hier werden keine Zahlungen mehr bestätigt. Dein Guthaben ist beim Hauptverein hinterlegt.',
+  claim: 'Mein Guthaben anfordern',
+  claimHow:
+    'Sobald {name} dieses Kassenbuch beendet hat, geht dein letztes Guthaben an das Konto, das du wählst. Beenden ' +
+    'kann es dort ein Admin, nach langer Stille jedes Mitglied.',
+  claimTo: 'Dein Name oder deine Adresse bei {name}',
+  firstClaimCounts: 'Es gilt die erste Anforderung, die den Hauptverein erreicht.',
+  claimPosted: '✓ Deine Anforderung ist abgegeben. Das Geld erscheint bei {name}.',
+  claimWaits:
+    'Deine Anforderung wartet auf diesem Gerät. Sie geht an {name}, sobald diese Wallet offen ist und einen ' +
+    'Computer erreicht.',
+
+  // Failures of tabs and other ledgers
+  badCheque: 'Das ist kein Code eines Deckels, oder ein Teil fehlt.',
+  forgedCheque: 'Dieser Code wurde verändert oder gefälscht.',
+  unknownTab:
+    'Dieses Gerät kennt den Deckel nicht. Geh online, oder scanne „Nachweis des Deckels zeigen“ der zahlenden Person.',
+  tabClosed: 'Dieser Deckel ist geschlossen.',
+  tabOver: 'Der letzte Tag dieses Deckels ist vorbei.',
+  tabOverdrawn: 'Das ist mehr, als auf dem Deckel übrig ist.',
+  otherSigner: 'Dieser Deckel wurde mit anderen Wörtern eröffnet. Nur deren Wallet kann davon zahlen.',
+  chequeUsed: 'Dieser Code wurde schon angenommen. Er zahlt nur einmal.',
+  staleCheque: 'Dieser Code ist veraltet: Die Ladenkasse kennt spätere Käufe.',
+  otherPayee: 'Dieser Deckel gilt für eine andere Ladenkasse.',
+  shortNotice: 'Dieser Deckel lässt zu wenig Zeit zum Abrechnen. Es braucht einen neuen.',
+  partNotLoaded: 'Ein Teil der Wallet konnte nicht geladen werden. Lade die Seite neu, wenn du eine Verbindung hast.',
+  storageFails:
+    'Dieser Browser kann das nicht speichern. Verlasse den privaten Modus, erlaube Websitedaten, oder schaffe Platz.',
+  unknownPartner: 'Der Verein hat keinen Partner mit diesem Namen. Sie stehen unter „Mehr“, „Andere Vereine“.',
+  ambiguousPartner: 'Diese Adresse passt zu mehreren Vereinen. Hänge @ und den Namen des Vereins an.',
+  partnerWaiting: 'Der andere Verein hat die Partnerschaft noch nicht bestätigt.',
+  partnerLimit: 'Das übersteigt die Grenze zwischen den beiden Vereinen. Zahle weniger, oder frag den Kassenwart.',
+  partnerAway:
+    'Der Computer des anderen Vereins antwortet nicht. Versuch es später, oder nimm die Adresse des Mitglieds ' +
+    'statt des Namens.',
+  pledgeClosed: 'Dieser Deckel oder diese Partnerschaft ist beendet oder hier unbekannt.',
+  tooEarly: 'Dafür ist es zu früh. Versuch es später noch einmal.',
+  childEnded: 'Dieses Kassenbuch ist beendet. Fordere dein Guthaben unter „Mehr“, „Andere Vereine“ an.'
 };

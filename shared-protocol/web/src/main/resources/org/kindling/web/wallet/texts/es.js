@@ -630,5 +630,158 @@ export default {
   noSuchDebt: 'El miembro ya debe menos, así que no se ha condonado nada. Mira su saldo en «Miembros».',
   noAccess: 'Este monedero ya no firma por la cuenta.',
   signerRemoved: 'Un antiguo miembro no puede firmar por esta cuenta. Pregunta a un admin.',
-  keptPrivate: 'En este club, solo el tesorero y los admins pueden verlo.'
+  keptPrivate: 'En este club, solo el tesorero y los admins pueden verlo.',
+
+  // Tabs
+  tabs: 'Bonos',
+  tabsHow: 'Un bono aparta dinero para un sitio, como el bar. Allí pagas luego con un código, también sin conexión.',
+  newTab: 'Nuevo bono',
+  tabAt: 'Para pagar en',
+  tabLastDay: 'Último día',
+  until: 'Hasta',
+  untilTime: 'Hasta el {time}',
+  endedOn: 'Venció el {time}',
+  tabBinds:
+    'Esto sale ahora de tu saldo. El resto vuelve cuando el mostrador cierra el bono, o una semana después de ' +
+    'pedirlo, lo que puedes hacer tras el último día.',
+  keepPageOpen: 'Este navegador no guarda la página. Ábrela mientras tengas conexión y déjala abierta.',
+  openTheTab: 'Abrir el bono',
+  inTabs: 'Y {amount} en bonos',
+  payFromTab: 'Pagar con un bono',
+  tabAtName: 'Bono en {name}',
+  tabOfName: 'Bono de {name}',
+  leftInTab: 'Lo que queda',
+  price: 'Precio',
+  tabHasOnly: 'En este bono solo quedan {amount}.',
+  codeFor: 'Código por {amount}',
+  tillAccepted: 'El mostrador lo ha aceptado',
+  takeBack: 'No aceptado: retirarlo',
+  cannotTakeBack: 'Este código no se puede retirar: lo tiene el mostrador o hay otro posterior.',
+  lastCode: 'Ver otra vez el último código ({amount})',
+  tillRefuses: 'Si el mostrador lo rechaza',
+  scanTill: 'Escanear el código del mostrador',
+  scanTillHow:
+    'El mostrador muestra un código si conoce compras que este dispositivo no conoce, como con un móvil nuevo.',
+  code: 'Código',
+  resumed: '✓ El bono está al día. Si el mostrador rechazó tu compra, págala otra vez.',
+  showTabProof: 'Mostrar la prueba del bono',
+  tabProof: 'Prueba del bono',
+  tabProofHow: 'Para un mostrador que aún no conoce este bono. Deja que escanee todas las partes.',
+  partOf: 'Parte {position} de {count}',
+  nextPart: 'Mostrar parte por parte',
+  restHow: 'El mostrador tiene entonces {days} días para cobrar tus compras. Después el resto vuelve solo.',
+  askForRest: 'Pedir el resto',
+  restComes: 'El resto vuelve como pronto el {time}',
+  signsCodes: 'Quién puede pagar con él',
+  tabOpened: '{amount} apartados hasta el {time}',
+  restAsked: 'Se ha pedido el resto',
+  purchasesSettled: 'Compras por {amount} cobradas',
+  closedWithRest: 'Cerrado; el resto se ha devuelto',
+
+  // The till
+  till: 'Mostrador',
+  tillHow:
+    'Un mostrador acepta los códigos de los miembros que tienen un bono contigo, también sin conexión. Cobra solo ' +
+    'en cuanto este monedero está abierto y conectado.',
+  oneTill:
+    'Solo un dispositivo puede ser el mostrador de una cuenta. Con dos, un miembro podría pagar en ambos con el ' +
+    'mismo dinero.',
+  beTill: 'Usar este dispositivo como mostrador',
+  stopTill: 'Dejar de ser el mostrador',
+  priceFirst: 'Escribe primero el precio.',
+  mayBeDeleted: 'Este navegador puede borrar lo que no se ha cobrado. Abre el mostrador cada día con conexión.',
+  useCameraApp:
+    'Escanea con la app de la cámara y abre el enlace. Debe llevar a {host}: cualquier otra página puede hacerse ' +
+    'pasar por esta.',
+  codeWaits: 'Aún sin pagar. Escribe el precio y toca «Comprobar».',
+  notTheTill:
+    'No se ha pagado nada: este navegador no es el mostrador en esta dirección. Copia el código y pégalo en el ' +
+    'mostrador.',
+  noCamera: 'La página no puede usar la cámara. Permítelo en el navegador o escanea con la app de la cámara.',
+  stopCamera: 'Apagar la cámara',
+  scannerCode: 'Código, de un lector o pegado',
+  partsRead: 'Partes leídas: {have} de {count}',
+  tabLearnt: 'El mostrador ya conoce el bono de {name}. Aún no se ha pagado nada: escanea el código de la compra.',
+  tillPaid: '✓ Pagado',
+  tillRefused: '✗ Rechazado',
+  unseenPurchases: 'El código paga también {amount} de códigos anteriores que este mostrador no ha visto.',
+  otherPrice: 'El código es de {amount}, que no es el precio. Quien paga lo retira y crea otro.',
+  handBackHow:
+    'Para una compra nueva, quien paga toca «Escanear el código del mostrador», escanea esto y paga otra vez.',
+  tillCode: 'Código del mostrador',
+  allSettled: '✓ Todo está cobrado',
+  unsettled: 'Aún sin cobrar: {amount}',
+  onlineBy: 'Abre este monedero con conexión antes del {time}, o el dinero puede volver a quienes pagaron.',
+  settleFirst:
+    'El mostrador tiene {amount} sin cobrar, y solo los tiene este dispositivo. Deja este monedero abierto y ' +
+    'conectado hasta que se cobren.',
+  forgetAnyway: 'Quitarlo igualmente. Solo se cobrarán si lo restauro a tiempo en este navegador.',
+  settledTooLate: 'El bono de {name} se cerró antes de cobrar {amount}. Pide ese dinero.',
+  tillTabs: 'Bonos de este mostrador',
+  closeTab: 'Cerrar el bono',
+  closeHow: 'Se cobran las compras y este resto se devuelve. El mostrador no acepta más códigos de este bono.',
+  beingClosed: 'Se está cerrando',
+
+  // Other ledgers
+  otherClub: 'Otro club',
+  otherClubs: 'Otros clubes',
+  foreignHow: 'Para un miembro de otro club, escribe {examples}.',
+  foreignReaders: 'El otro club conocerá tu nombre, el importe y el concepto.',
+  partnerHasRoom: 'Ahora pueden ir a ese club {amount} como máximo. Paga menos o pregunta al tesorero.',
+  onItsWay: 'En camino',
+  arrived: '✓ Ha llegado',
+  cameBack: 'El otro club no lo confirmó; se te ha devuelto',
+  cameBackFrom: 'Devuelto de {name}',
+  balanceClaimed: 'El último saldo allí',
+  partnershipOpened: 'Acuerdo abierto',
+  partnershipEnded: 'Acuerdo terminado',
+  reserveBack: 'La reserva ha vuelto a la caja',
+  partnerNews: 'Puesto al día',
+  owedToClub: 'Se debe a {name}: {amount}',
+  owedByClub: '{name} debe: {amount}',
+  canBeSent: 'Se puede enviar ahora',
+  childHolds: 'Las cuentas de allí tienen',
+  partnerEnding: 'Está terminando. Ya no se puede enviar nada.',
+  partnerEndsOn: 'Está terminando. Lo pendiente se paga como tarde a partir del {time}.',
+  partnerDecided: 'Ha terminado. Se está pagando lo pendiente.',
+  childSilent: 'Hace mucho que no hay noticias. Cualquier miembro puede recuperar ahora sus saldos.',
+  beginExit: 'Recuperar los saldos',
+  exitHow:
+    'Esto cierra ese libro para siempre, para todos sus miembros. Tras un plazo, sus saldos se pagan aquí, si ' +
+    'alguno de sus ordenadores aún tiene los datos.',
+  childStopped: 'Aquí ya no se confirman pagos. Tu saldo está depositado en el club principal.',
+  claim: 'Reclamar mi saldo',
+  claimHow:
+    'Cuando {name} cierre este libro, pagará tu último saldo a la cuenta que elijas. Puede cerrarlo un admin de ' +
+    'allí y, tras un largo silencio, cualquier miembro.',
+  claimTo: 'Tu nombre o dirección en {name}',
+  firstClaimCounts: 'Vale la primera solicitud que llegue al club principal.',
+  claimPosted: '✓ Tu solicitud está entregada. El dinero aparecerá en {name}.',
+  claimWaits:
+    'Tu solicitud espera en este dispositivo. Irá a {name} cuando este monedero esté abierto y alcance un ordenador.',
+
+  // Failures of tabs and other ledgers
+  badCheque: 'No es el código de un bono, o le falta una parte.',
+  forgedCheque: 'Este código está alterado o falsificado.',
+  unknownTab: 'Este dispositivo no conoce el bono. Conéctate o escanea «Mostrar la prueba del bono» de quien paga.',
+  tabClosed: 'Este bono está cerrado.',
+  tabOver: 'El último día de este bono ya pasó.',
+  tabOverdrawn: 'Es más de lo que queda en el bono.',
+  otherSigner: 'Este bono se abrió con otras palabras. Solo su monedero puede pagar con él.',
+  chequeUsed: 'Este código ya se aceptó. Solo paga una vez.',
+  staleCheque: 'Este código está desfasado: el mostrador conoce compras posteriores.',
+  otherPayee: 'Este bono es para otro mostrador.',
+  shortNotice: 'Este bono deja muy poco tiempo para cobrar. Hace falta uno nuevo.',
+  partNotLoaded: 'No se ha podido cargar una parte del monedero. Recarga la página cuando tengas conexión.',
+  storageFails:
+    'Este navegador no puede guardarlo. Sal del modo privado, permite los datos del sitio o libera espacio.',
+  unknownPartner: 'El club no tiene acuerdo con ninguno de ese nombre. Mira en «Más», «Otros clubes».',
+  ambiguousPartner: 'Esta dirección vale para varios clubes. Añade @ y el nombre del club.',
+  partnerWaiting: 'El otro club aún no ha confirmado el acuerdo.',
+  partnerLimit: 'Supera el límite entre los dos clubes. Paga menos o pregunta al tesorero.',
+  partnerAway:
+    'El ordenador del otro club no responde. Inténtalo más tarde o usa la dirección del miembro en vez del nombre.',
+  pledgeClosed: 'Este bono o acuerdo ha terminado o no se conoce aquí.',
+  tooEarly: 'Es demasiado pronto para esto. Inténtalo más tarde.',
+  childEnded: 'Este libro está cerrado. Reclama tu saldo en «Más», «Otros clubes».'
 };

@@ -642,5 +642,165 @@ export default {
   noSuchDebt: 'Le membre doit désormais moins que cela : rien n’a été remis. Regardez son solde sous « Membres ».',
   noAccess: 'Ce portefeuille ne signe plus pour ce compte.',
   signerRemoved: 'Un ancien membre ne peut pas signer pour ce compte. Demandez à un admin.',
-  keptPrivate: 'Dans ce club, seuls le trésorier et les admins peuvent le voir.'
+  keptPrivate: 'Dans ce club, seuls le trésorier et les admins peuvent le voir.',
+
+  // Tabs
+  tabs: 'Ardoises',
+  tabsHow:
+    'Une ardoise réserve de l’argent pour un endroit, comme le bar. Vous y payez ensuite avec un code, même sans ' +
+    'connexion.',
+  newTab: 'Nouvelle ardoise',
+  tabAt: 'Pour payer chez',
+  tabLastDay: 'Dernier jour',
+  until: 'Jusqu’au',
+  untilTime: 'Jusqu’au {time}',
+  endedOn: 'Échue le {time}',
+  tabBinds:
+    'Ce montant quitte votre solde maintenant. Le reste revient quand le comptoir ferme l’ardoise, ou une semaine ' +
+    'après votre demande, possible après le dernier jour.',
+  keepPageOpen:
+    'Ce navigateur ne garde pas la page. Ouvrez-la tant que vous avez une connexion, et laissez-la ouverte.',
+  openTheTab: 'Ouvrir l’ardoise',
+  inTabs: 'Plus {amount} sur des ardoises',
+  payFromTab: 'Payer avec une ardoise',
+  tabAtName: 'Ardoise chez {name}',
+  tabOfName: 'Ardoise de {name}',
+  leftInTab: 'Ce qui reste',
+  price: 'Prix',
+  tabHasOnly: 'Il ne reste que {amount} sur cette ardoise.',
+  codeFor: 'Code pour {amount}',
+  tillAccepted: 'Le comptoir l’a accepté',
+  takeBack: 'Pas accepté : le reprendre',
+  cannotTakeBack: 'Ce code ne peut pas être repris : le comptoir l’a, ou il en existe un plus récent.',
+  lastCode: 'Revoir le dernier code ({amount})',
+  tillRefuses: 'Si le comptoir le refuse',
+  scanTill: 'Scanner le code du comptoir',
+  scanTillHow:
+    'Le comptoir montre un code s’il connaît des achats que cet appareil ignore, comme avec un nouveau téléphone.',
+  code: 'Code',
+  resumed: '✓ L’ardoise est à jour. Si le comptoir a refusé votre achat, payez-le à nouveau.',
+  showTabProof: 'Montrer la preuve de l’ardoise',
+  tabProof: 'Preuve de l’ardoise',
+  tabProofHow: 'Pour un comptoir qui ne connaît pas encore cette ardoise. Laissez-le scanner toutes les parties.',
+  partOf: 'Partie {position} sur {count}',
+  nextPart: 'Une partie à la fois',
+  restHow: 'Le comptoir a alors {days} jours pour encaisser vos achats. Ensuite le reste revient tout seul.',
+  askForRest: 'Demander le reste',
+  restComes: 'Le reste revient au plus tôt le {time}',
+  signsCodes: 'Qui peut payer avec',
+  tabOpened: '{amount} réservés jusqu’au {time}',
+  restAsked: 'Le reste a été demandé',
+  purchasesSettled: '{amount} d’achats encaissés',
+  closedWithRest: 'Fermée ; le reste éventuel est rendu',
+
+  // The till
+  till: 'Comptoir',
+  tillHow:
+    'Un comptoir accepte les codes des membres qui ont une ardoise chez vous, même sans connexion. Il encaisse ' +
+    'tout seul dès que ce portefeuille est ouvert et en ligne.',
+  oneTill:
+    'Un seul appareil peut être le comptoir d’un compte. Avec deux, un membre pourrait payer aux deux avec le même ' +
+    'argent.',
+  beTill: 'Faire de cet appareil le comptoir',
+  stopTill: 'Ne plus être le comptoir',
+  priceFirst: 'Saisissez d’abord le prix.',
+  mayBeDeleted:
+    'Ce navigateur peut effacer ce qui n’est pas encaissé. Ouvrez le comptoir chaque jour avec une connexion.',
+  useCameraApp:
+    'Scannez avec l’appareil photo, et ouvrez le lien. Il doit mener à {host} : toute autre page peut imiter celle-ci.',
+  codeWaits: 'Pas encore payé. Saisissez le prix, et touchez « Vérifier ».',
+  notTheTill:
+    'Rien n’est payé : ce navigateur n’est pas le comptoir à cette adresse. Copiez le code, et collez-le dans le ' +
+    'comptoir.',
+  noCamera:
+    'La page ne peut pas utiliser la caméra. Autorisez-la dans le navigateur, ou scannez avec l’appareil photo.',
+  stopCamera: 'Arrêter la caméra',
+  scannerCode: 'Code, d’une douchette ou collé',
+  partsRead: 'Parties lues : {have} sur {count}',
+  tabLearnt: 'Le comptoir connaît maintenant l’ardoise de {name}. Rien n’est encore payé : scannez le code de l’achat.',
+  tillPaid: '✓ Payé',
+  tillRefused: '✗ Refusé',
+  unseenPurchases: 'Le code paie aussi {amount} de codes antérieurs que ce comptoir n’a pas vus.',
+  otherPrice: 'Le code vaut {amount}, ce qui n’est pas le prix. Le payeur le reprend et en fait un autre.',
+  handBackHow: 'Pour un nouvel achat, le payeur touche « Scanner le code du comptoir », scanne ceci et paie à nouveau.',
+  tillCode: 'Code du comptoir',
+  allSettled: '✓ Tout est encaissé',
+  unsettled: 'Pas encore encaissé : {amount}',
+  onlineBy: 'Ouvrez ce portefeuille avec une connexion avant le {time}, sinon l’argent peut revenir aux payeurs.',
+  settleFirst:
+    'Le comptoir a {amount} non encaissés, que seul cet appareil connaît. Laissez ce portefeuille ouvert et ' +
+    'connecté jusqu’à l’encaissement.',
+  forgetAnyway: 'Le retirer quand même. Ils ne seront encaissés que si je le restaure à temps dans ce navigateur.',
+  settledTooLate: 'L’ardoise de {name} a été fermée avant l’encaissement de {amount}. Demandez cet argent.',
+  tillTabs: 'Ardoises de ce comptoir',
+  closeTab: 'Fermer l’ardoise',
+  closeHow:
+    'Les achats sont encaissés, et ce reste revient au payeur. Le comptoir n’accepte plus de code de cette ardoise.',
+  beingClosed: 'En cours de fermeture',
+
+  // Other ledgers
+  otherClub: 'Autre club',
+  otherClubs: 'Autres clubs',
+  foreignHow: 'Pour un membre d’un autre club, saisissez {examples}.',
+  foreignReaders: 'L’autre club apprend votre nom, le montant et le libellé.',
+  partnerHasRoom: 'Au plus {amount} peuvent aller à ce club pour l’instant. Payez moins, ou demandez au trésorier.',
+  onItsWay: 'En route',
+  arrived: '✓ Arrivé',
+  cameBack: 'Non confirmé par l’autre club ; il vous est revenu',
+  cameBackFrom: 'Revenu de {name}',
+  balanceClaimed: 'Le dernier solde là-bas',
+  partnershipOpened: 'Partenariat ouvert',
+  partnershipEnded: 'Partenariat terminé',
+  reserveBack: 'La réserve est revenue à la caisse',
+  partnerNews: 'Mis à jour',
+  owedToClub: 'Dû à {name} : {amount}',
+  owedByClub: 'Dû par {name} : {amount}',
+  canBeSent: 'Peut être envoyé maintenant',
+  childHolds: 'Les comptes là-bas ont',
+  partnerEnding: 'Se termine. Plus rien ne peut être envoyé.',
+  partnerEndsOn: 'Se termine. Ce qui reste dû est payé au plus tard à partir du {time}.',
+  partnerDecided: 'Terminé. Ce qui reste dû est en cours de paiement.',
+  childSilent: 'Aucune nouvelle depuis longtemps. Tout membre peut maintenant rapatrier ses soldes.',
+  beginExit: 'Rapatrier les soldes',
+  exitHow:
+    'Cela met fin à ce registre pour tous ses membres. Après un préavis, leurs soldes sont payés ici, tant qu’un ' +
+    'de ses ordinateurs a encore ses données.',
+  childStopped: 'Plus aucun paiement n’est confirmé ici. Votre solde est déposé au club principal.',
+  claim: 'Réclamer mon solde',
+  claimHow:
+    'Quand {name} a mis fin à ce registre, votre dernier solde va au compte de votre choix. Un admin là-bas peut y ' +
+    'mettre fin, et tout membre après un long silence.',
+  claimTo: 'Votre nom ou adresse chez {name}',
+  firstClaimCounts: 'La première demande qui atteint le club principal compte.',
+  claimPosted: '✓ Votre demande est déposée. L’argent apparaîtra chez {name}.',
+  claimWaits:
+    'Votre demande attend sur cet appareil. Elle part vers {name} quand ce portefeuille est ouvert et joint un ' +
+    'ordinateur.',
+
+  // Failures of tabs and other ledgers
+  badCheque: 'Ce n’est pas le code d’une ardoise, ou il en manque une partie.',
+  forgedCheque: 'Ce code a été modifié ou falsifié.',
+  unknownTab:
+    'Cet appareil ne connaît pas l’ardoise. Connectez-vous, ou scannez « Montrer la preuve de l’ardoise » du payeur.',
+  tabClosed: 'Cette ardoise est fermée.',
+  tabOver: 'Le dernier jour de cette ardoise est passé.',
+  tabOverdrawn: 'C’est plus que ce qui reste sur l’ardoise.',
+  otherSigner: 'Cette ardoise a été ouverte avec d’autres mots. Seul leur portefeuille peut payer avec.',
+  chequeUsed: 'Ce code a déjà été accepté. Il ne paie qu’une fois.',
+  staleCheque: 'Ce code est périmé : le comptoir connaît des achats plus récents.',
+  otherPayee: 'Cette ardoise est pour un autre comptoir.',
+  shortNotice: 'Cette ardoise laisse trop peu de temps pour encaisser. Il en faut une nouvelle.',
+  partNotLoaded: 'Une partie du portefeuille n’a pas pu être chargée. Rechargez la page quand vous avez une connexion.',
+  storageFails:
+    'Ce navigateur ne peut pas l’enregistrer. Quittez le mode privé, autorisez les données de site, ou libérez de ' +
+    'la place.',
+  unknownPartner: 'Le club n’a pas de partenaire de ce nom. Voyez « Plus », « Autres clubs ».',
+  ambiguousPartner: 'Cette adresse convient à plusieurs clubs. Ajoutez @ et le nom du club.',
+  partnerWaiting: 'L’autre club n’a pas encore confirmé le partenariat.',
+  partnerLimit: 'Cela dépasse la limite entre les deux clubs. Payez moins, ou demandez au trésorier.',
+  partnerAway:
+    'L’ordinateur de l’autre club ne répond pas. Réessayez plus tard, ou utilisez l’adresse du membre au lieu du nom.',
+  pledgeClosed: 'Cette ardoise ou ce partenariat est terminé, ou inconnu ici.',
+  tooEarly: 'Il est trop tôt pour cela. Réessayez plus tard.',
+  childEnded: 'Ce registre est terminé. Réclamez votre solde sous « Plus », « Autres clubs ».'
 };

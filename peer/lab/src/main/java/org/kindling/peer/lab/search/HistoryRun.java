@@ -277,9 +277,7 @@ final class HistoryRun {
             case RENEW_SECRET -> () -> place.ifPresent(commands::renewSecret);
             case RESTORE -> () -> club.restart(machine, machine.disk()::startFromCopiedKeys);
             case FORK -> () -> place.ifPresent(at -> ForkCheck.run(club, at));
-            case DEMOTE ->
-                () -> place.ifPresent(
-                        at -> commands.decide(at, SmallClub.validatorOf(machine), Optional.of(MemberRole.MEMBER)));
+            case DEMOTE -> () -> place.ifPresent(at -> demote(at, machine));
             case EXPEL -> () -> place.ifPresent(at -> commands.decide(at, Founding.BOB.publicKey(), Optional.empty()));
             case LOSE -> () -> club.lose(machine);
             case LINGER -> () -> club.awaitRest(LINGER_SLOTS);
@@ -364,6 +362,10 @@ final class HistoryRun {
                 .filter(key -> !view(at).presence(key).isValidator())
                 .findFirst()
                 .ifPresent(key -> commands.decide(at, key, Optional.of(MemberRole.VALIDATOR)));
+    }
+
+    private void demote(LabPeer at, LabPeer machine) {
+        commands.decide(at, SmallClub.validatorOf(machine), Optional.of(MemberRole.MEMBER));
     }
 
     private void remove(LabPeer at, LabPeer machine) {

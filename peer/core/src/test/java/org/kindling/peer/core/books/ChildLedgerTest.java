@@ -123,6 +123,19 @@ final class ChildLedgerTest {
     }
 
     @Test
+    void aRemovedSignerOfTheTreasuryCannotChooseForIt() {
+        camp.club.must(ANNA, transfer(FOUNDER, 50));
+        camp.club.setKeys(FOUNDER, new Signers(1, ClubFixture.keysOf(BEN, CLEO)), Duration.ZERO);
+        camp.club.remove(BEN);
+        assertThat(camp.end(EVE)).isEmpty();
+        club.exchange(camp);
+
+        club.take(camp.exit(club, List.of(signed(FOUNDER, BEN, BEN), signed(FOUNDER, CLEO, CLEO))));
+
+        assertThat(Stream.of(BEN, CLEO).map(club.club::shown)).containsExactly(1_000L, 50L);
+    }
+
+    @Test
     void whatHadLeftTheChildArrivesAfterTheDecision() {
         assertThat(camp.pay(ANNA, CLEO, 40)).isEmpty();
         assertThat(camp.end(EVE)).isEmpty();

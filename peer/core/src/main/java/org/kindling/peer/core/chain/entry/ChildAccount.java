@@ -17,17 +17,21 @@ import org.kindling.protocol.proof.AccountPath;
  * What an exit needs to know of an account of a child ledger.
  *
  * @param keys empty if it has never changed them
+ * @param barred of the treasury: the signers that its ledger has removed
  */
 @SuppressWarnings("OptionalUsedAsFieldOrParameterType")
-public record ChildAccount(PublicKey firstKey, Amount balance, Optional<Signers> keys) {
+public record ChildAccount(PublicKey firstKey, Amount balance, Optional<Signers> keys, List<PublicKey> barred) {
 
     /** Reads it with the code of its own ledger. */
     public static ChildAccount in(StateView child, PublicKey firstKey) {
         Address address = Address.of(firstKey);
-        return new ChildAccount(
-                firstKey,
-                child.account(address).balance(),
-                child.keys(address).map(status -> status.keys().signers()));
+        Optional<Signers> keys = child.keys(address).map(status -> status.keys().signers());
+        List<PublicKey> barred = child.isTreasury(firstKey)
+                ? keys.orElse(Signers.of(firstKey)).keys().stream()
+                        .filter(key -> child.isBarred(key, firstKey))
+                        .toList()
+                : List.of();
+        return new ChildAccount(firstKey, child.account(address).balance(), keys, barred);
     }
 
     /** The addresses whose paths prove it. */
@@ -62,9 +66,12 @@ public record ChildAccount(PublicKey firstKey, Amount balance, Optional<Signers>
      */
     public boolean hasMade(PledgeAct.Choice choice, StateView parent) {
         if (choice.approvals().isEmpty()) {
-            return keys.isEmpty() && (parent.member(firstKey).role().isPresent() || parent.isTreasury(firstKey));
+            boolean isMember = parent.member(firstKey).role().isPresent() && barred.isEmpty();
+            return keys.isEmpty() && (isMember || parent.isTreasury(firstKey));
         }
         Signers signers = keys.orElse(Signers.of(firstKey));
-        return choice.approvals().size() == signers.needed() && signers.mayHaveMade(choice.approvals());
+        return choice.approvals().size() == signers.needed()
+                && signers.mayHaveMade(choice.approvals())
+                && choice.approvals().stream().noneMatch(approval -> barred.contains(approval.operator()));
     }
 }

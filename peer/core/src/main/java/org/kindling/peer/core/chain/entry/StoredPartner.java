@@ -122,7 +122,8 @@ public record StoredPartner(StateView state, Pledge pledge) {
 
     /** What the pledge can pay for the other ledger. Rationale: what is under way may have to come back. */
     public long available() {
-        return status().stage() == Partnership.Stage.ENDED
+        Partnership.Stage stage = status().stage();
+        return stage == Partnership.Stage.UNKNOWN || stage == Partnership.Stage.ENDED
                 ? 0
                 : (role() == Partnership.Role.PARENT ? 0 : limit()) + owed();
     }
@@ -134,8 +135,11 @@ public record StoredPartner(StateView state, Pledge pledge) {
 
     /** What can be sent now. The other side then has the units, because it has reserved the same limit. */
     public long sendable() {
+        if (stage() != Partnership.Stage.OPEN) {
+            return 0;
+        }
         long most = (role() == Partnership.Role.CHILD ? 0 : limit()) + received();
-        return stage() == Partnership.Stage.OPEN ? Math.min(most, Pledge.TOTAL_MAX) - sent() : 0;
+        return Math.min(most, Pledge.TOTAL_MAX) - sent();
     }
 
     public Partnership.Anchor trusted() {

@@ -63,7 +63,7 @@ final class PledgeHistoryTest {
 
         assertThat(heads(both))
                 .containsExactly(
-                        "c2ca314ab06babeaa29407e7d495c961eb42de0fc32800d340a181265f9a38ce",
+                        "33006b4e9e61af99601c5b2138a862bc3725faba57ea5da465c9236c54e955f5",
                         "2c4c73bdddfb13be00f0acdfc40a86b026437428b296b93e718d0f026a7c3915");
     }
 }

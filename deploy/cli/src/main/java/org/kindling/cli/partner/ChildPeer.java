@@ -1,5 +1,7 @@
 package org.kindling.cli.partner;
 
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -32,6 +34,7 @@ import org.kindling.peer.shell.PeerOptions;
 import org.kindling.peer.shell.Production;
 import org.kindling.peer.shell.disk.store.PeerBackup;
 import org.kindling.protocol.crypto.KeyPair;
+import org.slf4j.LoggerFactory;
 
 /** A peer of a child for the time of one command: the one that runs in a directory, or one on loopback in this process. */
 final class ChildPeer implements AutoCloseable {
@@ -105,6 +108,13 @@ final class ChildPeer implements AutoCloseable {
     }
 
     private void start(PeerOptions options) {
+        // Its warnings concern a peer that is meant to last.
+        Logger log = (Logger) LoggerFactory.getLogger("org.kindling.peer");
+        if (!log.isDebugEnabled()) {
+            Level before = log.getLevel();
+            closers.push(() -> log.setLevel(before));
+            log.setLevel(Level.ERROR);
+        }
         Facilities facilities = Facilities.open();
         closers.push(() -> Await.result(facilities.close(), "the workers did not stop"));
         try {

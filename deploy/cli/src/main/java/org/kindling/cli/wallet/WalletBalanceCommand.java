@@ -90,7 +90,8 @@ final class WalletBalanceCommand implements Runnable {
     private void explainBooks(Club club, String address, Optional<PublicKey> key) {
         if (club.totals()
                 .treasury()
-                .filter(known -> known.address().equals(address))
+                .filter(known ->
+                        known.address().equals(address) && !club.state().isChild())
                 .isPresent()) {
             club.summary()
                     .ifPresent(summary ->

@@ -80,7 +80,7 @@ class ChildrenIT {
     @Tag("processes")
     void afterTheLossOfTheValidatorsTheNewestCopyCounts() throws Exception {
         try (TestNetwork club = Ledgers.club(directory, "club", "--public-listen 127.0.0.1:0", "Anna", "Ben")) {
-            club.play("me$ child create camp ~/club/founder.wallet --out ~/camp --members --notice 40s");
+            club.play("me$ child create camp ~/club/founder.wallet --out ~/camp --members --notice 30s");
             TestPeer camp = club.peer(CAMP).start(VALIDATOR);
             club.play("""
                     me$ wallet send ~/anna.wallet --to @camp=20 --until-arrived --timeout 120

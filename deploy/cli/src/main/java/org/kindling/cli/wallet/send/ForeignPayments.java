@@ -1,10 +1,12 @@
 package org.kindling.cli.wallet.send;
 
 import java.io.IOException;
+import java.net.HttpURLConnection;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.kindling.api.chain.NetworkAnswer;
 import org.kindling.api.pledge.ForeignPaymentsAnswer;
 import org.kindling.api.pledge.PartnerAnswer;
@@ -52,6 +54,16 @@ final class ForeignPayments {
                         .filter(other -> other.name().equalsIgnoreCase(recipient.substring(at + 1)))
                         .findFirst();
         if (ledger.isEmpty()) {
+            if (at >= 0
+                    && !recipient.contains("/")
+                    && !words.ledgers().isEmpty()
+                    && words.accounts().named(recipient).isEmpty()) {
+                printer.message("'" + recipient.substring(at + 1) + "' is none of the other ledgers: "
+                        + words.ledgers().stream()
+                                .map(PartnerAnswer::name)
+                                .distinct()
+                                .collect(Collectors.joining(", ")));
+            }
             return Optional.empty();
         }
         if (words.accounts().named(recipient).isPresent()) {
@@ -82,7 +94,10 @@ final class ForeignPayments {
         try {
             return Partners.of(client).payee(ledger, account);
         } catch (ProblemException e) {
-            if (ledger.relation() != PartnerAnswer.Relation.PARTNER && MemberName.isSimilar(own, account)) {
+            boolean isUnanswered = e.status() >= HttpURLConnection.HTTP_INTERNAL_ERROR;
+            if (isUnanswered
+                    && ledger.relation() != PartnerAnswer.Relation.PARTNER
+                    && MemberName.isSimilar(own, account)) {
                 return self(ledger, payer, own);
             }
             throw e;

@@ -232,7 +232,7 @@ final class ChildCreateCommand implements Runnable {
         return parent.network().name().toLowerCase(Locale.ROOT).replaceFirst("^-", "0");
     }
 
-    /** Names the treasury, and admits the people. Rationale for leaving some out: a replaced key may be in other hands. */
+    /** Names the treasury, and admits the people, except those whose first key may be in other hands. */
     private int admit(Side child, KeyPair founder, Club club) {
         StateView state = child.state();
         if (StoredNames.of(state, founder.publicKey()).isEmpty()) {

@@ -36,7 +36,7 @@ import org.kindling.peer.shell.disk.store.PeerBackup;
 import org.kindling.protocol.crypto.KeyPair;
 import org.slf4j.LoggerFactory;
 
-/** A peer of a child for the time of one command: the one that runs in a directory, or one on loopback in this process. */
+/** A peer of a child for one command: the one that runs in a directory, or one on loopback in this process. */
 final class ChildPeer implements AutoCloseable {
     private static final Duration READY_TIMEOUT = Duration.ofMinutes(2);
 

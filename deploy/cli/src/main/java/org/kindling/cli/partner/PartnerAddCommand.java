@@ -95,6 +95,7 @@ final class PartnerAddCommand implements Runnable {
         Side own = Side.of(dispatch.peer());
         Charter charter = own.query(client -> Partners.of(client).charter());
         check(theirs, charter, club);
+        terms.warnIfShort(club, printer);
         PledgeAct.Open open = Sending.checked(() -> theirs.accept(charter, name));
         Hash id = open.pledge().id();
         Actor treasury = signing.treasury(club);

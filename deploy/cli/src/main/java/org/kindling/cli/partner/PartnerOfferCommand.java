@@ -56,6 +56,7 @@ final class PartnerOfferCommand implements Runnable {
                     ExitCode.REFUSED,
                     "the treasury can reserve at most " + club.text(stock) + "; choose a lower --limit");
         }
+        terms.warnIfShort(club, printer);
         Introduction offer = terms.introduce(Side.of(peer), units, notice, Partners.newPassword(), printer);
         printer.message(
                 "Send this text privately to the other treasurer, who runs the next command and sends you its reply. Then run it with that reply:\n  "

@@ -11,6 +11,7 @@ import org.kindling.client.partner.Partners;
 import org.kindling.protocol.Fault;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.identity.WalletUrl;
+import org.kindling.protocol.internal.EntryKind;
 import org.kindling.protocol.ledger.Pledge;
 import org.kindling.protocol.ledger.PledgeAct;
 import org.kindling.protocol.proof.Introduction;
@@ -18,6 +19,8 @@ import picocli.CommandLine.Option;
 
 /** {@code --notice} and {@code --url}, which partners and children share. */
 final class TermsOption {
+    private static final int RESTS_MIN = 4;
+
     @Option(
             names = "--notice",
             defaultValue = "14d",
@@ -54,6 +57,17 @@ final class TermsOption {
                     + contact.urls().get(0) + "; name another address with --url");
         }
         return own.query(client -> Partners.of(client).introduce(limit, time, password, contact));
+    }
+
+    /** A partner takes no payments from a state that is older than half the notice. */
+    void warnIfShort(Club club, Printer printer) {
+        Duration rests =
+                Duration.ofMillis(club.state().number(EntryKind.IDLE.at())).multipliedBy(RESTS_MIN);
+        if (notice().compareTo(rests) < 0) {
+            printer.message(
+                    "warning: with so short a notice, payments can be held up while this ledger rests; prefer at least "
+                            + Durations.approximate(rests));
+        }
     }
 
     static PledgeAct.Contact contact(List<String> urls) {

@@ -33,7 +33,7 @@ final class PledgeNames {
         this.account = account;
     }
 
-    /** Those of which an account is payer or payee; none if the rules or the peer have no tabs, or it cannot tell now. */
+    /** Those of which an account is payer or payee; none if the peer cannot tell. */
     static List<TabAnswer> tabs(PeerOption peer, NetworkAnswer network, String account, boolean isOnlyAlive) {
         List<TabAnswer> found = new ArrayList<>();
         if (Feature.PLEDGES.isIn(network.versionOfRules())) {

@@ -7,6 +7,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -84,8 +86,15 @@ final class CommandsFitTogetherIT {
     private static final Set<String> WITH_FEWER_FORMS = Set.of(
             // No peer is asked.
             "wallet sign --to",
-            // Needs a child; it reads its recipient as 'treasury deposit' does.
+            // Not tried here: they need a child, or open tabs.
             "child exit --to",
+            "tab close --account",
+            "tab list --account",
+            "tab open --account",
+            "tab settle --account",
+            "tab close --of",
+            "tab open --with",
+            "file rent --account",
             // Read before the ledger is open, and stored for later starts.
             "peer --reward-to",
             "host --reward-to",
@@ -125,6 +134,7 @@ final class CommandsFitTogetherIT {
             Map.entry("file get", "none.txt"),
             Map.entry("file list", ""),
             Map.entry("file remove", TREASURY + " none.txt"),
+            Map.entry("file rent", GUEST + " --per-audit 1 --budget 5 --until SOON"),
             Map.entry("file restore", TREASURY + " none.txt"),
             Map.entry("import deposits", "~/list.csv ~/club/founder.wallet --dry-run"),
             Map.entry("import members", "~/list.csv --computers --dry-run" + ADMIN),
@@ -171,6 +181,10 @@ final class CommandsFitTogetherIT {
             Map.entry("request withdraw", TREASURY + " 00000000"),
             Map.entry("statement", ""),
             Map.entry("status", ""),
+            Map.entry("tab close", GUEST + " Ben"),
+            Map.entry("tab list", GUEST),
+            Map.entry("tab open", GUEST + " --with Ben=1 --until SOON"),
+            Map.entry("tab settle", GUEST),
             Map.entry("treasury", ""),
             Map.entry("treasury adopt", TREASURY),
             Map.entry("treasury deposit", TREASURY + " --to Ben=1"),
@@ -304,7 +318,11 @@ final class CommandsFitTogetherIT {
                 .containsExactlyInAnyOrderElementsOf(WITH_PEER.keySet());
 
         assertSoftly(softly -> WITH_PEER.forEach((command, rest) -> {
-            String line = command + " " + rest.replace("DECISION", decision);
+            String line = command + " "
+                    + rest.replace("DECISION", decision)
+                            .replace(
+                                    "SOON",
+                                    LocalDate.now(ZoneOffset.UTC).plusDays(9).toString());
             CommandOutput here = run(line);
             proxy.takeStatuses();
             CommandOutput there = club.run(line + " --api " + proxy.url() + " --token-file ~/me/api.token");

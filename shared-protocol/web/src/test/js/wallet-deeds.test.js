@@ -43,7 +43,7 @@ test('a payment between ledgers names the other member, and a batch shows only t
 
   assert.deepEqual(sent, {title: 'To Ben@rowing', note: 'Boat', units: -12});
   assert.deepEqual(received, {title: 'From Ben@rowing', note: '', units: 3});
-  assert.match(returned.title, /^Came back from .*@rowing$/);
+  assert.match(returned.title, /^Came back from rowing \(…\w{4}\)$/);
   assert.equal(returned.units, 12);
 });
 

@@ -8,6 +8,8 @@ import com.microsoft.playwright.options.WaitForSelectorState;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
@@ -92,6 +94,7 @@ final class WalletTillIT {
         anna.isFinal("Closed; any rest went back");
         anna.page.getByText("in tabs").waitFor(new Locator.WaitForOptions().setState(WaitForSelectorState.HIDDEN));
         anna.inspect("tab-closed");
+        asksForTheRest(anna);
         assertThat(browser.complaints()).isEmpty();
     }
 
@@ -173,6 +176,24 @@ final class WalletTillIT {
         spare.hasBalance("17.50 EUR");
         enter(bar, "4", pay(spare, "4"));
         isPaid(bar, "4.00 EUR");
+    }
+
+    /** A phone whose clock is behind opens a tab that is over. */
+    private static void asksForTheRest(Phone anna) throws Exception {
+        anna.page.clock().setSystemTime(Instant.now().minus(Duration.ofDays(2)).toEpochMilli());
+        anna.tap("More", "Tabs", "New tab");
+        anna.choose("To pay at", "Treasurer");
+        anna.field("Amount").fill("3");
+        anna.field("Last day").fill(anna.field("Last day").getAttribute("min"));
+        anna.tap("Review", "Open the tab");
+        anna.sees("And 3.00 EUR in tabs");
+        anna.page.clock().setSystemTime(Instant.now().toEpochMilli());
+        anna.page.reload();
+
+        anna.tap("Tabs", "Ask for the rest");
+        anna.isFinal("The rest was asked for");
+        anna.tap("Tabs");
+        anna.sees("The rest comes back on");
     }
 
     /** Returns the link in the QR code. */

@@ -98,8 +98,9 @@ function requestDeed(wallet, account, {ask, answer}) {
 function foreignLabel({stored}, pledge, {address, name}) {
   const partner = stored.partners?.find(each => each.id === pledge);
   const text = partner ? addressText(partner.addressPrefix, address) : hex(address);
-  const known = shownName(name) || (text === partner?.treasury ? t('treasury') : t('unnamed', {tail: text.slice(-4)}));
-  return partner ? `${known}@${partner.name}` : `${known} (${t('otherClub')})`;
+  const known = shownName(name) || (text === partner?.treasury && t('treasury'));
+  const club = partner?.name ?? t('otherClub');
+  return known ? `${known}@${club}` : `${club} (…${text.slice(-4)})`;
 }
 
 /**

@@ -31,6 +31,9 @@ export {listPartners};
 const exitOf = ({client, key, account, fingerprint}) =>
   new Exit(client, key, browserStore(`exit-${fingerprint}${hex(account)}`), {account});
 
+/** @param {Partner} partner */
+const clubName = ({network, name}) => (network === name ? name : `${network} (@${name})`);
+
 /** Stores the states of payments to other ledgers, and in a child passes on the claim of a balance. */
 export async function follow(/** @type {Wallet} */ wallet) {
   const {client} = wallet;
@@ -81,7 +84,7 @@ export async function foreignScreen(wallet, text, {amount, reference, file}) {
     units: amount,
     rows: [
       [t('to'), name || address],
-      [t('otherClub'), `${partner.network} (@${partner.name})`],
+      [t('otherClub'), clubName(partner)],
       [t('reference'), reference],
       fileRow(file)
     ],
@@ -111,13 +114,13 @@ export function partnersScreen(wallet) {
 
 /** @type {(wallet: Wallet, partner: Partner) => Child[]} */
 function partnerLines(wallet, partner) {
-  const {name, relation, state, owed, underWay, sendable, noticeEndsMillis} = partner;
+  const {relation, state, owed, underWay, sendable, noticeEndsMillis} = partner;
   const isSilent = wallet.pledges.silent.includes(partner);
   const ending = noticeEndsMillis ? t('partnerEndsOn', {time: when(noticeEndsMillis)}) : t('partnerEnding');
   const states = {waiting: t('partnerWaiting'), open: isSilent && t('childSilent'), ending};
   const owing = relation === 'child' ? 'childHolds' : owed < 0 ? 'theyOweClub' : 'clubOwesThem';
   return [
-    h('h2', {}, `${partner.network} (@${name})`),
+    h('h2', {}, clubName(partner)),
     facts([
       [t('state'), state in states ? states[/** @type {keyof typeof states} */ (state)] : t('partnerDecided')],
       [t(owing), relation !== 'parent' && wallet.amount(Math.abs(owed))],
@@ -133,7 +136,7 @@ function partnerLines(wallet, partner) {
 const endScreen = (wallet, partner) =>
   reviewScreen(wallet, {
     rows: [
-      [t('otherClub'), `${partner.network} (@${partner.name})`],
+      [t('otherClub'), clubName(partner)],
       [t('childHolds'), wallet.amount(partner.owed)]
     ],
     notes: [p(t('exitHow'), 'bad')],

@@ -738,7 +738,7 @@ export default {
   exitHow:
     'This ends that ledger for good, for all its members. After a time of notice their balances are paid here, as ' +
     'long as one of its computers still has its data.',
-  childStopped: 'No payments are confirmed here any more. Your balance is safe in the main club.',
+  childStopped: 'No payments are confirmed here any more. Your balance is deposited in the main club.',
   claim: 'Claim my balance',
   claimHow:
     'Once {name} has ended this ledger, it pays your last balance to the account that you choose. An administrator ' +

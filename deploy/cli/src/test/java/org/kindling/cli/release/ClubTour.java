@@ -74,6 +74,7 @@ final class ClubTour {
         see.run("stop --data {dir}/host");
         see.run("member renew-secret" + ADMIN);
         books();
+        pledges();
         keys();
         see.run("network upgrade --idle 2h --dry-run" + ADMIN);
         see.run("network upgrade --idle 2h" + ADMIN);
@@ -151,6 +152,19 @@ final class ClubTour {
                 "dues list",
                 "dues remind",
                 "network set")) {
+            see.show(command + ME);
+        }
+    }
+
+    private void pledges() throws IOException {
+        String anna = "{dir}/anna.wallet";
+        see.run("tab open " + anna + " --with treasury=1 --until 2990-01-01" + ME);
+        see.run("tab settle " + FOUNDER + ME);
+        see.let("cheque", see.run("tab pay " + anna + " treasury=0.25").path("cheque"));
+        see.run("tab accept " + FOUNDER + " {cheque}");
+        see.run("tab settle " + FOUNDER + " --close" + ME);
+        see.run("partner offer --limit 5" + ME);
+        for (String command : List.of("tab list " + anna, "partner list", "child list")) {
             see.show(command + ME);
         }
     }

@@ -24,7 +24,7 @@ import org.kindling.protocol.proof.Letter;
 import org.kindling.protocol.proof.ProofCodec;
 import org.kindling.protocol.proof.ValidatorStep;
 
-/** Makes claims of the letters of another ledger. The ledger verifies them, so a forged letter gives at most a claim that is refused. */
+/** Makes claims of the letters of another ledger. A forged letter gives at most a claim that the ledger refuses. */
 public final class Courier {
     /** Leaves room for the rest of the transaction. */
     private static final int EVIDENCE_BYTES_MAX = Transaction.BYTES_MAX - 2_048;

@@ -157,7 +157,7 @@ final class CommandsFitTogetherIT {
             Map.entry("order new", TREASURY + " --to Ben=1" + PERIODS),
             Map.entry("order stop", TREASURY + " 00000000"),
             Map.entry("partner add", "rowing " + TREASURY + " ~/offer.txt --limit 5"),
-            Map.entry("partner carry", "rowing --out ~/never.letter"),
+            Map.entry("partner carry", "rowing --save ~/never.letter"),
             Map.entry("partner end", "rowing " + TREASURY),
             Map.entry("partner list", ""),
             Map.entry("partner locate", "rowing " + TREASURY),

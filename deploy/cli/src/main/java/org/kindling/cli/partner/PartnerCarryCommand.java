@@ -34,8 +34,8 @@ import picocli.CommandLine.Parameters;
         mixinStandardHelpOptions = true,
         footerHeading = "%nExamples:%n",
         footer = {
-            "  kindling partner carry camp --out to-camp.letter --data me",
-            "  kindling partner carry club --in to-camp.letter --out to-club.letter --data camp/data"
+            "  kindling partner carry camp --save to-camp.letter --data me",
+            "  kindling partner carry club --in to-camp.letter --save to-club.letter --data camp/data"
         })
 final class PartnerCarryCommand implements Runnable {
     @Parameters(paramLabel = "NAME", description = "Name of the other ledger.")
@@ -45,7 +45,7 @@ final class PartnerCarryCommand implements Runnable {
     private @Nullable Path in;
 
     @Option(
-            names = "--out",
+            names = "--save",
             paramLabel = "FILE",
             description = "File for the letter of this ledger; it replaces only an earlier letter.")
     private @Nullable Path out;
@@ -72,7 +72,7 @@ final class PartnerCarryCommand implements Runnable {
         if (in == null && out == null) {
             throw new CommandFailed(
                     ExitCode.USAGE,
-                    "name the other ledger's letter with --in FILE, a file for this one's with --out FILE, or both");
+                    "name the other ledger's letter with --in FILE, a file for this one's with --save FILE, or both");
         }
         if (out != null && read(out).isEmpty()) {
             NewFile.requireAbsent(out);
@@ -89,7 +89,7 @@ final class PartnerCarryCommand implements Runnable {
         if (out != null) {
             write(out, letter);
             printer.message("take '" + out + "' to a peer of '" + after.name()
-                    + "', and run there: kindling partner carry NAME --in FILE --out FILE");
+                    + "', and run there: kindling partner carry NAME --in FILE --save FILE");
         }
         printer.result(
                 new Output(Optional.ofNullable(out), after.received() - before.received(), after),

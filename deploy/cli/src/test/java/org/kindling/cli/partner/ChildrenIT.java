@@ -21,8 +21,8 @@ class ChildrenIT {
     /** From the club to the camp and back. */
     private static void carry(TestNetwork club) {
         club.play("""
-                me$ partner carry camp --out ~/there
-                $ partner carry club --in ~/there --out ~/back --data ~/camp/data
+                me$ partner carry camp --save ~/there
+                $ partner carry club --in ~/there --save ~/back --data ~/camp/data
                 me$ partner carry camp --in ~/back
                 """);
     }

@@ -315,6 +315,17 @@ final class LettersIT {
             copy.kill();
             parent.send(parent.treasury, parent.partners().end("camp"));
             copy.start();
+            // So young a state starts the notice only if the operator shows it.
+            Patience.until(
+                    "the parent has heard the copy",
+                    () -> parent.other().problem().stream().anyMatch(problem -> problem.contains("still runs")));
+            parent.client()
+                    .peer()
+                    .call(
+                            PeerRoutes.LETTERS.at(),
+                            KindlingClient.connect(copy.directory())
+                                    .peer()
+                                    .call(PeerRoutes.PARTNER_LETTER.at("parent")));
 
             parent.awaitBalance(anna, 650);
             parent.awaitBalance(host, 250);

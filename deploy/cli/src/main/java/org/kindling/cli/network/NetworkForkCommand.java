@@ -232,7 +232,8 @@ final class NetworkForkCommand implements Runnable {
         }
         if (Feature.PLEDGES.isIn(fork.firstRules())) {
             printer.line("          and open tabs, whose cheques stay good; partnerships and children end, because");
-            printer.line("          the other ledgers do not trust the new validators");
+            printer.line("          the other ledgers do not trust the new validators. A child is paid out only");
+            printer.line("          after its administrator has run 'kindling child end' there");
         }
         printLeftBehind(fork, result);
         printer.line("keys      " + out + "; wallets of the old network work in this one, too");

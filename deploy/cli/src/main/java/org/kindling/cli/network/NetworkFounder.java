@@ -2,6 +2,7 @@ package org.kindling.cli.network;
 
 import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -123,12 +124,17 @@ public final class NetworkFounder {
 
     /** Founds a private network that is quick, rests and pays no rewards. The settings decide its other rules. */
     public static void foundClub(Club club, Admins admins, CommandSpec command) {
+        foundClub(club, Duration.ofMillis(RuleSet.IDLE_MILLIS_MAX), admins, command);
+    }
+
+    /** The same for a club whose rests may have to be shorter than usual. */
+    public static void foundClub(Club club, Duration restMax, Admins admins, CommandSpec command) {
         NetworkFounder founder = new NetworkFounder();
         List<String> chosen = List.of("--profile", "--slot", "--idle", "--quota", "--reward", "--vote-reward");
         new BorrowedOptions("kindling network create", command, chosen).use(founder, options -> {
             founder.profile.forClub();
             founder.stake.forClub();
-            founder.rules.forClub(club.rules());
+            founder.rules.forClub(club.rules(), restMax);
             founder.reward = 0;
             founder.invite.through(club.trackers());
             founder.unit = club.rules() == RuleSet.FIRST.version()

@@ -52,6 +52,8 @@ public final class RulesOption {
             description = QUOTA_DESCRIPTION + " (default: ${DEFAULT-VALUE}).")
     private String quota;
 
+    private long idleMillisMax = Long.MAX_VALUE;
+
     /** Accepts the known versions of the rules. */
     public static final class Versions implements ITypeConverter<Integer> {
         @Override
@@ -60,14 +62,16 @@ public final class RulesOption {
         }
     }
 
-    void forClub(int chosenVersion) {
+    void forClub(int chosenVersion, Duration restMax) {
+        idleMillisMax = restMax.toMillis();
         version = chosenVersion;
         idle = Feature.REST.isIn(version) ? "1h" : "off";
         quota = Feature.QUOTA.isIn(version) ? "1MiB" : "off";
     }
 
     NetworkSpec applyTo(NetworkSpec network) {
-        long idleMillis = idleMillis(idle, network.blockIntervalMillis());
+        long slotMillis = network.blockIntervalMillis();
+        long idleMillis = idleMillisMax < 2 * slotMillis ? 0 : Math.min(idleMillisMax, idleMillis(idle, slotMillis));
         if (idleMillis > 0 && !Feature.REST.isIn(version)) {
             throw new CommandFailed(ExitCode.USAGE, "version 1 of the rules has no rest; leave out --rules or " + IDLE);
         }

@@ -43,6 +43,7 @@ import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.KeyPair;
 import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.identity.NetworkId;
+import org.kindling.protocol.internal.EntryKind;
 import org.kindling.protocol.ledger.NetworkSpec;
 import org.kindling.protocol.ledger.PartlySigned;
 import org.kindling.protocol.ledger.Partnership;
@@ -75,6 +76,9 @@ import picocli.CommandLine.Spec;
 final class ChildCreateCommand implements Runnable {
     private static final String DATA = "data";
     private static final String FOUNDER_FILE = "founder.wallet";
+
+    /** A sign of life needs a block, and the parent enters so many during a silence. */
+    private static final int SIGNS = 4;
 
     @Spec
     private CommandSpec spec;
@@ -119,11 +123,18 @@ final class ChildCreateCommand implements Runnable {
         if (silenceMillis > Partnership.CLAIM_MILLIS) {
             throw new CommandFailed(ExitCode.USAGE, "--silence is " + silence + "; it must be at most 400d");
         }
+        if (silenceMillis / SIGNS * Partnership.IDLE_CLAIMS_MAX
+                < Duration.ofDays(1).toMillis()) {
+            signing.printer()
+                    .message("warning: this ledger enters at most " + Partnership.IDLE_CLAIMS_MAX
+                            + " signs of life a day, so with --silence " + silence
+                            + " any member can soon end a healthy child; prefer at least 1d");
+        }
         Club club = signing.dispatch().club("a child");
         TermsOption.requireFit(club);
         Actor treasury = signing.treasury(club);
         Side parent = Side.of(signing.dispatch().peer());
-        found(name, club, parent);
+        found(name, Duration.ofMillis(silenceMillis / SIGNS), club, parent);
         KeyPair founder = WalletFile.read(out.resolve(FOUNDER_FILE));
         Path data = out.resolve(DATA);
         Output output;
@@ -159,12 +170,13 @@ final class ChildCreateCommand implements Runnable {
         signing.printer().result(output, String.join(System.lineSeparator(), steps(output, parentName(parent))));
     }
 
-    private void found(String name, Club club, Side parent) {
+    private void found(String name, Duration restMax, Club club, Side parent) {
         if (!Files.exists(out.resolve(NetworkFiles.SPEC_FILE))) {
             parent.requireFree(name, Hash.ZERO);
             NetworkFounder.foundClub(
                     new NetworkFounder.Club(
                             name, out, List.of(), UnitOption.of(club.words().unit()), RuleSet.LATEST_VERSION),
+                    restMax,
                     new NetworkFounder.Admins() {},
                     spec);
             return;
@@ -210,6 +222,14 @@ final class ChildCreateCommand implements Runnable {
             Stream.of("--notice", "--silence").forEach(option -> IgnoredOption.warn(spec, option, "the child exists"));
         }
         NetworkSpec rules = NetworkFiles.read(out);
+        Duration rests =
+                Duration.ofMillis(child.state().number(EntryKind.IDLE.at())).multipliedBy(SIGNS);
+        if (earlier.isEmpty() && silenceMillis < rests.toMillis()) {
+            throw new CommandFailed(
+                    ExitCode.USAGE,
+                    "--silence is " + silence + ", but the child in '" + out + "' rests so long that it needs "
+                            + Durations.approximate(rests) + "; choose that, or another directory with --out DIR");
+        }
         long units = rules.genesisSupply().units() - rules.voting().stake().units();
         Duration time =
                 earlier.map(stored -> Duration.ofMillis(stored.noticeMillis())).orElse(notice);

@@ -4,7 +4,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -29,10 +31,12 @@ import org.kindling.client.partner.Partners;
 import org.kindling.peer.core.chain.entry.ChildAccount;
 import org.kindling.peer.core.chain.entry.StateView;
 import org.kindling.peer.core.chain.entry.StoredPartner;
+import org.kindling.peer.core.pledge.ChildExit;
 import org.kindling.protocol.Fault;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.KeyPair;
 import org.kindling.protocol.crypto.PublicKey;
+import org.kindling.protocol.internal.EntryKind;
 import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Pledge;
 import org.kindling.protocol.ledger.PledgeAct;
@@ -91,7 +95,9 @@ final class ChildExitCommand implements Runnable {
     /** @param paid what this run has brought into the parent */
     private record Output(PartnerAnswer child, long paid, List<Unpaid> unpaid) {}
 
-    private record Unpaid(PublicKey key, String name, long balance, Reason reason) {}
+    /** @param key empty if neither ledger knows it; the name is then its address in the child */
+    @SuppressWarnings("OptionalUsedAsFieldOrParameterType")
+    private record Unpaid(Optional<PublicKey> key, String name, long balance, Reason reason) {}
 
     private enum Reason {
         KEYS_CHANGED,
@@ -125,6 +131,7 @@ final class ChildExitCommand implements Runnable {
                         "'" + copy + "' has the ledger of another network, '"
                                 + child.network().name() + "'; nothing was signed");
             }
+            requireStopped(parent, child, before);
             payee.ifPresent(address -> choose(
                     child,
                     parent.state().partner(new Pledge(before.id())),
@@ -136,7 +143,34 @@ final class ChildExitCommand implements Runnable {
             }
             exchange(parent, child, before.id());
             requireDecided(parent.other(before.id()), payee.isPresent() && peer.isTemporary());
-            claim(parent, child, before, club);
+            claim(parent, child, before, keys, club);
+        }
+    }
+
+    /**
+     * A child freezes when it learns of the end, which this command tells it. It does not believe a fork. During the
+     * notice each later state counts.
+     */
+    private static void requireStopped(Side parent, Side child, PartnerAnswer known) {
+        PartnerAnswer there = child.other(known.id());
+        if (LedgerLists.hasEnded(there)
+                || parent.network().fingerprint().equals(Optional.of(there.fingerprint()))
+                || known.state() == PartnerAnswer.State.ENDED
+                || known.state() == PartnerAnswer.State.ENDING
+                        && known.noticeEnds().isPresent()) {
+            return;
+        }
+        Instant gone = Instant.ofEpochMilli(ChildExit.goneMillis(
+                child.letter(known.id()).evidence().header().orElseThrow().timeMillis(),
+                child.state().number(EntryKind.IDLE.at())));
+        if (Instant.now().isBefore(gone)) {
+            throw new CommandFailed(
+                            ExitCode.REFUSED,
+                            "'" + known.name() + "' still makes blocks, and does not believe a fork that it has ended;"
+                                    + " nothing was signed; its administrator must run there: kindling child end "
+                                    + known.name() + " WALLET; if its validators are gone, repeat this command after "
+                                    + LedgerLists.time(gone))
+                    .because("child-runs");
         }
     }
 
@@ -182,8 +216,8 @@ final class ChildExitCommand implements Runnable {
         return account.keys().orElse(Signers.of(account.firstKey()));
     }
 
-    private static List<MemberAnswer> members(Side child) {
-        return child.read(PeerRoutes.MEMBERS.at()).members();
+    private static List<MemberAnswer> members(Side side) {
+        return side.read(PeerRoutes.MEMBERS.at()).members();
     }
 
     private void end(PartnerAnswer child, List<KeyPair> keys, Club club) {
@@ -237,8 +271,14 @@ final class ChildExitCommand implements Runnable {
         }
     }
 
-    private void claim(Side parent, Side child, PartnerAnswer before, Club club) {
+    private void claim(Side parent, Side child, PartnerAnswer before, List<KeyPair> given, Club club) {
         Hash id = before.id();
+        Map<PublicKey, String> names = new LinkedHashMap<>();
+        Stream.concat(members(child).stream(), members(parent).stream())
+                .forEach(member -> names.merge(
+                        member.key(), People.name(member), (first, second) -> first.isEmpty() ? second : first));
+        given.forEach(key -> names.putIfAbsent(key.publicKey(), ""));
+        List<Unpaid> unnamed = new ArrayList<>();
         StoredPartner stored = parent.state().partner(new Pledge(id));
         if (parent.other(id).state() == PartnerAnswer.State.DECIDED
                 && !stored.root().equals(Hash.ZERO)) {
@@ -250,10 +290,21 @@ final class ChildExitCommand implements Runnable {
                                         + "' lacks the state of the child that counts; use the newest copy that was shown, or a later one")
                         .because("copy-too-old");
             }
-            parent.take(answer, timeout());
+            Letter named = ChildExit.named(answer, stored.root(), List.copyOf(names.keySet()));
+            parent.take(named, timeout());
+            named.balances().forEach(each -> names.putIfAbsent(each.choice().account(), ""));
+            ChildExit.unnamed(named, stored.root())
+                    .forEach((address, balance) -> unnamed.add(new Unpaid(
+                            Optional.empty(),
+                            address.text(before.addressPrefix()),
+                            balance.units(),
+                            Reason.NO_MEMBER)));
         }
         PartnerAnswer after = parent.other(id);
-        List<Unpaid> unpaid = after.state() == PartnerAnswer.State.ENDED ? List.of() : unpaid(child, stored);
+        List<Unpaid> unpaid = after.state() == PartnerAnswer.State.ENDED
+                ? List.of()
+                : Stream.concat(unpaid(child, stored, names).stream(), unnamed.stream())
+                        .toList();
         Printer printer = dispatch.printer();
         if (printer.isJson()) {
             printer.json(new Output(after, before.owed() - after.owed(), unpaid));
@@ -270,19 +321,22 @@ final class ChildExitCommand implements Runnable {
         }
     }
 
-    private static List<Unpaid> unpaid(Side child, StoredPartner stored) {
+    private static List<Unpaid> unpaid(Side child, StoredPartner stored, Map<PublicKey, String> names) {
         StateView state = child.state();
         List<Unpaid> unpaid = new ArrayList<>();
-        for (MemberAnswer member : members(child)) {
-            if (member.balance().orElse(0L) > 0 && !stored.hasExited(member.key())) {
-                ChildAccount account = ChildAccount.in(state, member.key());
-                Reason reason = account.hasMade(PledgeAct.Choice.same(member.key()), stored.state())
+        names.forEach((key, called) -> {
+            if (!state.account(Address.of(key)).balance().isZero() && !stored.hasExited(key)) {
+                ChildAccount account = ChildAccount.in(state, key);
+                Reason reason = account.hasMade(PledgeAct.Choice.same(key), stored.state())
                         ? Reason.NOT_IN_DECIDED_STATE
                         : account.keys().isPresent() ? Reason.KEYS_CHANGED : Reason.NO_MEMBER;
-                String called = People.name(member).isEmpty() ? member.key().hex() : People.name(member);
-                unpaid.add(new Unpaid(member.key(), called, account.balance().units(), reason));
+                unpaid.add(new Unpaid(
+                        Optional.of(key),
+                        called.isEmpty() ? key.hex() : called,
+                        account.balance().units(),
+                        reason));
             }
-        }
+        });
         return unpaid;
     }
 

@@ -33,15 +33,13 @@ import org.kindling.peer.shell.NatOptions;
 import org.kindling.peer.shell.PeerOptions;
 import org.kindling.peer.shell.Production;
 import org.kindling.peer.shell.disk.store.PeerBackup;
+import org.kindling.peer.shell.pledge.PostOffice;
 import org.kindling.protocol.crypto.KeyPair;
 import org.slf4j.LoggerFactory;
 
 /** A peer of a child for one command: the one that runs in a directory, or one on loopback in this process. */
 final class ChildPeer implements AutoCloseable {
     private static final Duration READY_TIMEOUT = Duration.ofMinutes(2);
-
-    /** Where a peer keeps the choices that accounts have given it. */
-    private static final String CHOICES_FILE = "exit.choices";
 
     private final Deque<Runnable> closers = new ArrayDeque<>();
     private Path data;
@@ -76,10 +74,10 @@ final class ChildPeer implements AutoCloseable {
                 byte[] seed = KeyPair.generate(new SecureRandom()).seed().toArray();
                 PrivateFiles.rewrite(
                         NodeKeyFile.in(peer.data).path(), ChecksummedFile.encoded(ChecksummedFile.VERSION, seed));
-                if (Files.exists(data.resolve(CHOICES_FILE))) {
+                if (Files.exists(data.resolve(PostOffice.CHOICES_FILE))) {
                     Files.copy(
-                            data.resolve(CHOICES_FILE),
-                            peer.data.resolve(CHOICES_FILE),
+                            data.resolve(PostOffice.CHOICES_FILE),
+                            peer.data.resolve(PostOffice.CHOICES_FILE),
                             StandardCopyOption.REPLACE_EXISTING);
                 }
             } catch (IOException e) {

@@ -1,5 +1,8 @@
 package org.kindling.cli.partner;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -9,6 +12,7 @@ import org.kindling.cli.TestNetwork;
 import org.kindling.cli.TestPeer;
 import org.kindling.client.KindlingClient;
 import org.kindling.protocol.crypto.KeyPair;
+import org.kindling.tracker.FreePort;
 
 /** A camp that runs on money which is deposited in a club. */
 class ChildrenIT {
@@ -72,6 +76,90 @@ class ChildrenIT {
                     out: 92.00 EUR
                     me$ wallet balance Ben
                     out: 108.00 EUR
+                    """);
+        }
+    }
+
+    @Test
+    @Tag("processes")
+    void aForkPaysAChildOnlyOnceThatIsFrozen() throws Exception {
+        int port = FreePort.take();
+        String listener = "--public-listen 127.0.0.1:" + port + " --public-url http://127.0.0.1:" + port;
+        try (TestNetwork club = Ledgers.club(directory, "club", listener, "Anna", "Ben")) {
+            club.play("me$ child create camp ~/club/founder.wallet --out ~/camp --members --notice 1s");
+            TestPeer camp = club.peer(CAMP).start(VALIDATOR);
+            club.play("""
+                    me$ wallet send ~/ben.wallet --to @camp=40 --until-arrived --timeout 120
+                    me$ wallet send ~/ben.wallet --to Anna=1 --wait final
+                    me$ network fork next --out ~/next
+                    out: has run 'kindling child end' there
+                    """);
+            club.me().stop();
+            TestPeer fork =
+                    club.peer("fork").start("--network ~/next --validator ~/next/validator-1.wallet " + listener);
+            for (String part : Files.readAllLines(club.directory().resolve("next/inheritance.txs"))) {
+                fork.run("wallet submit %s --wait final", Files.writeString(directory.resolve("part"), part))
+                        .ok();
+            }
+            Ledgers.await(camp, "child list", "if it has continued as a fork");
+            club.play("""
+                    $ wallet send ~/ben.wallet --to Anna=10 --to @club=5 --wait final --data ~/camp/data
+                    err: warning: the letters of 'club' are not signed
+                    """);
+            Ledgers.await(fork, "child list", "'camp' still runs");
+
+            club.play("""
+                    fork$ child exit camp --copy ~/camp/data
+                    exit: 4
+                    err: still makes blocks … kindling child end camp
+                    fork$ child list
+                    out: child, ending … no last state of it is known
+                    fork$ wallet balance Ben
+                    out: 59.00 EUR
+                    $ child end club ~/camp/founder.wallet --wait final --data ~/camp/data
+                    """);
+
+            Ledgers.await(fork, "child list", "child, ended");
+            club.play("""
+                    fork$ wallet balance Anna
+                    out: 111.00 EUR
+                    fork$ wallet balance Ben
+                    out: 89.00 EUR
+                    """);
+        }
+    }
+
+    @Test
+    @Tag("processes")
+    void aDepositOfAKeyThatTheChildDoesNotKnowIsPaidOrListed() throws Exception {
+        try (TestNetwork club = Ledgers.club(directory, "club", "--public-listen 127.0.0.1:0", "Ben")) {
+            club.play("""
+                    me$ child create camp ~/club/founder.wallet --out ~/camp --silence 1m
+                    err: any member can soon end a healthy child
+                    $ wallet new ~/guest.wallet
+                    """);
+            TestPeer camp = club.peer(CAMP).start(VALIDATOR);
+            assertThat(camp.status().at("/rules/idleMillis").asLong()).isEqualTo(15_000);
+            String guest = club.run("wallet address ~/guest.wallet").text();
+            club.play("""
+                    me$ wallet send ~/ben.wallet --to @camp=20 --to %s@camp=3 --until-arrived --timeout 120
+                    me$ child end camp ~/club/founder.wallet --wait final
+                    """, guest);
+
+            Ledgers.await(club.me(), "wallet balance Ben", "97.00 EUR");
+            assertThat(club.me()
+                            .run("child exit camp --copy ~/camp/data")
+                            .ok()
+                            .out()
+                            .lines())
+                    .filteredOn(line -> line.startsWith("unpaid"))
+                    .singleElement()
+                    .asString()
+                    .contains(guest, "3.00 EUR");
+            club.play("""
+                    me$ child exit camp ~/guest.wallet --to Ben --copy ~/camp/data
+                    me$ wallet balance Ben
+                    out: 100.00 EUR
                     """);
         }
     }

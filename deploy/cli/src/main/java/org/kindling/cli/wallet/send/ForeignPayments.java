@@ -73,7 +73,9 @@ final class ForeignPayments {
             return Optional.empty();
         }
         long units = words.payment(text, any -> payer).amount().units();
+        boolean isFirst = !sums.containsKey(ledger.get().id());
         requireSendable(ledger.get(), sums.merge(ledger.get().id(), units, Long::sum));
+        ledger.get().problem().filter(any -> isFirst).ifPresent(problem -> printer.message("warning: " + problem));
         try {
             Partners.Payee payee = payee(ledger.get(), recipient.substring(0, at), payer);
             return Optional.of(new Part(

@@ -1,6 +1,7 @@
 package org.kindling.peer.core.pledge;
 
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -8,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.kindling.peer.core.chain.entry.ChildAccount;
+import org.kindling.peer.core.chain.entry.StateView;
 import org.kindling.peer.core.chain.entry.StoredPartner;
 import org.kindling.peer.core.chain.register.PledgeRegister;
 import org.kindling.peer.core.chain.register.SentPayments;
@@ -18,6 +20,7 @@ import org.kindling.protocol.crypto.SignatureRule;
 import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Amount;
 import org.kindling.protocol.ledger.Height;
+import org.kindling.protocol.ledger.Pledge;
 import org.kindling.protocol.ledger.PledgeAct;
 import org.kindling.protocol.ledger.Remittance;
 import org.kindling.protocol.ledger.Transaction;
@@ -33,7 +36,15 @@ public final class ChildExit {
     private static final int BALANCE_BYTES = 80;
     private static final int APPROVAL_BYTES = 104;
 
+    private static final int RESTS_OF_SILENCE = 3;
+    private static final long LATE_MILLIS = 60_000;
+
     private ChildExit() {}
+
+    /** When the validators of a child are evidently gone, if its last final block has this time. */
+    public static long goneMillis(long blockMillis, long restMillis) {
+        return blockMillis + RESTS_OF_SILENCE * restMillis + LATE_MILLIS;
+    }
 
     /**
      * The answer of a child to a parent that has decided.
@@ -51,6 +62,18 @@ public final class ChildExit {
             Height height,
             Letter.Wish wish,
             List<PledgeAct.Choice> choices) {
+        return letter(parent, sent, state, height, wish, choices, List.of());
+    }
+
+    /** The same with the paths of accounts whose keys the child does not know, for {@link #named}. */
+    public static Letter letter(
+            PledgeRegister.Partner parent,
+            SentPayments sent,
+            StateTrie state,
+            Height height,
+            Letter.Wish wish,
+            List<PledgeAct.Choice> choices,
+            List<Address> unnamed) {
         List<Remittance.Batch> batches = sent.batches(wish.received(), height, Letter.BATCHES_MAX);
         Set<Address> entries = new LinkedHashSet<>(Letters.entries(parent.pledge(), batches));
         List<PledgeAct.Balance> balances = new ArrayList<>();
@@ -61,6 +84,15 @@ public final class ChildExit {
                 entries.addAll(ChildAccount.entries(state, choice.account()));
             }
         }
+        StateView noting = address -> {
+            entries.add(address);
+            return state.account(address);
+        };
+        for (Address account : unnamed) {
+            entries.add(account);
+            noting.keys(account);
+            noting.treasury();
+        }
         return new Letter(
                 parent.pledge(),
                 parent.open().password(),
@@ -70,6 +102,33 @@ public final class ChildExit {
                         .toList()),
                 batches,
                 balances);
+    }
+
+    /** The balances that an answer proves without naming their keys. */
+    public static Map<Address, Amount> unnamed(Letter letter, Hash root) {
+        Set<Address> named = new HashSet<>();
+        letter.balances().forEach(each -> named.add(Address.of(each.choice().account())));
+        Map<Address, Amount> balances = new LinkedHashMap<>();
+        letter.evidence().accounts().stream()
+                .filter(path -> !named.contains(path.address()))
+                .forEach(path -> path.verify(root)
+                        .filter(account -> !account.balance().isZero())
+                        .ifPresent(account -> balances.put(path.address(), account.balance())));
+        return balances;
+    }
+
+    /** The answer with a claim for each of those balances that belongs to one of these keys. */
+    public static Letter named(Letter letter, Hash root, List<PublicKey> keys) {
+        Map<Address, Amount> unnamed = unnamed(letter, root);
+        List<PledgeAct.Balance> balances = new ArrayList<>(letter.balances());
+        for (PublicKey key : keys) {
+            Amount balance = unnamed.remove(Address.of(key));
+            if (balance != null && balance.units() <= Pledge.TOTAL_MAX && balances.size() < Letter.BALANCES_MAX) {
+                balances.add(new PledgeAct.Balance(PledgeAct.Choice.same(key), balance));
+            }
+        }
+        return new Letter(
+                letter.pledge(), letter.password(), letter.wish(), letter.evidence(), letter.batches(), balances);
     }
 
     /** As many balances of such an answer as fit a claim; it leaves out those that the parent would not pay. */

@@ -53,6 +53,15 @@ record Arrival(Letter letter, Arrival.Kind kind, long reach, Hash mark) {
         if (evidence.finality().isEmpty() || letter.status().isEmpty()) {
             return Kind.UNTRUSTED;
         }
+        // Before the slots are compared, because those of a fork begin anew.
+        if (!evidence.finality()
+                .get()
+                .certificate()
+                .content()
+                .network()
+                .equals(partner.trusted().charter().orElseThrow().network())) {
+            return Kind.UNTRUSTED;
+        }
         LedgerProof proof = new LedgerProof(
                 Optional.empty(),
                 evidence.steps().subList(0, evidence.steps().size() - 1),

@@ -217,7 +217,7 @@ final class Caller {
                 .map(arrival -> {
                     marks.put(url, arrival.mark());
                     theirWish = Optional.of(arrival.letter().wish());
-                    problem = Optional.of(untrusted(url)).filter(any -> arrival.kind() == Arrival.Kind.UNTRUSTED);
+                    problem = Optional.empty();
                     return arrival.kind() != Arrival.Kind.UNTRUSTED;
                 });
     }
@@ -252,10 +252,5 @@ final class Caller {
                         + "' has to accept this club's introduction"
                 : "the peer of '" + name + "' at " + url + " cannot be reached: " + http.inWords(failure)
                         + "; ask that club to start it, or for its new address";
-    }
-
-    private String untrusted(WalletUrl url) {
-        return "the letters from " + url + " are not signed by validators that this ledger trusts; if '"
-                + other.partner().open().name() + "' has continued as a fork, end the partnership and begin a new one";
     }
 }

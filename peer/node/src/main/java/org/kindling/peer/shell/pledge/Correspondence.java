@@ -4,11 +4,13 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.security.MessageDigest;
 import java.time.Instant;
+import java.util.EnumSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.kindling.peer.core.chain.register.PledgeRegister;
+import org.kindling.peer.core.pledge.ChildExit;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.ledger.Partnership;
 import org.kindling.protocol.proof.Letter;
@@ -29,6 +31,7 @@ final class Correspondence {
     private final Inbox inbox;
     private final Caller caller;
     private final Set<Promise<Boolean>> held = new LinkedHashSet<>();
+    private final Set<Source> untrusted = EnumSet.noneOf(Source.class);
     private PledgeRegister.Partner partner;
     private Standing standing;
     private Optional<Edition> edition = Optional.empty();
@@ -36,6 +39,9 @@ final class Correspondence {
     private Optional<Hash> theirRoot = Optional.empty();
     private long contactMillis;
     private long calledMillis;
+
+    /** In a parent: until when the latest state of the child shows that it runs. */
+    private long runsUntilMillis;
 
     enum Source {
         /** The answer of a URL that the ledger names. */
@@ -78,7 +84,29 @@ final class Correspondence {
         boolean isCalled = calledMillis > 0 && around.now() - calledMillis < CALLED_MILLIS;
         return new PostOffice.Contact(
                 Optional.of(contactMillis).filter(millis -> millis > 0).map(Instant::ofEpochMilli),
-                exits.problem().or(() -> caller.problem().filter(any -> !isCalled)));
+                exits.problem()
+                        .or(this::distrust)
+                        .or(this::runningChild)
+                        .or(() -> caller.problem().filter(any -> !isCalled)));
+    }
+
+    private Optional<String> distrust() {
+        String name = partner.open().name();
+        return untrusted.isEmpty() || standing.isOver()
+                ? Optional.empty()
+                : Optional.of("the letters of '" + name + "' are not signed by validators that this ledger trusts, so"
+                        + " no payment is confirmed; if it has continued as a fork, an administrator here must run:"
+                        + " kindling " + (partner.open().role() == Partnership.Role.PARTNER ? "partner" : "child")
+                        + " end " + name + " WALLET");
+    }
+
+    private Optional<String> runningChild() {
+        String name = partner.open().name();
+        return standing.awaitsLastState() && around.now() < runsUntilMillis && !hasEndedThere()
+                ? Optional.of("'" + name + "' still runs, by its latest letter, so its balances are not paid yet;"
+                        + " unless it freezes by itself, its administrator must run there: kindling child end " + name
+                        + " WALLET")
+                : Optional.empty();
     }
 
     /** A parent that has ended needs no more of a child that is frozen. */
@@ -109,7 +137,7 @@ final class Correspondence {
     void advance(PledgeRegister.Partner latest, Standing now, int partnerships) {
         partner = latest;
         standing = now;
-        Edition next = new Edition(now.news(), theirRoot, exits.version());
+        Edition next = new Edition(now.news(), theirRoot.filter(any -> hasStopped()), exits.version());
         if (!edition.equals(Optional.of(next))) {
             edition = Optional.of(next);
             release(true);
@@ -132,7 +160,13 @@ final class Correspondence {
         Letter.Wish own = standing.news().wish();
         return around.work(() -> Arrival.of(letter, known, own)).map(arrival -> {
             boolean isProven = arrival.kind() == Arrival.Kind.SIGNED || arrival.kind() == Arrival.Kind.EXIT;
-            contactMillis = isProven || source == Source.FETCHED ? around.now() : contactMillis;
+            boolean isAnswer = source == Source.FETCHED && arrival.kind() != Arrival.Kind.UNTRUSTED;
+            contactMillis = isProven || isAnswer ? around.now() : contactMillis;
+            if (arrival.kind() == Arrival.Kind.UNTRUSTED) {
+                untrusted.add(source);
+            } else if (arrival.kind() == Arrival.Kind.SIGNED) {
+                untrusted.removeIf(earlier -> earlier == source || earlier != Source.FETCHED);
+            }
             calledMillis = isProven && source == Source.PUBLIC ? around.now() : calledMillis;
             arrival.status()
                     .filter(status ->
@@ -141,10 +175,24 @@ final class Correspondence {
             if (source == Source.FETCHED && partner.open().role() == Partnership.Role.CHILD) {
                 theirRoot = letter.wish().decided();
             }
-            inbox.add(arrival, source == Source.FETCHED);
+            boolean isRunning = noteLife(arrival);
+            inbox.add(arrival, source == Source.FETCHED, source == Source.OPERATOR || !isRunning);
             wake();
             return arrival;
         });
+    }
+
+    /** Whether the letter is that of a child which is not frozen, and whose validators are not evidently gone. */
+    private boolean noteLife(Arrival arrival) {
+        if (partner.open().role() != Partnership.Role.PARENT
+                || arrival.status().stream().allMatch(Partnership.Status::hasEnded)) {
+            return false;
+        }
+        long blockMillis = arrival.letter().evidence().header().orElseThrow().timeMillis();
+        long restMillis =
+                partner.trusted().charter().orElseThrow().rules().firstRules().idleMillis();
+        runsUntilMillis = Math.max(runsUntilMillis, ChildExit.goneMillis(blockMillis, restMillis));
+        return around.now() < runsUntilMillis;
     }
 
     /**
@@ -179,11 +227,19 @@ final class Correspondence {
 
     /** Rationale: the members of both ledgers can know the password, and a replay is expensive. */
     private boolean showsBalances(Source source) {
-        return partner.open().role() == Partnership.Role.CHILD
-                && (source != Source.PUBLIC
-                        || standing.isOver()
-                        || standing.isAlone() && !standing.isValidator()
-                        || hasEndedThere());
+        return partner.open().role() == Partnership.Role.CHILD && (source == Source.OPERATOR || hasStopped());
+    }
+
+    /**
+     * Of a child: whether it is frozen, or has lost its validators. A peer without links counts only once the end is
+     * proven, because that also freezes a child that runs elsewhere.
+     */
+    private boolean hasStopped() {
+        return standing.isOver()
+                || standing.isStalled()
+                || standing.isAlone()
+                        && !standing.isValidator()
+                        && theirStatus.stream().anyMatch(Partnership.Status::hasEnded);
     }
 
     /** A copy that lacks the decided state answers as if the parent had not decided. */
@@ -209,7 +265,9 @@ final class Correspondence {
 
     /** The letter for a wish that this peer has fetched. */
     Future<Letter> write(Optional<Letter.Wish> wish) {
-        return theirRoot.isPresent() && wish.flatMap(Letter.Wish::decided).isPresent()
+        return theirRoot.isPresent()
+                        && hasStopped()
+                        && wish.flatMap(Letter.Wish::decided).isPresent()
                 ? exit(wish.get(), around.now() + PostOffice.HOLD_MILLIS)
                 : writeShort(wish);
     }

@@ -23,8 +23,6 @@ import org.slf4j.LoggerFactory;
 
 /** The choices of the accounts of a child that this peer has verified, the latest of each. Thread-safe; it blocks. */
 final class ExitChoices {
-    static final String FILE = "exit.choices";
-
     private static final Logger LOG = LoggerFactory.getLogger(ExitChoices.class);
     private static final int CHOICES_MAX = Letter.BALANCES_MAX;
 

@@ -4,6 +4,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -14,6 +15,7 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.kindling.api.pledge.ExitChoice;
 import org.kindling.peer.core.chain.StateReplay;
+import org.kindling.peer.core.chain.entry.Bond;
 import org.kindling.peer.core.chain.entry.ChildAccount;
 import org.kindling.peer.core.chain.entry.StateView;
 import org.kindling.peer.core.chain.entry.StoredNames;
@@ -52,8 +54,11 @@ final class Exits {
     private long changes;
     private boolean isPaged;
 
-    /** @param keys those that the blocks up to this state name, and that have a balance in it */
-    private record Decided(StateTrie state, Height height, List<PublicKey> keys) {}
+    /**
+     * @param keys those that the blocks up to this state name, and that have a balance in it
+     * @param unnamed the other addresses with a balance
+     */
+    private record Decided(StateTrie state, Height height, List<PublicKey> keys, List<Address> unnamed) {}
 
     private record Search(Hash root, long begunMillis, Future<Optional<Decided>> result) {
         boolean isInVain() {
@@ -92,9 +97,22 @@ final class Exits {
         return around.ledger()
                 .askPledges(register -> register.sent(parent.pledge()))
                 .compose(sent -> around.work(() -> byAccount(parent, decided)).compose(all -> {
-                    isPaged = all.size() > PAGE_ACCOUNTS;
-                    return around.work(() ->
-                            ChildExit.letter(parent, sent, decided.state(), decided.height(), wish, page(all, turn)));
+                    List<Address> unnamed = new ArrayList<>(decided.unnamed());
+                    unnamed.remove(parent.pledge().address());
+                    around.ledger()
+                            .spec()
+                            .voting()
+                            .founders()
+                            .forEach(founder -> unnamed.remove(Bond.founding(founder.validator())));
+                    isPaged = Math.max(all.size(), unnamed.size()) > PAGE_ACCOUNTS;
+                    return around.work(() -> ChildExit.letter(
+                            parent,
+                            sent,
+                            decided.state(),
+                            decided.height(),
+                            wish,
+                            page(all, turn).flatMap(List::stream).toList(),
+                            page(unnamed, turn).toList()));
                 }));
     }
 
@@ -110,13 +128,9 @@ final class Exits {
         return List.copyOf(all.values());
     }
 
-    private static List<PledgeAct.Choice> page(List<List<PledgeAct.Choice>> all, long turn) {
+    private static <T> Stream<T> page(List<T> all, long turn) {
         int pages = Math.max(1, (all.size() + PAGE_ACCOUNTS - 1) / PAGE_ACCOUNTS);
-        return all.stream()
-                .skip(turn % pages * PAGE_ACCOUNTS)
-                .limit(PAGE_ACCOUNTS)
-                .flatMap(List::stream)
-                .toList();
+        return all.stream().skip(turn % pages * PAGE_ACCOUNTS).limit(PAGE_ACCOUNTS);
     }
 
     private static String prefix(PledgeRegister.Partner parent) {
@@ -178,7 +192,14 @@ final class Exits {
                 StoredNames.all(state).forEach(member -> keys.add(member.key()));
                 state.treasury().ifPresent(keys::add);
                 keys.removeIf(key -> state.account(Address.of(key)).balance().isZero());
-                return Optional.of(new Decided(state, block.height(), List.copyOf(keys)));
+                Set<Address> unnamed = new LinkedHashSet<>();
+                state.forEach((address, account) -> {
+                    if (!account.balance().isZero()) {
+                        unnamed.add(address);
+                    }
+                });
+                keys.forEach(key -> unnamed.remove(Address.of(key)));
+                return Optional.of(new Decided(state, block.height(), List.copyOf(keys), List.copyOf(unnamed)));
             }
         }
         return Optional.empty();

@@ -2,14 +2,22 @@ package org.kindling.peer.shell.pledge;
 
 import io.vertx.core.Future;
 import java.util.EnumMap;
+import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.kindling.peer.boundary.Verdict;
+import org.kindling.peer.core.chain.entry.StateView;
+import org.kindling.peer.core.chain.entry.StoredNames;
 import org.kindling.peer.core.chain.register.PledgeRegister;
+import org.kindling.peer.core.pledge.ChildExit;
 import org.kindling.peer.core.pledge.Courier;
 import org.kindling.peer.core.pledge.PledgeClaims;
+import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.crypto.SignatureRule;
+import org.kindling.protocol.ledger.Inheritance;
 import org.kindling.protocol.ledger.Partnership;
 import org.kindling.protocol.ledger.PledgeAct;
+import org.kindling.protocol.proof.Letter;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -40,6 +48,8 @@ final class Inbox {
     /** Rationale for two exits: a letter that is posted cannot displace the one that this peer has fetched. */
     private enum Place {
         SIGNED,
+        /** From a child that may still run. It starts no notice, because the units would then exist twice. */
+        RUNNING,
         FETCHED_EXIT,
         POSTED_EXIT
     }
@@ -62,12 +72,14 @@ final class Inbox {
         this.wake = wake;
     }
 
-    void add(Arrival arrival, boolean isFetched) {
+    void add(Arrival arrival, boolean isFetched, boolean mayStartNotice) {
         if (arrival.kind() == Arrival.Kind.EXIT) {
             letters.put(isFetched ? Place.FETCHED_EXIT : Place.POSTED_EXIT, new Kept(arrival));
         } else if (arrival.kind() == Arrival.Kind.SIGNED) {
             letters.merge(
-                    Place.SIGNED, new Kept(arrival), (old, fresh) -> arrival.isBetterThan(old.arrival) ? fresh : old);
+                    mayStartNotice ? Place.SIGNED : Place.RUNNING,
+                    new Kept(arrival),
+                    (old, fresh) -> arrival.isBetterThan(old.arrival) ? fresh : old);
         }
     }
 
@@ -106,15 +118,41 @@ final class Inbox {
     }
 
     private Future<?> claim(PledgeRegister.Partner partner, Kept kept) {
-        return state.compute(copy -> Courier.next(copy, partner, kept.arrival.letter(), SignatureRule.best()))
+        boolean isRunning = kept.equals(letters.get(Place.RUNNING));
+        return completed(partner, kept.arrival)
+                .compose(letter -> state.compute(copy -> Courier.next(copy, partner, letter, SignatureRule.best())
+                        .filter(claim -> !(isRunning
+                                && claim instanceof PledgeAct.Report
+                                && Standing.awaitsLastState(copy.partner(partner.pledge()))))))
                 .compose(claim -> {
                     if (claim.isPresent()) {
                         return isPaced(claim.get()) ? Future.succeededFuture() : submit(claim.get(), kept);
                     }
                     kept.restsUntilMillis = around.now() + EXIT_RETRY_MILLIS;
                     letters.remove(Place.SIGNED, kept);
+                    letters.remove(Place.RUNNING, kept);
                     return Future.succeededFuture();
                 });
+    }
+
+    /** A child does not know the key of an account that has only received units, but a member here may have it. */
+    private Future<Letter> completed(PledgeRegister.Partner partner, Arrival arrival) {
+        Letter letter = arrival.letter();
+        if (arrival.kind() != Arrival.Kind.EXIT) {
+            return Future.succeededFuture(letter);
+        }
+        return state.compute(copy -> copy.partner(partner.pledge()).root())
+                .compose(root -> around.work(() -> ChildExit.unnamed(letter, root))
+                        .compose(unnamed -> unnamed.isEmpty()
+                                ? Future.succeededFuture(letter)
+                                : around.ledger()
+                                        .ask(view -> keys(view::account))
+                                        .compose(keys -> around.work(() -> ChildExit.named(letter, root, keys)))));
+    }
+
+    private static List<PublicKey> keys(StateView own) {
+        return Stream.concat(StoredNames.all(own).stream().map(Inheritance.Member::key), own.treasury().stream())
+                .toList();
     }
 
     private boolean isPaced(PledgeAct claim) {

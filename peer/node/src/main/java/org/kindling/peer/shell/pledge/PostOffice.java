@@ -37,6 +37,9 @@ import org.slf4j.LoggerFactory;
  */
 @SuppressWarnings("OptionalUsedAsFieldOrParameterType")
 public final class PostOffice {
+    /** Where a peer of a child keeps the choices that accounts have given it. */
+    public static final String CHOICES_FILE = "exit.choices";
+
     /** For how long a request waits for news. Rationale: listeners and proxies close what is silent for 30 s. */
     static final long HOLD_MILLIS = 20_000;
 
@@ -74,7 +77,7 @@ public final class PostOffice {
                 around,
                 new LetterWriter(around),
                 new PartnerHttp(context.owner(), wayOut),
-                new Exits(around, new ExitChoices(files.apply(ExitChoices.FILE)), this::wake),
+                new Exits(around, new ExitChoices(files.apply(CHOICES_FILE)), this::wake),
                 this::wake);
         this.members = new ForeignMembers(around, office.http(), office.writer());
     }

@@ -13,6 +13,7 @@ import org.kindling.protocol.ledger.Partnership;
  *
  * @param isOver whether this side needs nothing more of the other, besides knowing that it is over there too
  * @param awaits a number that changes with each step of progress; empty if nothing is awaited
+ * @param awaitsLastState whether this is a parent that has ended, and whose notice has not begun
  * @param isAlone whether no validator of this ledger can be counted on
  */
 @SuppressWarnings("OptionalUsedAsFieldOrParameterType")
@@ -25,6 +26,8 @@ record Standing(
         boolean isClaimWaiting,
         boolean isCaughtUp,
         boolean isValidator,
+        boolean awaitsLastState,
+        boolean isStalled,
         boolean isAlone) {
 
     /** Empty while the state lacks the partnership. */
@@ -51,6 +54,14 @@ record Standing(
                                 && waiting.body().payload().isFree()),
                 view.sync().isCaughtUp(),
                 view.ownValidator().share() > 0,
+                awaitsLastState(stored),
+                view.finality().isStalled(),
                 view.finality().isStalled() || view.links().isEmpty()));
+    }
+
+    static boolean awaitsLastState(StoredPartner stored) {
+        return stored.stage() == Partnership.Stage.ENDING
+                && stored.role() == Partnership.Role.PARENT
+                && stored.dueMillis() == 0;
     }
 }

@@ -22,7 +22,9 @@ import org.kindling.protocol.ledger.Inheritance;
 import org.kindling.protocol.ledger.NetworkSpec;
 import org.kindling.protocol.ledger.Payload;
 import org.kindling.protocol.ledger.PayloadV2;
+import org.kindling.protocol.ledger.PledgeAct;
 import org.kindling.protocol.ledger.Recovery;
+import org.kindling.protocol.ledger.Remittance;
 import org.kindling.protocol.ledger.RuleChange;
 import org.kindling.protocol.ledger.Signers;
 import org.kindling.protocol.ledger.Voting;
@@ -44,6 +46,11 @@ class OutlineTest {
     void everyRepeatedFieldHasTheLimitOfItsType() {
         Map<String, Integer> constants = new TreeMap<>();
         constants.put("TransferMessage.payments", Payload.Transfer.PAYMENTS_MAX);
+        constants.put("ContactMessage.urls", PledgeAct.Contact.URLS_MAX);
+        constants.put("RemittancesMessage.payments", Remittance.Batch.PAYMENTS_MAX);
+        constants.put("ExitBalanceMessage.approvals", Signers.KEYS_MAX);
+        constants.put("ExitMessage.balances", PledgeAct.Exit.BALANCES_MAX);
+        constants.put("InheritedPartMessage.pledges", Inheritance.Books.PLEDGES_MAX);
         constants.put("BlockMessage.transactions", Block.TRANSACTIONS_MAX);
         constants.put("BlockVotesMessage.cast", BlockVotes.CAST_MAX);
         constants.put("BlockVotesMessage.guilt", BlockVotes.GUILT_MAX);

@@ -34,10 +34,11 @@ class CanonicalRuleTest {
         return SampleValues.all();
     }
 
-    /** Values with more than one field, except the capsule's text. */
+    /** Values with more than one field, except the capsule's text and the cheque, which has a fixed layout. */
     static Stream<EncodedValue> parts() {
         return Stream.concat(SampleValues.ledger().stream(), SampleValues.identity().stream())
-                .filter(value -> !List.of("capsule", "capsule-invitation").contains(value.name()));
+                .filter(value ->
+                        !List.of("capsule", "capsule-invitation", "cheque").contains(value.name()));
     }
 
     static Stream<EncodedValue> knownMessages() {

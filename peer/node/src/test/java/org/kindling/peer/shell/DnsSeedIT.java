@@ -73,7 +73,7 @@ final class DnsSeedIT {
         PeerNode seeker = seeker(Seed.dns(NAME));
 
         until(seeker, view -> view.links().size() == 1);
-        assertThat(settle(seeker.ask(DnsSeedIT::state))).isEqualTo("answered: 1 address");
+        until(seeker, view -> state(view).equals("answered: 1 address"));
     }
 
     @Test

@@ -105,7 +105,7 @@ public final class PortMapper implements AutoCloseable {
                     idle = Lease.shorter(idle, lease.idle());
                 }
                 isChanged = addressChanges.tryAcquire(idle.toNanos(), TimeUnit.NANOSECONDS);
-                addressChanges.drainPermits();
+                isChanged |= addressChanges.drainPermits() > 0;
             }
         } catch (InterruptedException closed) {
             // The mappings are removed below.

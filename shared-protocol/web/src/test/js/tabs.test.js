@@ -214,7 +214,7 @@ test('a tab that is used up is closed for free at once', async context => {
   assert.deepEqual(club.claims(), [{paid: 0, total: 1_000, closes: true, isFree: true}]);
 });
 
-test('the last days settle at once, and the end closes, also if the peer hides the tab', async context => {
+test('the last days settle at once, and a week after the end closes, also if the peer hides the tab', async context => {
   const {club, id, book, till} = await atTheBar(context);
   club.tabs = [];
   club.produce({millis: 27 * DAY});
@@ -228,8 +228,64 @@ test('the last days settle at once, and the end closes, also if the peer hides t
   await assert.rejects(till.accept(late), {code: 'tab-over'});
   await assert.rejects(book.pay(id, 10), {code: 'tab-over'});
   await till.sync();
+  assert.deepEqual(club.claims(), []);
+
+  club.produce({millis: 8 * DAY});
+  await till.sync();
   await till.sync();
   assert.deepEqual(club.claims(), [{paid: 10, total: 0, closes: true, isFree: false}]);
+});
+
+test('after the end a restored till closes nothing, and takes the latest cheque of the payer', async context => {
+  const {club, id, book, till} = await atTheBar(context);
+  const first = await book.pay(id, 2);
+  await till.accept(first);
+  const lost = await book.pay(id, 30);
+  club.setTab(id, 2);
+  club.produce({millis: 31 * DAY});
+  await till.sync();
+  assert.deepEqual(club.claims(), []);
+
+  await assert.rejects(till.resume(written(id, 900, 1, BAR)), {code: 'forged-cheque'});
+  await assert.rejects(till.resume(written(id, 1_001, 1)), {code: 'tab-overdrawn'});
+  assert.deepEqual([(await till.resume(lost)).total, (await till.resume(first)).total], [32, 32]);
+  await till.sync();
+  assert.deepEqual(club.claims(), [{paid: 2, total: 32, closes: false, isFree: true}]);
+});
+
+test('neither a clock that is ahead nor a till that has never had a cheque closes a tab', async context => {
+  const {club, id, book, till} = await atTheBar(context);
+  await till.accept(await book.pay(id, 2));
+  club.setTab(id, 2);
+  const ahead = Date.now() + 60 * DAY;
+  const clock = context.mock.method(Date, 'now', () => ahead);
+  await till.sync().catch(() => undefined);
+  clock.mock.restore();
+  assert.equal((await till.tabs())[0].isClosing, undefined);
+
+  club.produce({millis: 60 * DAY});
+  await new Till(club.client(BAR), memoryStore()).sync();
+  assert.deepEqual(club.claims(), []);
+});
+
+test('a till that comes back long after a tab was closed still shows what it has lost', async context => {
+  const {club, id, book, till} = await atTheBar(context);
+  await till.accept(await book.pay(id, 10));
+  club.setTab(id, 0, true);
+  club.produce({millis: 90 * DAY});
+  await till.sync();
+  assert.deepEqual((await till.sync()).map(tab => [tab.isClosed, tab.unsettled]), [[true, 10]]);
+});
+
+test('cheques are taken back from the latest on, down to one that the till has', async context => {
+  const {id, book, till} = await atTheBar(context);
+  const [first, second] = [await book.pay(id, 3), await book.pay(id, 3)];
+  assert.deepEqual([await book.takeBack(first), await book.takeBack(second)], [false, true]);
+  assert.equal(await book.takeBack(first), true);
+  const sold = await book.pay(id, 1);
+  assert.equal((await till.accept(sold)).total, 1);
+  await book.resume(sold);
+  assert.equal(await book.takeBack(sold), false);
 });
 
 test('a till that closes accepts nothing more, and settles before it returns the rest', async context => {

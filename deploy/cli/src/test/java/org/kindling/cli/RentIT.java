@@ -8,6 +8,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.kindling.tracker.Patience;
@@ -66,6 +68,38 @@ final class RentIT {
                             .path("balance")
                             .asLong())
                     .isEqualTo(3 * first.at("/holders/0/paid").asLong());
+        }
+    }
+
+    @Test
+    @Tag("processes")
+    void aWrongClockBooksNoDayANewWalletReservesNothingUnaskedAndAClosedTabIsReported() throws Exception {
+        try (TestNetwork club = Networks.club(directory)) {
+            TestPeer anna = club.join("Anna");
+            add(club, "minutes.txt");
+            String[] command = (rent.replace("~/", "") + " --data me").split(" ");
+            try (Kindling ahead = Kindling.start(List.of("faketime", "-f", "+10d"), directory, command)) {
+                assertThat(ahead.end().exitCode()).isZero();
+            }
+            assertThat(Files.readString(directory.resolve("club/founder.wallet.rent")))
+                    .doesNotContainPattern(
+                            "\"day\"\\W+" + (LocalDate.now(ZoneOffset.UTC).toEpochDay() + 10));
+
+            String renewed = rent.replace("club/founder", "new");
+            club.play("""
+                    me$ tab settle %s --close
+                    exit: 4
+                    err: never had a cheque … rent
+                    $ wallet new ~/new.wallet
+                    me$ wallet set-keys ~/club/founder.wallet --signer ~/new.wallet --wait final
+                    me$ RENT
+                    exit: 4
+                    err: Anna already has a tab for rent … --another
+                    me$ RENT --another
+                    me$ tab settle %s --close --without-cheque
+                    me$ RENT
+                    err: the tab of Anna is closed … another --until
+                    """.replace("RENT", renewed), anna.directory(), anna.directory());
         }
     }
 

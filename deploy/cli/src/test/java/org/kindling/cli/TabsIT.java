@@ -172,10 +172,11 @@ final class TabsIT {
                 exit: 4
                 err: 37.50 EUR are left
                 $ tab pay ~/anna.wallet Ben=30 --qr
+                $ tab pay ~/anna.wallet Ben=3
+                $ tab take-back ~/anna.wallet Ben
+                out: 3.00 EUR is taken back … 7.50 EUR are left
                 $ tab take-back ~/anna.wallet Ben
                 out: 30.00 EUR is taken back … 37.50 EUR are left
-                $ tab take-back ~/anna.wallet Ben
-                out: was taken back before … 37.50 EUR are left
                 """,
                 first,
                 new Cheque(used.tab(), Amount.of(500), used.amount(), used.signature()).text(),
@@ -203,6 +204,41 @@ final class TabsIT {
                 $ tab resume ~/ben.wallet %s
                 out: 10.50 EUR are spent
                 """, club.run("tab proof ~/anna.wallet Ben --cheque").text());
+    }
+
+    @Test
+    @Tag("processes")
+    void equalTabsAtOnceReserveOnceAWrongClockClosesNothingAndLossesAreReported() throws Exception {
+        try (TestNetwork club = club()) {
+            String[] open = ("tab open anna.wallet --with Ben=40 --data me --until " + until).split(" ");
+            try (Kindling one = Kindling.start(directory, open);
+                    Kindling other = Kindling.start(directory, open)) {
+                assertThat(one.end().out()).isNotBlank().isEqualTo(other.end().out());
+            }
+            club.play("""
+                    me$ tab settle ~/ben.wallet --close
+                    exit: 4
+                    err: never had a cheque … rent … lost till … --without-cheque
+                    """);
+            club.run("tab accept ~/ben.wallet %s", pay(club, "2")).ok();
+            Till ahead = Till.open(directory.resolve("ben.wallet.till"))
+                    .withClock(Clock.offset(Clock.systemUTC(), Duration.ofDays(60)));
+            assertThat(KindlingClient.connect(club.me().directory())
+                            .tabs(wallet("ben"))
+                            .settle(ahead))
+                    .singleElement()
+                    .matches(done -> done.paid() == 200 && done.tab().isOpen());
+
+            club.run("tab accept ~/ben.wallet %s", pay(club, "30")).ok();
+            club.play("""
+                    me$ tab settle ~/ben.wallet --store ~/second --close --without-cheque
+                    me$ tab settle ~/ben.wallet
+                    err: cheques of Anna for 30.00 EUR were accepted, but will not be paid
+                    me$ tab list ~/ben.wallet
+                    out: closed … 30.00 EUR
+                    err: will not be paid
+                    """);
+        }
     }
 
     @Test

@@ -72,17 +72,18 @@ final class WalletTillIT {
         String first = firstPurchase(anna, bar);
         refusesFalseCheques(anna, bar, first);
         purchaseWithAnotherDevice(spare, bar);
+        collectsAfterTheEnd(spare, bar);
         bar.tap("Back", "More", "Remove from this device");
-        bar.sees("The till has 6.50 EUR that are not settled");
+        bar.sees("The till has 7.50 EUR that are not settled");
         close(anna);
         close(spare);
         close(bar);
 
         club.me().start(club.asFounder());
         club.peer("second").start();
-        open(bar).hasBalance("6.50 EUR");
+        open(bar).hasBalance("7.50 EUR");
         bar.isFinal("Tab of Anna");
-        open(anna).sees("And 13.50 EUR in tabs");
+        open(anna).sees("And 12.50 EUR in tabs");
         bar.tap("Till");
         bar.sees("Everything is settled");
         bar.tap("Tabs at this till");
@@ -90,7 +91,7 @@ final class WalletTillIT {
         bar.tap("Close the tab");
         bar.sees("this rest goes back");
         bar.tap("Close the tab");
-        anna.hasBalance("93.50 EUR");
+        anna.hasBalance("92.50 EUR");
         anna.isFinal("Closed; any rest went back");
         anna.page.getByText("in tabs").waitFor(new Locator.WaitForOptions().setState(WaitForSelectorState.HIDDEN));
         anna.inspect("tab-closed");
@@ -176,6 +177,18 @@ final class WalletTillIT {
         spare.hasBalance("17.50 EUR");
         enter(bar, "4", pay(spare, "4"));
         isPaid(bar, "4.00 EUR");
+    }
+
+    /** The till has missed a purchase. */
+    private void collectsAfterTheEnd(Phone payer, Phone bar) throws Exception {
+        payer.tap("The till has accepted it", "Pay from a tab");
+        String missed = pay(payer, "1");
+        bar.page.clock().setSystemTime(Instant.now().plus(Duration.ofDays(32)).toEpochMilli());
+        enter(bar, "1", missed);
+        isRefused(bar, "is over");
+        bar.tap("Collect earlier purchases");
+        bar.sees("purchases of Anna for 7.50 EUR");
+        bar.page.clock().setSystemTime(Instant.now().toEpochMilli());
     }
 
     /** A phone whose clock is behind opens a tab that is over. */

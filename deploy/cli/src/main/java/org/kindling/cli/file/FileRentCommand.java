@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeParseException;
@@ -45,6 +46,7 @@ import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.KeyPair;
 import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.identity.NodeId;
+import org.kindling.protocol.internal.EntryKind;
 import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Amount;
 import org.kindling.protocol.ledger.Cheque;
@@ -75,6 +77,9 @@ final class FileRentCommand implements Runnable {
     /** Rationale: a holder settles weekly, and a tab has a limited number of free claims. */
     private static final int YEARS_MAX = 4;
 
+    /** Marks the tabs of rent, also those of an earlier wallet of the account; others have a random one. */
+    private static final long SERIAL = 0;
+
     @Mixin
     private ActorOption actor;
 
@@ -98,11 +103,17 @@ final class FileRentCommand implements Runnable {
     @Option(names = "--keep-running", description = "Pay again and again, until Ctrl-C or the last day.")
     private boolean keepsRunning;
 
+    @Option(names = "--another", description = "Open a tab even if the holder has a running one for rent.")
+    private boolean isAnother;
+
     @Mixin
     private FeeOption fee;
 
     @Mixin
     private FileSession session;
+
+    /** The tabs whose closing was reported. */
+    private final Set<Hash> closed = new HashSet<>();
 
     /**
      * @param holders the linked ones that have passed an audit
@@ -114,9 +125,18 @@ final class FileRentCommand implements Runnable {
      * @param audits the files whose latest audit it has passed
      * @param paid by this run
      * @param sent whether the latest cheque has left this peer; if not, the next run sends it
+     * @param closed whether the tab pays nothing more
      */
     private record Paid(
-            String account, String name, Hash tab, int audits, long paid, long total, long left, boolean sent) {}
+            String account,
+            String name,
+            Hash tab,
+            int audits,
+            long paid,
+            long total,
+            long left,
+            boolean sent,
+            boolean closed) {}
 
     private record Holder(NodeId node, PublicKey account, int audits) {}
 
@@ -131,7 +151,7 @@ final class FileRentCommand implements Runnable {
                     budget,
                     endMillis,
                     Tab.NOTICE_MILLIS,
-                    /* serial= */ 0);
+                    SERIAL);
         }
     }
 
@@ -190,12 +210,13 @@ final class FileRentCommand implements Runnable {
     private boolean round(Terms terms, boolean isFirst) {
         Club club = Club.of(session.peer(), "rent");
         club.awaitBlock(terms.payer());
-        boolean isOver = System.currentTimeMillis() >= terms.endMillis();
+        Instant now = now(club);
+        boolean isOver = now.toEpochMilli() >= terms.endMillis();
         List<Paid> paid = new ArrayList<>();
         List<CommandFailed> failures = new ArrayList<>();
         for (Holder holder : isOver ? List.<Holder>of() : holders(club, terms.payer())) {
             try {
-                paid.add(pay(club, terms, holder));
+                paid.add(pay(club, terms, holder, LocalDate.ofInstant(now, ZoneOffset.UTC)));
             } catch (CommandFailed e) {
                 failures.add(Sending.withFunds(e, terms.payer(), session.peer()));
             }
@@ -204,13 +225,29 @@ final class FileRentCommand implements Runnable {
         if (!failures.isEmpty() && paid.isEmpty()) {
             throw failures.get(0);
         }
-        if (isFirst || !result.notices().isEmpty() || paid.stream().anyMatch(holder -> holder.paid() > 0)) {
+        boolean hasClosed =
+                closed.addAll(paid.stream().filter(Paid::closed).map(Paid::tab).toList());
+        if (isFirst
+                || hasClosed
+                || !result.notices().isEmpty()
+                || paid.stream().anyMatch(holder -> holder.paid() > 0)) {
             print(result, club, isOver);
         }
         if (!failures.isEmpty()) {
             throw failures.get(0);
         }
         return !isOver;
+    }
+
+    /**
+     * The time of the newest block; the clock of this machine counts only for as long as the ledger may rest after it.
+     *
+     * <p>Rationale: a day that a wrong clock had booked would block all days before it.
+     */
+    private Instant now(Club club) {
+        Instant head = session.peer().read(PeerRoutes.STATUS).head().time();
+        long idleMillis = club.state().account(EntryKind.IDLE.at()).nonce();
+        return head.plusMillis(Math.max(0, Math.min(idleMillis, System.currentTimeMillis() - head.toEpochMilli())));
     }
 
     /** Files with the same bytes have one audit. The club's own machines get no rent, and an account gets it once. */
@@ -238,12 +275,13 @@ final class FileRentCommand implements Runnable {
         return holders;
     }
 
-    private Paid pay(Club club, Terms terms, Holder holder) {
+    private Paid pay(Club club, Terms terms, Holder holder, LocalDate today) {
         PeerOption peer = session.peer();
         Tab tab = terms.tab(holder);
         TabAnswer known = peer.query(
                         client -> client.find(PeerRoutes.TAB.at(tab.id().hex())))
                 .orElseGet(() -> {
+                    requireFirst(club, terms, holder);
                     session.printer()
                             .message("reserving " + club.text(tab.amount().units()) + " for "
                                     + club.name(holder.account()));
@@ -259,8 +297,7 @@ final class FileRentCommand implements Runnable {
             RentBook.Entry before = book.of(known);
             boolean isOpen = known.state() == TabAnswer.State.OPEN;
             long units = isOpen ? tab.amount().units() : before.total();
-            RentBook.Entry now =
-                    before.after(holder.audits(), LocalDate.now(ZoneOffset.UTC).toEpochDay(), terms.perAudit(), units);
+            RentBook.Entry now = before.after(holder.audits(), today.toEpochDay(), terms.perAudit(), units);
             if (!now.equals(before)) {
                 book.write(file, now);
             }
@@ -273,8 +310,30 @@ final class FileRentCommand implements Runnable {
                     now.total() - before.total(),
                     now.total(),
                     units - now.total(),
-                    isSent);
+                    isSent,
+                    known.state() == TabAnswer.State.CLOSED);
         });
+    }
+
+    /** Rationale: other terms, or another wallet of the account, would reserve again and pay the day twice. */
+    private void requireFirst(Club club, Terms terms, Holder holder) {
+        for (Tab running : isAnother ? List.<Tab>of() : rentTabs(club, terms, TabAnswer.State.OPEN)) {
+            if (running.payee().equals(Address.of(holder.account()))) {
+                throw new CommandFailed(
+                                ExitCode.REFUSED,
+                                club.name(holder.account()) + " already has a tab for rent, of "
+                                        + club.text(running.amount().units()) + " until "
+                                        + LocalDate.ofInstant(
+                                                Instant.ofEpochMilli(running.untilMillis() - 1), ZoneOffset.UTC)
+                                        + (running.signer()
+                                                        .equals(terms.signer().publicKey())
+                                                ? "; go on with that budget and date"
+                                                : ", from which only the wallet that has opened it can pay")
+                                        + "; nothing was reserved for this holder; --another reserves a second budget,"
+                                        + " and may pay today twice")
+                        .because("rent-exists");
+            }
+        }
     }
 
     private boolean handOver(Terms terms, Holder holder, RentBook.Entry entry) {
@@ -286,15 +345,15 @@ final class FileRentCommand implements Runnable {
                 .sent();
     }
 
-    /** Also for the tabs of an earlier rent of this wallet. */
-    private List<Hash> giveNotice(Club club, Terms terms) {
-        List<Tab> over = session.peer().query(client -> {
+    private List<Tab> rentTabs(Club club, Terms terms, TabAnswer.State state) {
+        return session.peer().query(client -> {
             List<Tab> found = new ArrayList<>();
             for (TabAnswer tab :
                     KindlingClient.connect(client).tabs().list(club.address(terms.payer()), /* isOnlyAlive= */ true)) {
                 try {
-                    if (tab.state() == TabAnswer.State.OVER
-                            && tab.terms().signer().equals(terms.signer().publicKey())) {
+                    if (tab.state() == state
+                            && tab.terms().serial() == SERIAL
+                            && tab.terms().payer().equals(terms.payer())) {
                         found.add(tab.terms());
                     }
                 } catch (MalformedException e) {
@@ -303,6 +362,11 @@ final class FileRentCommand implements Runnable {
             }
             return found;
         });
+    }
+
+    /** Also for the tabs of an earlier rent of this account. */
+    private List<Hash> giveNotice(Club club, Terms terms) {
+        List<Tab> over = rentTabs(club, terms, TabAnswer.State.OVER);
         for (Tab tab : over) {
             Hash unused = send(club, terms, new PledgeAct.Notice(tab));
         }
@@ -340,6 +404,15 @@ final class FileRentCommand implements Runnable {
         result.holders().stream()
                 .filter(paid -> !paid.sent())
                 .forEach(paid -> printer.message(paid.name() + " is no longer linked; the next run sends its cheque"));
+        for (Paid paid : result.holders()) {
+            if (paid.closed()) {
+                printer.message("warning: the tab of " + paid.name() + " is closed, and pays no more rent; to go on,"
+                        + " repeat the command with another --until, and with --another if other holders have tabs");
+            } else if (paid.paid() == 0) {
+                printer.message(paid.name() + " gets nothing now: "
+                        + (paid.left() == 0 ? "the budget is used up" : "the ledger's present day is paid"));
+            }
+        }
         if (!result.notices().isEmpty()) {
             printer.message(
                     "gave notice of " + Count.of(result.notices().size(), "tab") + "; the rest returns in 7 days");

@@ -2,9 +2,11 @@ package org.kindling.cli.tab;
 
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.kindling.api.pledge.TabAnswer;
 import org.kindling.cli.option.PeerOption;
@@ -76,8 +78,15 @@ final class TabListCommand implements Runnable {
         } else {
             fetch(club);
         }
+        Set<Hash> lost = new HashSet<>();
+        wallet.existingTill().ifPresent(till -> {
+            for (HeldTab tab : TabWallet.stored(till::lost)) {
+                lost.add(tab.id());
+                printer.message(new TabWords(till).loss(tab));
+            }
+        });
         List<TabLine> shown = lines.values().stream()
-                .filter(line -> areAllListed || line.state() != TabAnswer.State.CLOSED)
+                .filter(line -> areAllListed || line.state() != TabAnswer.State.CLOSED || lost.contains(line.id()))
                 .sorted(Comparator.comparing(TabLine::until))
                 .toList();
         if (printer.isJson()) {

@@ -103,6 +103,8 @@ final class TabOpenCommand implements Runnable {
     /** @param transaction the one that has opened it */
     private record Output(@JsonInline TabLine tab, Hash transaction) {}
 
+    private record Opened(Hash id, Hash transaction) {}
+
     @Override
     public void run() {
         long noticeMillis = Durations.positive("--notice", notice).toMillis();
@@ -124,19 +126,24 @@ final class TabOpenCommand implements Runnable {
                 Tabs.newSerial()));
         ChequeBook book = wallet.book(Address.of(payer));
         TabWords.refresh(book, club, peer);
+        wallet.whileOpening(() -> openOnce(wanted, actor, book, club))
+                .ifPresent(opened -> finish(opened.id(), opened.transaction(), book, club));
+    }
+
+    /** Empty while others must sign. */
+    private Optional<Opened> openOnce(Tab wanted, Actor actor, ChequeBook book, Club club) {
         Optional<TabAnswer> equal = isAnother ? Optional.empty() : equal(wanted, book, club);
         if (equal.isPresent()) {
             printer.message("an equal tab is open and unused, so nothing was signed; for a second one, add --another");
-            finish(equal.get().id(), equal.get().transaction(), book, club);
-            return;
+            return Optional.of(new Opened(equal.get().id(), equal.get().transaction()));
         }
         Dispatch dispatch = Dispatch.of(printer, peer, price, new WaitTargetOption());
         if (cosign.send(actor, Payload.Pledging.of(new PledgeAct.OpenTab(wanted)), club, dispatch)) {
-            finish(wanted.id(), dispatch.transactions().get(0), book, club);
-        } else {
-            printer.message("this wallet alone signs the cheques; once the others have signed, fetch the tab: kindling"
-                    + " tab list " + wallet.word());
+            return Optional.of(new Opened(wanted.id(), dispatch.transactions().get(0)));
         }
+        printer.message("this wallet alone signs the cheques; once the others have signed, fetch the tab: kindling"
+                + " tab list " + wallet.word());
+        return Optional.empty();
     }
 
     /** Rationale: the repetition of an interrupted command must not reserve twice. */

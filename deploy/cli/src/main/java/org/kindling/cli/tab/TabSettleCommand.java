@@ -3,9 +3,12 @@ package org.kindling.cli.tab;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.kindling.cli.key.PassphraseOption;
 import org.kindling.cli.key.Terminal;
@@ -43,7 +46,7 @@ import picocli.CommandLine.Parameters;
         name = "settle",
         description = {
             "Fetch new tabs into the till, have its cheques paid, and wait until that is final.",
-            "The first run sets the till up. It closes the tabs that are used up or over."
+            "The first run sets the till up. It closes the tabs that are used up, and those of which it has had a cheque a week after their end."
         },
         mixinStandardHelpOptions = true,
         footerHeading = "%nExamples:%n",
@@ -66,6 +69,12 @@ final class TabSettleCommand implements Runnable {
 
     @Option(names = "--close", description = "Also close the tabs, which returns the rest to their payers.")
     private boolean closes;
+
+    @Option(
+            names = "--without-cheque",
+            description = "With --close: also the tabs of which this till has never had a cheque. Their cheques in a"
+                    + " lost till, or as rent in your peer, become worthless.")
+    private boolean closesUnserved;
 
     @Option(
             names = "--keep-running",
@@ -111,20 +120,25 @@ final class TabSettleCommand implements Runnable {
 
     private @Nullable KeyPair key;
 
-    /** @param open how many tabs the till accepts cheques of */
-    private record Output(List<Settled> settlements, long open) {}
+    private final Set<Hash> warned = new HashSet<>();
+
+    /**
+     * @param open how many tabs the till accepts cheques of
+     * @param lost the tabs with accepted cheques that the ledger will not pay
+     */
+    private record Output(List<Settled> settlements, long open, List<TabLine> lost) {}
 
     @SuppressWarnings("OptionalUsedAsFieldOrParameterType")
     private record Settled(TabLine tab, long received, Optional<Hash> transaction, Optional<String> failure) {}
 
     @Override
     public void run() {
-        if (closes ? keepsRunning || isKeyless : payer != null) {
+        if (closes ? keepsRunning || isKeyless : payer != null || closesUnserved) {
             throw new CommandFailed(
                     ExitCode.USAGE,
                     closes
                             ? "--close goes with neither --keep-running nor --without-key"
-                            : "all cheques are settled together; name a payer only with --close");
+                            : "all cheques are settled together; a payer and --without-cheque go only with --close");
         }
         Duration age = Durations.positive("--settle-after", unsettledMax);
         key = isKeyless ? null : passphrase.readAny(wallet.file());
@@ -195,8 +209,9 @@ final class TabSettleCommand implements Runnable {
     }
 
     private void close(Till till, Actor actor, Tabs tabs, Club club) {
-        List<Hash> ids = (payer == null ? TabWallet.stored(till::tabs) : new TabWords(till).named(payer))
-                .stream().filter(HeldTab::isOpen).map(HeldTab::id).toList();
+        List<HeldTab> open = (payer == null ? TabWallet.stored(till::tabs) : new TabWords(till).named(payer))
+                .stream().filter(HeldTab::isOpen).toList();
+        List<Hash> ids = open.stream().map(HeldTab::id).toList();
         if (actor.isShared() && ids.size() > 1) {
             throw new CommandFailed(
                     ExitCode.USAGE,
@@ -204,6 +219,7 @@ final class TabSettleCommand implements Runnable {
                             + " kindling tab settle " + wallet.word() + " " + Dispatch.shortId(ids.get(0))
                             + " --close");
         }
+        confirmUnserved(open, new TabWords(till));
         if (!ids.isEmpty() && !Terminal.agrees("Close " + Count.of(ids.size(), "tab") + "?")) {
             throw new CommandFailed(ExitCode.REFUSED, "nothing was signed").because("not-confirmed");
         }
@@ -217,11 +233,34 @@ final class TabSettleCommand implements Runnable {
         }
     }
 
+    private void confirmUnserved(List<HeldTab> tabs, TabWords words) {
+        String unserved = tabs.stream()
+                .filter(tab -> tab.latest().isEmpty())
+                .map(tab -> "tab " + Dispatch.shortId(tab.id()) + " of " + words.name(words.other(tab)))
+                .collect(Collectors.joining(", "));
+        String risk = "this till has never had a cheque of " + unserved + "; if that is rent for files, whose cheques"
+                + " your peer keeps, or if a lost till had cheques, closing loses what is not settled";
+        if (!unserved.isEmpty() && !closesUnserved && !Terminal.confirms(risk + ". Go on?")) {
+            throw new CommandFailed(
+                            ExitCode.REFUSED,
+                            risk + "; nothing was signed; name another tab by its id, or add --without-cheque")
+                    .because("not-confirmed");
+        }
+    }
+
     private void report(List<Settlement> round, Till till) {
         TabWords words = new TabWords(till);
         long open = TabWallet.stored(till::tabs).stream()
                 .filter(tab -> tab.isUsable(System.currentTimeMillis()))
                 .count();
+        List<HeldTab> lost = TabWallet.stored(till::lost);
+        boolean hasNews = !round.isEmpty();
+        for (HeldTab tab : lost) {
+            if (warned.add(tab.id())) {
+                printer.message(words.loss(tab));
+                hasNews = true;
+            }
+        }
         Output output = new Output(
                 round.stream()
                         .map(each -> new Settled(
@@ -230,14 +269,15 @@ final class TabSettleCommand implements Runnable {
                                 each.transaction(),
                                 each.failure().map(Throwable::getMessage)))
                         .toList(),
-                open);
+                open,
+                lost.stream().map(tab -> TabLine.of(tab, words)).toList());
         if (!printer.isJson()) {
             round.stream()
                     .filter(each -> each.failure().isEmpty() || each.paid() > 0)
                     .forEach(each -> printer.line(line(each, words)));
         } else if (!keepsRunning) {
             printer.json(output);
-        } else if (!round.isEmpty()) {
+        } else if (hasNews) {
             printer.jsonLine(output);
         }
         if (!keepsRunning) {

@@ -1,6 +1,5 @@
 package org.kindling.cli.tab;
 
-import java.util.Collections;
 import java.util.Comparator;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.ExitCode;
@@ -20,7 +19,7 @@ import picocli.CommandLine.Parameters;
         name = "take-back",
         description = {
             "Take back the last cheque for a payee, if it was not handed over or was refused. This needs no peer.",
-            "It does not undo a purchase: a till that has accepted the cheque keeps it."
+            "It does not undo a purchase: a till that has accepted the cheque keeps it. Each repetition takes back one more."
         },
         mixinStandardHelpOptions = true,
         footerHeading = "%nExample:%n",
@@ -39,15 +38,18 @@ final class TabTakeBackCommand implements Runnable {
     public void run() {
         ChequeBook book = wallet.book();
         TabWords words = new TabWords(book);
-        HeldTab before = Collections.max(words.named(payee), Comparator.comparingLong(HeldTab::sinceMillis));
-        Cheque last = before.latest()
-                .orElseThrow(() -> new CommandFailed(ExitCode.REFUSED, "this wallet has no cheque for '" + payee + "'")
+        Cheque last = words.named(payee).stream()
+                .filter(tab -> tab.isOpen() && tab.unsettled() > 0)
+                .max(Comparator.comparingLong(HeldTab::sinceMillis))
+                .flatMap(HeldTab::latest)
+                .orElseThrow(() -> new CommandFailed(
+                                ExitCode.REFUSED, "this wallet has no cheque for '" + payee + "' that is not settled")
                         .because(Slug.of(ChequeRefused.Reason.NOT_LATEST)));
         HeldTab tab = TabWallet.stored(() -> book.takeBack(last));
         printer.result(
                 TabLine.of(tab, words),
                 "the cheque for " + words.text(last.amount().units())
-                        + (tab.total() == before.total() ? " was taken back before; " : " is taken back; ")
+                        + " is taken back; "
                         + words.text(tab.left()) + " are left on tab " + Dispatch.shortId(tab.id()));
     }
 }

@@ -1,9 +1,12 @@
 package org.kindling.cli.tab;
 
 import java.io.IOException;
+import java.nio.channels.FileChannel;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.ExitCode;
@@ -13,6 +16,7 @@ import org.kindling.client.tab.ChequeRefused;
 import org.kindling.client.tab.Till;
 import org.kindling.client.wallet.NodeKey;
 import org.kindling.client.wallet.WalletFile;
+import org.kindling.files.FileAccess;
 import org.kindling.files.NodeKeyFile;
 import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.ledger.Address;
@@ -129,6 +133,20 @@ final class TabWallet {
                     "the store of '" + file + "' is that of another account; name that one with --account, or give"
                             + " this one a store of its own with --store PATH");
         }
+    }
+
+    /** Runs while no other process opens a tab with this store. The locks of wallet and book are needed within. */
+    <T> T whileOpening(Supplier<T> action) {
+        return stored(() -> {
+            try (FileChannel held = FileAccess.open(
+                    path(CHEQUE_BOOK + ".open.lock"),
+                    "rw-------",
+                    StandardOpenOption.CREATE,
+                    StandardOpenOption.WRITE)) {
+                held.lock();
+                return action.get();
+            }
+        });
     }
 
     Path tillFile() {

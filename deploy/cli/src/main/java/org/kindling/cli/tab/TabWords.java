@@ -15,6 +15,7 @@ import org.kindling.cli.option.PeerOption;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.ExitCode;
 import org.kindling.cli.transaction.Club;
+import org.kindling.cli.transaction.Dispatch;
 import org.kindling.client.tab.ChequeRefused;
 import org.kindling.client.tab.HeldTab;
 import org.kindling.client.tab.TabStore;
@@ -23,6 +24,7 @@ import org.kindling.protocol.Slug;
 import org.kindling.protocol.Unit;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.ledger.Address;
+import org.kindling.protocol.ledger.Tab;
 import org.kindling.protocol.membership.MemberName;
 
 /** The names and amounts of a till or a cheque book, as it knows them without a peer. */
@@ -84,6 +86,16 @@ final class TabWords {
 
     String name(Address account) {
         return TabWallet.stored(() -> store.name(account)).orElseGet(() -> address(account));
+    }
+
+    /** The warning for one of {@link Till#lost}. */
+    String loss(HeldTab tab) {
+        return "warning: cheques of " + name(other(tab)) + " for " + text(tab.unsettled())
+                + " were accepted, but will not be paid: tab " + Dispatch.shortId(tab.id())
+                + (tab.status().stage() == Tab.Stage.CLOSED
+                        ? " was closed before they were settled"
+                        : " does not exist in this network")
+                + "; ask the payer for that amount";
     }
 
     /** The payer for a till, and the payee for a cheque book. */

@@ -3,6 +3,7 @@ package org.kindling.client.tab;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Clock;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
@@ -27,6 +28,9 @@ import org.kindling.protocol.proof.ProofCodec;
  */
 public final class ChequeBook extends TabStore {
     private static final String KIND = "cheque book";
+
+    /** So many cheques of a tab can be taken back in a row. */
+    private static final int STEPS_MAX = 16;
 
     private ChequeBook(Path file, @Nullable Address payer) throws IOException {
         super(file, KIND, payer);
@@ -89,34 +93,66 @@ public final class ChequeBook extends TabStore {
         return fitting;
     }
 
-    private Cheque sign(Wallet wallet, HeldTab tab, long price) {
+    private Cheque sign(Wallet wallet, HeldTab tab, long price) throws IOException {
         Check.argument(price > 0, "a price is more than zero");
         long total = tab.total() + price;
         Cheque cheque = Cheque.sign(tab.id(), Amount.of(total), Amount.of(price), wallet.key());
+        List<Optional<Cheque>> earlier = earlier(tab.id());
+        earlier.add(0, tab.latest());
+        keepEarlier(tab.id(), earlier);
         store(tab.with(cheque, total, clock.millis()));
         return cheque;
+    }
+
+    /** What was the latest cheque before each one that can be taken back, newest first. */
+    private List<Optional<Cheque>> earlier(Hash id) throws IOException {
+        return read(earlierKey(id), in -> {
+                    List<Optional<Cheque>> found = new ArrayList<>();
+                    while (in.hasMore()) {
+                        found.add(HeldTab.cheque(in.bytes()));
+                    }
+                    return found;
+                })
+                .orElseGet(ArrayList::new);
+    }
+
+    private void keepEarlier(Hash id, List<Optional<Cheque>> earlier) {
+        Fields out = new Fields();
+        earlier.stream()
+                .limit(STEPS_MAX)
+                .forEach(each -> out.add(each.map(Cheque::encoded).orElse(Bytes.EMPTY)));
+        journal.put(earlierKey(id), out.bytes());
     }
 
     /**
      * Takes back a cheque that was not handed over, or was refused; otherwise the next one pays for it too. A till that
      * has accepted it refuses the next one as stale. Repeating this changes nothing.
+     *
+     * <p>The cheque before it is then the latest one, and can be taken back too, unless it is settled or was resumed.
      */
     public HeldTab takeBack(Cheque cheque) throws IOException {
         return journal.apply(() -> {
             HeldTab tab = known(cheque.tab());
+            if (tab.total() == cheque.total().minus(cheque.amount()).units()) {
+                return tab;
+            }
+            List<Optional<Cheque>> earlier = earlier(tab.id());
             ChequeRefused.require(
-                    tab.latest().equals(Optional.of(cheque))
-                            && tab.status().paid() < cheque.total().units(),
+                    tab.latest().equals(Optional.of(cheque)) && tab.unsettled() > 0 && !earlier.isEmpty(),
                     Reason.NOT_LATEST);
-            return store(tab.with(cheque, cheque.total().minus(cheque.amount()).units(), tab.sinceMillis()));
+            keepEarlier(tab.id(), earlier.subList(1, earlier.size()));
+            return store(tab.without(cheque, earlier.get(0)));
         });
     }
 
     /** Continues from a till's {@link ChequeRefused#latest latest} cheque, and so takes back the refused one. */
     @Override
     public HeldTab resume(Cheque latest) throws IOException {
-        return journal.apply(
-                () -> store(verified(latest).with(latest, latest.total().units(), clock.millis())));
+        return journal.apply(() -> {
+            HeldTab tab = verified(latest);
+            keepEarlier(tab.id(), List.of());
+            return store(tab.with(latest, latest.total().units(), clock.millis()));
+        });
     }
 
     /** For a till that has not been online since the tab was opened. */

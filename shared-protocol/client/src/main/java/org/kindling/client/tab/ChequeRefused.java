@@ -24,7 +24,7 @@ public final class ChequeRefused extends IOException {
         SHORT_NOTICE("the notice of the tab is shorter than this till accepts"),
         UNPROVEN("the proof does not show this till that the tab is open"),
         OTHER_SIGNER("another key signs the cheques of this tab"),
-        NOT_LATEST("only the latest cheque of a tab can be taken back, and only before it is settled");
+        NOT_LATEST("only the latest cheque of a tab can be taken back, and not once the till is known to have it");
 
         private final String text;
 

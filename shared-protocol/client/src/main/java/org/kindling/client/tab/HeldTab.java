@@ -63,6 +63,11 @@ public record HeldTab(
                 isClosing);
     }
 
+    HeldTab without(Cheque cheque, Optional<Cheque> before) {
+        long rest = Math.max(cheque.total().minus(cheque.amount()).units(), status.paid());
+        return new HeldTab(terms, status, isUnderNotice, rest, before, sinceMillis, isClosing);
+    }
+
     HeldTab closing() {
         return new HeldTab(terms, status, isUnderNotice, total, latest, sinceMillis, true);
     }
@@ -94,7 +99,7 @@ public record HeldTab(
                 in.number() != 0);
     }
 
-    private static Optional<Cheque> cheque(Bytes bytes) throws MalformedException {
+    static Optional<Cheque> cheque(Bytes bytes) throws MalformedException {
         return bytes.isEmpty() ? Optional.empty() : Optional.of(Cheque.decode(bytes));
     }
 }

@@ -41,6 +41,7 @@ public abstract sealed class TabStore permits Till, ChequeBook {
     private static final Bytes TAB = Bytes.of((byte) 't');
     private static final Bytes NAME = Bytes.of((byte) 'n');
     private static final Bytes PROOF = Bytes.of((byte) 'p');
+    private static final Bytes EARLIER = Bytes.of((byte) 'e');
 
     final Journal journal;
     final Clock clock;
@@ -158,18 +159,23 @@ public abstract sealed class TabStore permits Till, ChequeBook {
                 }
             }
             held.values().stream()
-                    .filter(tab -> !tab.isOpen() && clock.millis() - tab.terms().untilMillis() > KEPT_MILLIS)
-                    .forEach(tab -> List.of(TAB, PROOF)
+                    .filter(tab -> !tab.isOpen()
+                            && clock.millis() - Math.max(tab.terms().untilMillis(), tab.sinceMillis()) > KEPT_MILLIS)
+                    .forEach(tab -> List.of(TAB, PROOF, EARLIER)
                             .forEach(kind -> journal.put(kind.concat(tab.id().bytes()), Bytes.EMPTY)));
             return tabs;
         });
     }
 
     private void update(HeldTab tab, Seen seen, boolean isSameNetwork, boolean isNew) {
+        // A till reports lost cheques from the time at which it learns of the loss.
+        boolean hasEnded = tab.isOpen() && seen.status().stage() != Tab.Stage.OPEN;
         store(tab.proven(
                 seen.status(),
                 seen.isUnderNotice() || (isSameNetwork && tab.isUnderNotice()),
-                isNew || seen.status().paid() > tab.status().paid() ? sinceSettlement(tab) : tab.sinceMillis()));
+                isNew || hasEnded || seen.status().paid() > tab.status().paid()
+                        ? sinceSettlement(tab)
+                        : tab.sinceMillis()));
     }
 
     /** Rises with each act of a tab. */
@@ -223,6 +229,10 @@ public abstract sealed class TabStore permits Till, ChequeBook {
 
     static Bytes proofKey(Hash tab) {
         return PROOF.concat(tab.bytes());
+    }
+
+    static Bytes earlierKey(Hash tab) {
+        return EARLIER.concat(tab.bytes());
     }
 
     final Optional<Trust> trust() throws IOException {

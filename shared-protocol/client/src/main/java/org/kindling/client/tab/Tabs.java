@@ -105,7 +105,7 @@ public final class Tabs {
     public HeldTab open(ChequeBook book, Tab terms) throws IOException {
         Check.argument(book.holds(terms), "the cheque book is of another account");
         Check.argument(terms.untilMillis() > book.clock.millis(), "the end of the tab has passed");
-        String payer = book.account().text(refreshed(book).rules().addressPrefix());
+        String payer = book.account().text(refreshed(book).charter().rules().addressPrefix());
         Hash id = requireSender().send().of(Payload.Pledging.of(new PledgeAct.OpenTab(terms)));
         // Where debts are private, a peer proves only the tabs that it lists.
         await(
@@ -149,7 +149,7 @@ public final class Tabs {
     }
 
     /** The trust is older than the list. Rationale: a till refuses the proofs of tabs that are older than its trust. */
-    private Charter refreshed(TabStore store) throws IOException {
+    private Trust refreshed(TabStore store) throws IOException {
         Trust.Proven first = peer.prove(List.of());
         Charter charter = first.next().charter();
         Set<Tab> wanted = new LinkedHashSet<>();
@@ -169,7 +169,7 @@ public final class Tabs {
         } catch (MalformedException e) {
             throw new IOException("the peer has sent a damaged tab: " + e.getMessage(), e);
         }
-        return charter;
+        return first.next();
     }
 
     /** With the steps from the founders on, since the trust of the till is not known. */
@@ -214,7 +214,8 @@ public final class Tabs {
 
     /**
      * As {@link #settle}, for the tabs that are used up, within three days of their end, or have an old cheque. It
-     * closes those that are used up, and with the payee as its sender those that are over.
+     * closes those that are used up, and with the payee as its sender those that the till has had a cheque of, once
+     * the final time of the ledger is past their end and their notice. See also {@link Till#lost}.
      */
     public List<Settlement> settleDue(Till till) throws IOException {
         return settle(till, till::isDue);
@@ -226,7 +227,10 @@ public final class Tabs {
         return new Settler(this, till, interval, listener).start();
     }
 
-    /** Accepts no further cheques of these tabs, settles them, and returns their rests. Only for the payee. */
+    /**
+     * Accepts no further cheques of these tabs, settles them, and returns their rests. Only for the payee. Cheques that
+     * are elsewhere become worthless, so ask the user before closing a tab without a {@link HeldTab#latest} one.
+     */
     public List<Settlement> close(Till till, Collection<Hash> ids) throws IOException {
         Check.argument(isPayee(till), "only the payee can close a tab before its notice is over");
         refresh(till);
@@ -243,12 +247,13 @@ public final class Tabs {
     }
 
     private List<Settlement> settle(Till till, Predicate<HeldTab> isDue) throws IOException {
-        SettlementRound round = new SettlementRound(peer, sender, refreshed(till));
+        Trust proven = refreshed(till);
+        SettlementRound round = new SettlementRound(peer, sender, proven.charter());
         for (HeldTab tab : till.tabs()) {
             if (!tab.isOpen()) {
                 continue;
             }
-            if (tab.left() == 0 || (isPayee(till) && till.mayClose(tab))) {
+            if (tab.left() == 0 || (isPayee(till) && Till.mayClose(tab, proven.sinceMillis()))) {
                 round.send(till.beginClosing(tab.id()), /* closes= */ true);
             } else if (tab.unsettled() > 0 && isDue.test(tab)) {
                 round.send(tab, /* closes= */ false);

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.kindling.client.tab.ChequeRefused.Reason;
@@ -162,11 +163,24 @@ public final class Till extends TabStore {
                 || now - tab.sinceMillis() >= unsettledMax.toMillis();
     }
 
-    /** Rationale: of a tab that had ended before this till knew it, a lost till or a backup may have cheques. */
-    boolean mayClose(HeldTab tab) {
-        boolean wasServed =
-                tab.latest().isPresent() || tab.sinceMillis() < tab.terms().untilMillis();
-        return tab.isClosing() || (wasServed && !tab.isUsable(clock.millis()));
+    /**
+     * Whether a tab is closed without being asked for; the time is a proven one, since a clock can be wrong.
+     *
+     * <p>Rationale: a restored till needs the time of the notice for {@link #resume}. The cheques of a tab from which
+     * it has had none may be in a lost till, or in a peer that gets rent.
+     */
+    static boolean mayClose(HeldTab tab, long provenMillis) {
+        return tab.isClosing()
+                || (tab.latest().isPresent()
+                        && provenMillis
+                                > tab.terms().untilMillis() + tab.terms().noticeMillis());
+    }
+
+    /** The tabs with accepted cheques that the ledger will not pay, because they are closed or a fork lacks them. */
+    public List<HeldTab> lost() throws IOException {
+        return tabs().stream()
+                .filter(tab -> !tab.isOpen() && tab.unsettled() > 0)
+                .toList();
     }
 
     /** Accepts no further cheque of a tab, and returns it with the last one. */

@@ -30,15 +30,20 @@ final class ChequeBookTest {
     }
 
     @Test
-    void onlyTheLatestChequeIsTakenBackAndOnlyOnce() throws IOException {
+    void chequesAreTakenBackFromTheLatestOnDownToOneThatTheTillHas() throws IOException {
         Counter bar = Counter.in(directory);
         Cheque first = bar.pay(10);
         Cheque second = bar.pay(20);
 
+        refused(Reason.NOT_LATEST, () -> bar.book().takeBack(first));
         bar.book().takeBack(second);
 
         assertThat(bar.book().takeBack(second).total()).isEqualTo(10);
-        refused(Reason.NOT_LATEST, () -> bar.book().takeBack(first));
+        assertThat(bar.book().takeBack(first).total()).isZero();
+        Cheque sold = bar.pay(1);
+        assertThat(bar.till().accept(sold).tab().total()).isEqualTo(1);
+        bar.book().resume(sold);
+        refused(Reason.NOT_LATEST, () -> bar.book().takeBack(sold));
         refused(
                 Reason.FORGED,
                 () -> bar.book().resume(Cheque.sign(first.tab(), Amount.of(900), Amount.of(1), Counter.BAR.key())));

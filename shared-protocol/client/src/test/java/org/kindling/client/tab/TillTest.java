@@ -78,6 +78,17 @@ final class TillTest {
     }
 
     @Test
+    void aTillClosesByItselfOnlyATabThatItHasServedAndOnlyAWeekAfterItsEnd() throws IOException {
+        Counter bar = Counter.in(directory);
+        assertThat(Till.mayClose(bar.inTill(), Counter.at(99).millis())).isFalse();
+
+        bar.till().accept(bar.pay(2));
+
+        assertThat(Till.mayClose(bar.inTill(), Counter.at(37).millis())).isFalse();
+        assertThat(Till.mayClose(bar.inTill(), Counter.at(38).millis())).isTrue();
+    }
+
+    @Test
     void ofThreadsWithTwoTillsOnOneFileExactlyOneAcceptsEachCheque() throws Exception {
         Counter bar = Counter.in(directory);
         List<Till> tills =

@@ -32,7 +32,7 @@ import {stateOf} from './state.js';
  * @property {number} provenMillis as of when all this holds
  */
 /** @typedef {{tab: string, total: number, amount: number, signature: Uint8Array}} Cheque */
-/** @typedef {Tab & {total?: number, cheque?: string, proof?: string}} PayerRecord */
+/** @typedef {Tab & {total?: number, cheque?: string, earlier?: string[], proof?: string}} PayerRecord */
 /** @typedef {PayerRecord & {spent: number, left: number}} PayerTab */
 
 const DAY_MILLIS = 86_400_000;
@@ -42,6 +42,8 @@ const NOTICE_MILLIS_MAX = 90 * DAY_MILLIS;
 /** For so long after its end a closed tab is remembered, so that an old proof cannot open it again. */
 const KEPT_MILLIS = 30 * DAY_MILLIS;
 const TOTAL_MAX = 2 ** 50 - 1;
+/** So many cheques of a tab can be taken back in a row. */
+const STEPS_MAX = 16;
 const OPEN = 1;
 const TABS_PER_PROOF = Math.floor((ACCOUNTS_MAX - 1) / 3);
 const PAGE_TABS = 100;
@@ -263,7 +265,9 @@ export function storeTabs(store, proven, merge) {
       const before = tabs.get(tab.id);
       if (tab.provenMillis >= (before?.provenMillis ?? 0)) tabs.set(tab.id, merge(tab, before));
     }
-    return [...tabs.values()].filter(tab => !tab.isClosed || Date.now() < tab.untilMillis + KEPT_MILLIS);
+    // A till reports lost cheques from the time at which it learns of the loss.
+    const oldest = Date.now() - KEPT_MILLIS;
+    return [...tabs.values()].filter(tab => !tab.isClosed || Math.max(tab.untilMillis, tab.provenMillis) > oldest);
   });
 }
 
@@ -352,7 +356,8 @@ export class ChequeBook {
         check(tab.signer === hex(this.#key.publicKey), 'other-signer', 'Another key signs the cheques of this tab.');
         check(amount <= left, 'tab-overdrawn', 'This is more than is left on the tab. Open another one.', {left});
         total = spent + amount;
-        return signed?.total === total ? {...tab, total, cheque: chequeText(signed)} : tab;
+        const earlier = [tab.cheque ?? '', ...(tab.earlier ?? [])].slice(0, STEPS_MAX);
+        return signed?.total === total ? {...tab, total, cheque: chequeText(signed), earlier} : tab;
       });
       if (signed?.total === total) return chequeText(signed);
       const content = {tab: id, total, amount};
@@ -362,15 +367,17 @@ export class ChequeBook {
 
   /**
    * Forgets the latest cheque, which no till has accepted. If one has, it refuses the next and hands this one back.
+   * The cheque before it is then the latest one, and can be taken back too, unless it is settled or was resumed.
    * @param {string} text
-   * @returns {Promise<boolean>} false if it is not the latest one
+   * @returns {Promise<boolean>} false if it is not the latest one, or the till is known to have it
    */
   async takeBack(text) {
     const cheque = parseCheque(text);
     let isLatest = false;
     await changeTab(this.#store, cheque.tab, tab => {
-      isLatest = tab.cheque === chequeText(cheque);
-      return isLatest ? {...tab, total: cheque.total - cheque.amount, cheque: undefined} : tab;
+      const [before, ...earlier] = tab.earlier ?? [];
+      isLatest = tab.cheque === chequeText(cheque) && cheque.total > tab.paid && before !== undefined;
+      return isLatest ? {...tab, total: cheque.total - cheque.amount, cheque: before || undefined, earlier} : tab;
     });
     return isLatest;
   }
@@ -381,7 +388,7 @@ export class ChequeBook {
    */
   async resume(text) {
     const cheque = await trueCheque(this.#store, text);
-    const latest = {total: cheque.total, cheque: chequeText(cheque)};
+    const latest = {total: cheque.total, cheque: chequeText(cheque), earlier: []};
     return withRest(await changeTab(this.#store, cheque.tab, tab => ({...tab, ...latest})));
   }
 }

@@ -15,7 +15,6 @@ import {
   presentTabs,
   readTabProof,
   storeTabs,
-  tabState,
   termsOf,
   trueCheque
 } from './tabs.js';
@@ -78,6 +77,13 @@ function merged(tab, before) {
 
 /** The clock may have been set back since. @type {(millis: number | undefined, period: number) => boolean} */
 const isOlder = (millis, period) => Math.abs(Date.now() - (millis ?? 0)) >= period;
+
+/**
+ * By the proven time, since a clock can be wrong. A restored till needs the time of the notice for `resume`, and the
+ * cheques of a tab from which it has had none may be in a lost till, or in a peer that gets rent.
+ * @type {(tab: TillRecord) => boolean}
+ */
+const mayClose = tab => Boolean(tab.cheque) && tab.provenMillis > tab.untilMillis + tab.noticeMillis;
 
 /** @type {(tab: TillTab, closes: boolean, isFree: boolean) => Payload} */
 function settlement(tab, closes, isFree) {
@@ -153,6 +159,21 @@ export class Till {
   }
 
   /**
+   * For a restored till: takes a payer's latest cheque without a sale, also after the end of its tab.
+   * @param {string} text
+   */
+  async resume(text) {
+    const cheque = await trueCheque(this.#store, text);
+    const stored = await changeTab(this.#store, cheque.tab, tab => {
+      const {total, left} = withTotals(tab);
+      check(!tab.isClosed, 'tab-closed', 'This tab is closed. Open a new one.');
+      check(cheque.total <= tab.amount, 'tab-overdrawn', 'This cheque exceeds its tab.', {left});
+      return cheque.total > total ? {...tab, cheque: chequeText(cheque)} : tab;
+    });
+    return withTotals(stored);
+  }
+
+  /**
    * Learns a tab from its payer; needs no connection.
    * @param {string} text a `tabProof`
    */
@@ -174,6 +195,7 @@ export class Till {
 
   /**
    * Accepts no further cheque of a tab. {@link Till#sync} settles it, and then returns the rest to its payer.
+   * Cheques that are elsewhere become worthless, so ask the user before closing a tab without a `cheque`.
    * @param {string} id
    */
   async close(id) {
@@ -182,8 +204,8 @@ export class Till {
   }
 
   /**
-   * Learns tabs, settles those that are due, and closes those that have ended. Call it every minute or so: a step
-   * counts once a later call finds it final. A failure loses nothing.
+   * Learns tabs, settles those that are due, and closes those whose end and notice are over. Call it every minute or
+   * so: a step counts once a later call finds it final. A failure loses nothing.
    * @param {{all?: boolean}} [options] `all` settles every cheque now
    */
   async sync({all = false} = {}) {
@@ -213,7 +235,7 @@ export class Till {
   async #settle(id, isWanted) {
     // No cheque is accepted between this transaction and the close.
     const stored = await changeTab(this.#store, id, now =>
-      this.#send && tabState(now) !== 'open' ? {...now, isClosing: true} : now
+      this.#send && mayClose(now) ? {...now, isClosing: true} : now
     );
     const tab = withTotals(stored);
     const isUsedUp = tab.total === tab.amount;

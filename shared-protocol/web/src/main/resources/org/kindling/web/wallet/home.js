@@ -133,7 +133,7 @@ function waitingLines(wallet) {
 
 /** The way to the tabs, the till, and a ledger that needs attention. @type {(wallet: Wallet) => Child[]} */
 function pledgeLines(wallet) {
-  const {tabs, tillAccount, unsettled, silent} = wallet.pledges;
+  const {tabs, tillAccount, unsettled, losses, silent} = wallet.pledges;
   const {hasStopped, proven} = wallet.stored;
   const toTabs = async () => {
     const {tabScreen, tabsScreen} = await chequesModule();
@@ -149,6 +149,7 @@ function pledgeLines(wallet) {
     tabs.length > 0 && button(t(isOver ? 'tabs' : 'payFromTab'), toTabs),
     tillAccount && button(t('till'), toTill),
     unsettled > 0 && p(t('unsettled', {amount: wallet.amount(unsettled)}), 'quiet'),
+    ...losses.map(loss => p(t('settledTooLate', loss), 'bad')),
     hasStopped && proven?.units !== 0 && notice(t('childStopped'), button(t('claim'), toClaim, 'main')),
     ...silent.map(({network}) => notice(`${network}: ${t('childSilent')}`, button(t('otherClubs'), toClubs)))
   ];
@@ -208,10 +209,10 @@ export function homeScreen(wallet, onSwitch) {
     const {heading, amount, note} = ownBalance(wallet);
     fill(owner, heading);
     fill(credit, note);
-    const {tabs, tillAccount, unsettled, silent} = wallet.pledges;
+    const {tabs, tillAccount, unsettled, losses, silent} = wallet.pledges;
     fill(inTabs, tabs.length > 0 && t('inTabs', {amount: wallet.amount(wallet.pledges.inTabs)}));
     const ends = tabs.map(tab => [tab.id, tab.untilMillis <= Date.now()]);
-    showPledges([ends, tillAccount, unsettled, hasStopped, proven?.units === 0, silent.map(each => each.id)]);
+    showPledges([ends, tillAccount, unsettled, losses, hasStopped, proven?.units === 0, silent.map(each => each.id)]);
     if (state.textContent !== text) fill(state, text);
     fill(balance, amount);
     balance.classList.toggle('bad', (proven?.units ?? 0) < 0);

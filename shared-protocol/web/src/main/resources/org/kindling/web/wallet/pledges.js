@@ -56,6 +56,14 @@ export class Pledges {
     return this.tillTabs.reduce((sum, tab) => sum + (tab.isClosed ? 0 : tab.unsettled), 0);
   }
 
+  /** Accepted cheques that the ledger will not pay, because their tab is closed or a fork lacks it. */
+  get losses() {
+    const wallet = this.#wallet;
+    return this.tillTabs
+      .filter(tab => tab.isClosed && tab.unsettled)
+      .map(tab => ({name: wallet.label(wallet.client.parseAddress(tab.payer)), amount: wallet.amount(tab.unsettled)}));
+  }
+
   /** The other ledgers whose partnership has not ended. */
   get partners() {
     return (this.#wallet.stored.partners ?? []).filter(partner => partner.state !== 'ended');

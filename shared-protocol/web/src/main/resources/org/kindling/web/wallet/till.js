@@ -171,8 +171,25 @@ async function verdict(wallet, till, text, price) {
       qr(linkTo('tab', latest), t('tillCode')),
       folded(t('asText'), shared(latest, t('tillCode'), {isBare: true}))
     ];
-    return {content: [h('div', {class: 'verdict refused'}, ...lines), ...(handedBack || [])]};
+    const late = hasCode(error, 'tab-over') && text.includes(CHEQUE_PREFIX) && lastCodePart(wallet, till, text);
+    return {content: [h('div', {class: 'verdict refused'}, ...lines), ...(handedBack || []), late]};
   }
+}
+
+/**
+ * Only on request, because a new purchase that is refused must not be collected.
+ * @type {(wallet: Wallet, till: Till, text: string) => HTMLElement}
+ */
+function lastCodePart(wallet, till, text) {
+  const card = h('div', {class: 'card stack'});
+  const take = async () => {
+    const tab = await till.resume(text);
+    fill(card, p(t('lastCodeTaken', {name: payerOf(wallet, tab), amount: wallet.amount(tab.total)})));
+    await wallet.pledges.read();
+    wallet.refresh();
+  };
+  fill(card, p(t('lastCodeHow')), confirmation(t('takeLastCode'), take, ''));
+  return card;
 }
 
 /** @type {(wallet: Wallet) => (HTMLElement | false)[]} */
@@ -181,13 +198,11 @@ function settlement(wallet) {
   const failure = wallet.failure ?? tillFailure;
   const owing = tillTabs.filter(tab => tab.unsettled);
   const ends = owing.flatMap(tab => (tab.isClosed ? [] : tab.noticeEndsMillis || tab.untilMillis + tab.noticeMillis));
-  /** @param {TillTab} tab */
-  const lost = tab => p(t('settledTooLate', {name: payerOf(wallet, tab), amount: wallet.amount(tab.unsettled)}), 'bad');
   return [
     !owing.length && p(t('allSettled'), 'good'),
     unsettled > 0 && p(t('unsettled', {amount: wallet.amount(unsettled)})),
     unsettled > 0 && p(t('onlineBy', {time: when(Math.min(...ends))})),
-    ...owing.filter(tab => tab.isClosed).map(lost),
+    ...wallet.pledges.losses.map(loss => p(t('settledTooLate', loss), 'bad')),
     Boolean(failure) && p(sentence(failure), 'quiet')
   ];
 }
@@ -231,7 +246,7 @@ const closingScreen = (wallet, account, tab) =>
     account: fromHex(account),
     units: tab.left,
     rows: [[t('to'), payerOf(wallet, tab)]],
-    notes: [p(t('closeHow'))],
+    notes: [p(t('closeHow')), !tab.cheque && p(t('closeUnserved'), 'bad')],
     label: t('closeTab'),
     async action() {
       await tillOf(wallet, account).close(tab.id);

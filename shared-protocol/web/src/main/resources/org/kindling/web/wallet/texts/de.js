@@ -737,7 +737,17 @@ export default {
     'Verbindung offen, bis das geschehen ist.',
   forgetAnyway:
     'Trotzdem entfernen. Abgerechnet wird nur, wenn ich die Wallet rechtzeitig in diesem Browser wiederherstelle.',
-  settledTooLate: 'Der Deckel von {name} wurde geschlossen, bevor {amount} abgerechnet waren. Fordere das Geld an.',
+  settledTooLate:
+    '{amount} von {name} werden nicht bezahlt: Der Deckel wurde zu früh geschlossen oder fehlt in diesem Netz. ' +
+    'Fordere das Geld an.',
+  lastCodeHow:
+    'Hat diese Ladenkasse frühere Käufe verloren, kann sie sie mit dem letzten Code noch abrechnen. Gib dafür ' +
+    'nichts heraus.',
+  takeLastCode: 'Frühere Käufe abrechnen',
+  lastCodeTaken: 'Die Ladenkasse kennt jetzt Käufe von {name} über insgesamt {amount}.',
+  closeUnserved:
+    'Diese Ladenkasse hatte nie einen Code dieses Deckels. Ist er Miete für Dateien, oder hatte eine verlorene ' +
+    'Ladenkasse Codes, geht beim Schließen verloren, was nicht abgerechnet ist.',
   tillTabs: 'Deckel an dieser Ladenkasse',
   closeTab: 'Deckel schließen',
   closeHow:

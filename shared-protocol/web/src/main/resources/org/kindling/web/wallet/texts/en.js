@@ -704,7 +704,17 @@ export default {
     'The till has {amount} that are not settled, and only this device has them. Keep this wallet open with a ' +
     'connection until they are.',
   forgetAnyway: 'Remove it anyway. They are settled only if I restore the wallet in this browser in time.',
-  settledTooLate: 'The tab of {name} was closed before {amount} were settled. Ask for that money.',
+  settledTooLate:
+    '{amount} of {name} will not be paid: the tab was closed too early, or is not in this network. Ask for that ' +
+    'money.',
+  lastCodeHow:
+    'If this till has lost earlier purchases, it can still collect them with the payer’s last code. Hand over ' +
+    'nothing for it.',
+  takeLastCode: 'Collect earlier purchases',
+  lastCodeTaken: 'The till now knows purchases of {name} for {amount} in all.',
+  closeUnserved:
+    'This till has never had a code of this tab. If it is rent for files, or a lost till had codes of it, closing ' +
+    'loses what is not settled.',
   tillTabs: 'Tabs at this till',
   closeTab: 'Close the tab',
   closeHow:

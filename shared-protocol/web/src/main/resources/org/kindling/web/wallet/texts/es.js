@@ -716,7 +716,16 @@ export default {
     'El mostrador tiene {amount} sin cobrar, y solo los tiene este dispositivo. Deja este monedero abierto y ' +
     'conectado hasta que se cobren.',
   forgetAnyway: 'Quitarlo igualmente. Solo se cobrarán si lo restauro a tiempo en este navegador.',
-  settledTooLate: 'El bono de {name} se cerró antes de cobrar {amount}. Pide ese dinero.',
+  settledTooLate:
+    '{amount} de {name} no se pagarán: el bono se cerró demasiado pronto o no está en esta red. Pide ese dinero.',
+  lastCodeHow:
+    'Si este mostrador ha perdido compras anteriores, aún puede cobrarlas con el último código de quien paga. No ' +
+    'entregues nada a cambio.',
+  takeLastCode: 'Cobrar compras anteriores',
+  lastCodeTaken: 'El mostrador ya conoce compras de {name} por {amount} en total.',
+  closeUnserved:
+    'Este mostrador nunca ha tenido un código de este bono. Si es un alquiler por archivos, o un mostrador ' +
+    'perdido tenía códigos, al cerrar se pierde lo que no se ha cobrado.',
   tillTabs: 'Bonos de este mostrador',
   closeTab: 'Cerrar el bono',
   closeHow: 'Se cobran las compras y este resto se devuelve. El mostrador no acepta más códigos de este bono.',

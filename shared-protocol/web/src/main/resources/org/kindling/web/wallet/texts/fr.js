@@ -731,7 +731,17 @@ export default {
     'Le comptoir a {amount} non encaissés, que seul cet appareil connaît. Laissez ce portefeuille ouvert et ' +
     'connecté jusqu’à l’encaissement.',
   forgetAnyway: 'Le retirer quand même. Ils ne seront encaissés que si je le restaure à temps dans ce navigateur.',
-  settledTooLate: 'L’ardoise de {name} a été fermée avant l’encaissement de {amount}. Demandez cet argent.',
+  settledTooLate:
+    '{amount} de {name} ne seront pas payés ou pas payé : l’ardoise a été fermée trop tôt ou manque dans ce ' +
+    'réseau. Demandez cet argent.',
+  lastCodeHow:
+    'Si ce comptoir a perdu des achats antérieurs, il peut encore les encaisser avec le dernier code du payeur. ' +
+    'Ne remettez rien en échange.',
+  takeLastCode: 'Encaisser les achats antérieurs',
+  lastCodeTaken: 'Le comptoir connaît maintenant des achats de {name} pour {amount} en tout.',
+  closeUnserved:
+    'Ce comptoir n’a jamais eu de code de cette ardoise. Si c’est un loyer pour des fichiers, ou si un comptoir ' +
+    'perdu en avait des codes, la fermer fait perdre ce qui n’est pas encaissé.',
   tillTabs: 'Ardoises de ce comptoir',
   closeTab: 'Fermer l’ardoise',
   closeHow:

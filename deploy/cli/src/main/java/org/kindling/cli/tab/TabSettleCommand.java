@@ -46,7 +46,8 @@ import picocli.CommandLine.Parameters;
         name = "settle",
         description = {
             "Fetch new tabs into the till, have its cheques paid, and wait until that is final.",
-            "The first run sets the till up. It closes the tabs that are used up, and those of which it has had a cheque a week after their end."
+            "The first run sets the till up. It closes used-up tabs, and a week after their end those that it has"
+                    + " had a cheque of."
         },
         mixinStandardHelpOptions = true,
         footerHeading = "%nExamples:%n",

@@ -19,7 +19,8 @@ import picocli.CommandLine.Parameters;
         name = "take-back",
         description = {
             "Take back the last cheque for a payee, if it was not handed over or was refused. This needs no peer.",
-            "It does not undo a purchase: a till that has accepted the cheque keeps it. Each repetition takes back one more."
+            "It does not undo a purchase: a till that has accepted the cheque keeps it. Each repetition takes back"
+                    + " one more."
         },
         mixinStandardHelpOptions = true,
         footerHeading = "%nExample:%n",

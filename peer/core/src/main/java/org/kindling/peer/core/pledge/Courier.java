@@ -96,7 +96,7 @@ public final class Courier {
     private Optional<PledgeAct.Report> report(
             PledgeAct.Sighting seen, List<ValidatorStep> steps, Optional<BlockHeader> header) {
         Pledge pledge = partner.pledge();
-        long room = stored.available() + seen.status().received() - stored.confirmed();
+        long room = stored.available() + stored.confirmedBy(seen.status()) - stored.confirmed();
         Remittance.Batch batch = letter.batches().stream()
                 .filter(all -> all.before() <= stored.received() && all.after() > stored.received())
                 .findFirst()
@@ -114,7 +114,7 @@ public final class Courier {
                         .toList();
         Bytes evidence = new Evidence(Optional.empty(), steps, header, paths).encoded();
         return partner.outbox()
-                .digestAt(seen.status().received())
+                .digestAt(stored.confirmedBy(seen.status()))
                 .map(confirmed -> new PledgeAct.Report(pledge, seen, confirmed, batch, evidence));
     }
 

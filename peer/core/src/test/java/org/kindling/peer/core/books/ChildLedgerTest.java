@@ -136,6 +136,20 @@ final class ChildLedgerTest {
     }
 
     @Test
+    void aForkThatLacksTheLastDepositStillPaysWhatItHolds() {
+        LinkedClub fork = new LinkedClub(club.club.fork(), club.pledge());
+        assertThat(club.pay(BEN, BEN, 50)).isEmpty();
+        club.exchange(camp);
+        assertThat(camp.end(EVE)).isEmpty();
+
+        fork.take(camp.letter(fork));
+        fork.take(camp.exit(fork, unsigned(ANNA, BEN)));
+
+        assertThat(Stream.of(ANNA, BEN).map(fork.club::shown)).containsExactly(1_000L, 1_000L);
+        assertThat(fork.stored().stage()).isEqualTo(Partnership.Stage.ENDED);
+    }
+
+    @Test
     void whatHadLeftTheChildArrivesAfterTheDecision() {
         assertThat(camp.pay(ANNA, CLEO, 40)).isEmpty();
         assertThat(camp.end(EVE)).isEmpty();

@@ -97,6 +97,14 @@ public record StoredPartner(StateView state, Pledge pledge) {
         return number(EntryKind.PARTNER_TOTALS, CONFIRMED);
     }
 
+    /**
+     * What a status of the other ledger confirms. Rationale: a fork may lack the last payments that have arrived there,
+     * and must still learn how the other side has ended.
+     */
+    public long confirmedBy(Partnership.Status other) {
+        return status().hasEnded() ? Math.min(other.received(), sent()) : other.received();
+    }
+
     public long returned() {
         return number(EntryKind.PARTNER_TOTALS, RETURNED);
     }

@@ -295,7 +295,8 @@ final class PledgesAudit {
                     expect(!side.hasPaidOut, "a payment is confirmed after the decision");
                     side.confirmed += side.underWay.remove(0).amount().units();
                 }
-                expect(side.confirmed == status.received(), "a total is confirmed that was never sent");
+                boolean isBeyondFork = side.hasEnded() && side.underWay.isEmpty() && side.confirmed < status.received();
+                expect(side.confirmed == status.received() || isBeyondFork, "a total is confirmed that was never sent");
                 if (!act.batch().payments().isEmpty()) {
                     expect(act.batch().before() == side.received, "a payment arrives twice, or is left out");
                     expect(side.role == Role.PARENT || !side.hasEnded(), "a payment arrives after the end");

@@ -20,7 +20,7 @@ public record ReportRule(PledgeAct.Report act) implements ActRule {
     @Override
     public Optional<Fault> fault(StateView state, RuleContext context) {
         StoredPartner partner = state.partner(act.pledge());
-        long confirmed = status().received();
+        long confirmed = partner.confirmedBy(status());
         return sightingFault(partner)
                 .or(() -> unless(confirmed >= partner.confirmed() && isNews(partner), Fault.CLAIM_OUTDATED))
                 .or(() -> unless(partner.hasSent(act.confirmed(), confirmed), Fault.CLAIM_UNPROVEN))
@@ -38,7 +38,7 @@ public record ReportRule(PledgeAct.Report act) implements ActRule {
     }
 
     private boolean moves(StoredPartner partner) {
-        return pays() || status().received() > partner.confirmed();
+        return pays() || partner.confirmedBy(status()) > partner.confirmed();
     }
 
     /** A child stays in its ending stage, so only its first such report counts. */
@@ -58,7 +58,7 @@ public record ReportRule(PledgeAct.Report act) implements ActRule {
                                     && partner.stage() == Partnership.Stage.DECIDED
                                     && !partner.root().equals(Hash.ZERO)
                                     && partner.root().equals(act.seen().root())
-                                    && status().received() == partner.confirmed(),
+                                    && partner.confirmedBy(status()) == partner.confirmed(),
                             Fault.CLAIM_UNPROVEN));
         }
         return PartnerRules.evidenceFault(partner)
@@ -104,7 +104,7 @@ public record ReportRule(PledgeAct.Report act) implements ActRule {
                         batch.before() == partner.received() && batch.previous().equals(partner.inbox()),
                         Fault.CLAIM_OUTDATED))
                 .or(() -> unless(
-                        batch.units() <= partner.available() + status().received() - partner.confirmed(),
+                        batch.units() <= partner.available() + partner.confirmedBy(status()) - partner.confirmed(),
                         Fault.PARTNER_LIMIT));
     }
 
@@ -129,7 +129,7 @@ public record ReportRule(PledgeAct.Report act) implements ActRule {
         boolean counts = counts(partner);
         boolean ends = ends(partner);
         editor.countIdleClaims(moves(partner) ? -1 : 1);
-        editor.confirm(status().received());
+        editor.confirm(partner.confirmedBy(status()));
         if (pays()) {
             editor.receive(act.batch());
         }

@@ -7,11 +7,14 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.stream.Stream;
+import org.kindling.peer.boundary.Instruction;
 import org.kindling.peer.core.chain.entry.StateView;
 import org.kindling.peer.lab.engine.LabPeer;
+import org.kindling.peer.lab.scenario.membership.Club;
 import org.kindling.peer.lab.scenario.pledge.Lockstep;
 import org.kindling.peer.lab.scenario.pledge.LyingValidators;
 import org.kindling.peer.lab.scenario.pledge.PledgeTrace;
@@ -198,6 +201,14 @@ final class ClubLedger {
             isGone = true;
         } else if (run.hasForked()) {
             move();
+        }
+        if (!isOriginal()) {
+            lockstep.align();
+            lockstep.run(Founding.SLOT);
+            ledger.running().stream()
+                    .filter(machine -> Club.view(machine).unconfirmedTimeMillis() != 0)
+                    .forEach(machine -> ledger.simulation()
+                            .instruct(machine, new Instruction.ConfirmTime(OptionalLong.of(machine.clockMillis()))));
         }
         if (isGone) {
             club.heal();

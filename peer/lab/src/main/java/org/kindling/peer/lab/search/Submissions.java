@@ -13,8 +13,10 @@ import java.util.stream.Collectors;
 import org.kindling.peer.boundary.Fact;
 import org.kindling.peer.boundary.PeerView;
 import org.kindling.peer.boundary.Verdict;
+import org.kindling.peer.core.chain.state.PayloadRules;
 import org.kindling.peer.lab.engine.LabPeer;
 import org.kindling.peer.lab.engine.StepListener;
+import org.kindling.protocol.Fault;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.KeyPair;
 import org.kindling.protocol.internal.Payloads;
@@ -103,7 +105,8 @@ final class Submissions implements StepListener {
         boolean isExpired = body.expiry().value() < club.simulation().now().toEpochMilli();
         return view.dropReason(one.transaction().id())
                 .map(reason -> switch (reason.fault()) {
-                    case NONCE_USED, CONFLICTING_TRANSACTION -> body.nonce() != next || isExpired;
+                    case NONCE_USED -> body.nonce() != next || isExpired;
+                    case CONFLICTING_TRANSACTION -> body.nonce() != next || isExpired || isOvertaken(one);
                     case TRANSACTION_EXPIRED -> isExpired;
                     case CHILD_ENDED -> true;
                     default -> !Payloads.isTransfer(one.transaction());
@@ -112,6 +115,18 @@ final class Submissions implements StepListener {
                         && (body.nonce() > next
                                 || (isExpired || !Payloads.isTransfer(one.transaction()))
                                         && view.delay(one.transaction()).isVoid()));
+    }
+
+    /** A partnership can end before an act or its rival is in a block, which leaves their nonce unused. */
+    private static boolean isOvertaken(Accepted one) {
+        PeerView view = view(one.machine());
+        return Payloads.pledgeAct(one.transaction().body().payload()).isPresent()
+                && new PayloadRules(view.spec())
+                        .fault(
+                                view::account,
+                                one.transaction(),
+                                view.head().height().next())
+                        .equals(Optional.of(Fault.PLEDGE_CLOSED));
     }
 
     private static String describe(Transaction transaction) {

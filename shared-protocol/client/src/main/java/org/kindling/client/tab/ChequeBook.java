@@ -97,30 +97,33 @@ public final class ChequeBook extends TabStore {
         Check.argument(price > 0, "a price is more than zero");
         long total = tab.total() + price;
         Cheque cheque = Cheque.sign(tab.id(), Amount.of(total), Amount.of(price), wallet.key());
-        List<Optional<Cheque>> earlier = earlier(tab.id());
-        earlier.add(0, tab.latest());
+        List<Earlier> earlier = earlier(tab.id());
+        earlier.add(0, new Earlier(tab.latest(), tab.sinceMillis()));
         keepEarlier(tab.id(), earlier);
         store(tab.with(cheque, total, clock.millis()));
         return cheque;
     }
 
+    private record Earlier(Optional<Cheque> cheque, long sinceMillis) {}
+
     /** What was the latest cheque before each one that can be taken back, newest first. */
-    private List<Optional<Cheque>> earlier(Hash id) throws IOException {
+    private List<Earlier> earlier(Hash id) throws IOException {
         return read(earlierKey(id), in -> {
-                    List<Optional<Cheque>> found = new ArrayList<>();
+                    List<Earlier> found = new ArrayList<>();
                     while (in.hasMore()) {
-                        found.add(HeldTab.cheque(in.bytes()));
+                        found.add(new Earlier(HeldTab.cheque(in.bytes()), in.number()));
                     }
                     return found;
                 })
                 .orElseGet(ArrayList::new);
     }
 
-    private void keepEarlier(Hash id, List<Optional<Cheque>> earlier) {
+    private void keepEarlier(Hash id, List<Earlier> earlier) {
         Fields out = new Fields();
         earlier.stream()
                 .limit(STEPS_MAX)
-                .forEach(each -> out.add(each.map(Cheque::encoded).orElse(Bytes.EMPTY)));
+                .forEach(each -> out.add(each.cheque().map(Cheque::encoded).orElse(Bytes.EMPTY))
+                        .add(each.sinceMillis()));
         journal.put(earlierKey(id), out.bytes());
     }
 
@@ -136,12 +139,13 @@ public final class ChequeBook extends TabStore {
             if (tab.total() == cheque.total().minus(cheque.amount()).units()) {
                 return tab;
             }
-            List<Optional<Cheque>> earlier = earlier(tab.id());
+            List<Earlier> earlier = earlier(tab.id());
             ChequeRefused.require(
                     tab.latest().equals(Optional.of(cheque)) && tab.unsettled() > 0 && !earlier.isEmpty(),
                     Reason.NOT_LATEST);
             keepEarlier(tab.id(), earlier.subList(1, earlier.size()));
-            return store(tab.without(cheque, earlier.get(0)));
+            return store(
+                    tab.without(cheque, earlier.get(0).cheque(), earlier.get(0).sinceMillis()));
         });
     }
 

@@ -63,9 +63,9 @@ public record HeldTab(
                 isClosing);
     }
 
-    HeldTab without(Cheque cheque, Optional<Cheque> before) {
+    HeldTab without(Cheque cheque, Optional<Cheque> before, long beforeMillis) {
         long rest = Math.max(cheque.total().minus(cheque.amount()).units(), status.paid());
-        return new HeldTab(terms, status, isUnderNotice, rest, before, sinceMillis, isClosing);
+        return new HeldTab(terms, status, isUnderNotice, rest, before, beforeMillis, isClosing);
     }
 
     HeldTab closing() {

@@ -30,6 +30,17 @@ final class ChequeBookTest {
     }
 
     @Test
+    void theChequeBeforeOneThatIsTakenBackKeepsItsTime() throws IOException {
+        Counter bar = Counter.in(directory);
+        bar.pay(2);
+        long first = bar.book().tab(bar.tab().id()).orElseThrow().sinceMillis();
+        Cheque later = bar.book().withClock(Counter.at(1)).pay(Counter.ANNA, Counter.BAR.address(), 1);
+
+        assertThat(bar.book().tab(later.tab()).orElseThrow().sinceMillis()).isGreaterThan(first);
+        assertThat(bar.book().takeBack(later).sinceMillis()).isEqualTo(first);
+    }
+
+    @Test
     void chequesAreTakenBackFromTheLatestOnDownToOneThatTheTillHas() throws IOException {
         Counter bar = Counter.in(directory);
         Cheque first = bar.pay(10);

@@ -114,6 +114,18 @@ final class PartnerCarryCommand implements Runnable {
                     ExitCode.REFUSED,
                     "'" + file + "' is a letter of this ledger; take it to a peer of '" + other.name() + "'");
         }
+        if (other.relation() == PartnerAnswer.Relation.CHILD
+                && other.state() == PartnerAnswer.State.ENDING
+                && other.noticeEnds().isEmpty()
+                && theirs.status().filter(status -> !status.hasEnded()).isPresent()) {
+            throw new CommandFailed(
+                            ExitCode.REFUSED,
+                            "'" + other.name()
+                                    + "' was not frozen when it wrote this letter, so nothing was entered; its"
+                                    + " administrator must run 'kindling child end' there, and write a new one; if its"
+                                    + " validators are gone, use 'kindling child exit'")
+                    .because("child-runs");
+        }
         Letter answer = own.take(theirs, Duration.ofSeconds(timeoutSeconds));
         if (new Side.News(theirs, own.state().partner(theirs.pledge())).hasPayments()) {
             printer.message("warning: payments in this letter have not arrived, because "

@@ -112,6 +112,10 @@ class ChildrenIT {
                     fork$ child exit camp --copy ~/camp/data
                     exit: 4
                     err: still makes blocks … kindling child end camp
+                    $ partner carry club --save ~/running --data ~/camp/data
+                    fork$ partner carry camp --in ~/running
+                    exit: 4
+                    err: was not frozen … kindling child end
                     fork$ child list
                     out: child, ending … no last state of it is known
                     fork$ wallet balance Ben

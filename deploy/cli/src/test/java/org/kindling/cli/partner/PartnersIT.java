@@ -120,7 +120,7 @@ class PartnersIT {
         try (TestNetwork chess = Ledgers.club(directory, "chess", "", "Anna", "Cleo");
                 TestNetwork rowing = Ledgers.club(directory, "rowing", "");
                 TestNetwork plain = TestNetwork.found(directory, "plain", "--profile private --slot 500ms")) {
-            plain.me().start(plain.asFounder());
+            plain.me().start(plain.asFounder()).awaitNewFinalBlock();
             String offer = rowing.me().run("partner offer --limit 50").text();
             String second =
                     rowing.me().run("partner offer --limit 50 --notice 1d").text();

@@ -1,7 +1,6 @@
 package org.kindling.peer.core.pledge;
 
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -106,7 +105,7 @@ public final class ChildExit {
 
     /** The balances that an answer proves without naming their keys. */
     public static Map<Address, Amount> unnamed(Letter letter, Hash root) {
-        Set<Address> named = new HashSet<>();
+        Set<Address> named = new LinkedHashSet<>();
         letter.balances().forEach(each -> named.add(Address.of(each.choice().account())));
         Map<Address, Amount> balances = new LinkedHashMap<>();
         letter.evidence().accounts().stream()

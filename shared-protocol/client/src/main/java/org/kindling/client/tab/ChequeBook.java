@@ -155,7 +155,8 @@ public final class ChequeBook extends TabStore {
         return journal.apply(() -> {
             HeldTab tab = verified(latest);
             keepEarlier(tab.id(), List.of());
-            return store(tab.with(latest, latest.total().units(), clock.millis()));
+            // It cannot be taken back, so it must not count as newer than the cheques of other tabs.
+            return store(tab.with(latest, latest.total().units(), 0));
         });
     }
 

@@ -32,6 +32,7 @@ import org.kindling.peer.core.chain.entry.ChildAccount;
 import org.kindling.peer.core.chain.entry.StateView;
 import org.kindling.peer.core.chain.entry.StoredPartner;
 import org.kindling.peer.core.pledge.ChildExit;
+import org.kindling.protocol.Bytes;
 import org.kindling.protocol.Fault;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.KeyPair;
@@ -86,6 +87,12 @@ final class ChildExitCommand implements Runnable {
                     + ", that gets the wallet's balance in the child (default: the member with the same key).")
     private @Nullable String to;
 
+    @Option(
+            names = "--first-key",
+            paramLabel = "HEX",
+            description = "With --to: the first key of another account of the child for which the wallet signs.")
+    private @Nullable String firstKey;
+
     @Mixin
     private PassphraseOption passphrase;
 
@@ -111,6 +118,9 @@ final class ChildExitCommand implements Runnable {
         Optional<Address> payee = Optional.ofNullable(to).map(club::recipient);
         if (payee.isPresent() && wallets.isEmpty()) {
             throw new CommandFailed(ExitCode.USAGE, "--to needs the WALLET of the account in the child");
+        }
+        if (firstKey != null && (payee.isEmpty() || !firstKey.matches("[0-9a-f]{64}"))) {
+            throw new CommandFailed(ExitCode.USAGE, "--first-key needs 64 hexadecimal digits, and --to");
         }
         Side parent = Side.of(dispatch.peer());
         PartnerAnswer before = parent.other(name);
@@ -177,8 +187,10 @@ final class ChildExitCommand implements Runnable {
     private void choose(Side child, StoredPartner stored, List<KeyPair> keys, String payee, Club club) {
         StateView state = child.state();
         List<PublicKey> given = keys.stream().map(KeyPair::publicKey).toList();
-        List<PublicKey> accounts = Stream.concat(
-                        given.stream(), members(child).stream().map(MemberAnswer::key))
+        Stream<PublicKey> candidates = firstKey == null
+                ? Stream.concat(given.stream(), members(child).stream().map(MemberAnswer::key))
+                : Stream.of(new PublicKey(Bytes.fromHex(firstKey)));
+        List<PublicKey> accounts = candidates
                 .distinct()
                 .filter(account -> {
                     ChildAccount found = ChildAccount.in(state, account);
@@ -188,9 +200,18 @@ final class ChildExitCommand implements Runnable {
         if (accounts.isEmpty()) {
             throw new CommandFailed(
                     ExitCode.REFUSED,
-                    "'" + wallets.get(0) + "' signs for no account with a balance in this copy; nothing was signed");
+                    "'" + wallets.get(0) + "' signs for no account with a balance in this copy; nothing was signed;"
+                            + " if it has replaced the key of a guest, name that with --first-key");
         }
         ChildAccount account = ChildAccount.in(state, accounts.get(0));
+        accounts.stream()
+                .skip(1)
+                .filter(other -> !stored.hasExited(other))
+                .forEach(other -> dispatch.printer()
+                        .message("this wallet also signs for an account with "
+                                + club.text(
+                                        ChildAccount.in(state, other).balance().units())
+                                + "; claim that with --first-key " + other.hex()));
         if (stored.hasExited(account.firstKey())) {
             dispatch.printer().message("the balance of this wallet was paid before, so --to has no effect");
             return;

@@ -201,6 +201,14 @@ final class Side {
             return letter.batches().stream().anyMatch(batch -> batch.after() > stored.received());
         }
 
+        /** Whether the pledge covers the next batch; that of a fork may not. */
+        private boolean canPay() {
+            return letter.batches().stream()
+                    .filter(batch -> batch.after() > stored.received())
+                    .limit(1)
+                    .anyMatch(batch -> batch.after() - stored.received() <= stored.available());
+        }
+
         private Optional<PledgeAct.Sighting> sighting() {
             return letter.evidence()
                     .header()
@@ -219,21 +227,21 @@ final class Side {
                     && seen.signed()
                             .filter(anchor -> !stored.seen().isAfter(anchor.slot()))
                             .isPresent()
-                    && (new ReportRule(report).isNews(stored)
-                            || hasPayments() && ReportRule.takesPayments(stored, seen));
+                    && (new ReportRule(report).isNews(stored) || canPay() && ReportRule.takesPayments(stored, seen));
         }
 
         private boolean hasBalances() {
             Hash root = stored.root();
             return stored.stage() == Partnership.Stage.DECIDED
                     && letter.status(root).isPresent()
-                    && (hasPayments()
+                    && (canPay()
                             || letter.balances().stream()
                                     .map(PledgeAct.Balance::choice)
                                     .filter(choice -> !stored.hasExited(choice.account()))
                                     .anyMatch(choice -> ChildAccount.proven(
                                                     letter.evidence()::path, root, choice.account())
-                                            .filter(account -> account.hasMade(choice, stored.state()))
+                                            .filter(account -> account.hasMade(choice, stored.state())
+                                                    && account.balance().units() <= stored.available())
                                             .isPresent()));
         }
     }

@@ -135,6 +135,31 @@ class ChildrenIT {
 
     @Test
     @Tag("processes")
+    void aWalletClaimsAFurtherAccountOnlyWhenItNamesIt() throws Exception {
+        try (TestNetwork club = Ledgers.club(directory, "club", "--public-listen 127.0.0.1:0", "Ben")) {
+            club.play("me$ child create camp ~/club/founder.wallet --out ~/camp --members");
+            TestPeer camp = club.peer(CAMP).start(VALIDATOR);
+            club.play("""
+                    me$ wallet send ~/ben.wallet --to @camp=40 --until-arrived --timeout 120
+                    $ treasury signers ~/camp/founder.wallet Ben --needed 1 --wait final --data ~/camp/data
+                    $ wallet send ~/ben.wallet --to treasury=4 --wait final --data ~/camp/data
+                    me$ child end camp ~/club/founder.wallet --wait final
+                    """);
+            String treasury = camp.read("/v1/books").at("/treasury/key").asText();
+            Ledgers.await(club.me(), "wallet balance Ben", "96.00 EUR");
+
+            club.play("""
+                    me$ child exit camp ~/ben.wallet --to Ben --copy ~/camp/data
+                    err: also signs for an account with 4.00 EUR; claim that with --first-key
+                    me$ child exit camp ~/ben.wallet --to Ben --first-key %s --copy ~/camp/data
+                    me$ wallet balance Ben
+                    out: 100.00 EUR
+                    """, treasury);
+        }
+    }
+
+    @Test
+    @Tag("processes")
     void aDepositOfAKeyThatTheChildDoesNotKnowIsPaidOrListed() throws Exception {
         try (TestNetwork club = Ledgers.club(directory, "club", "--public-listen 127.0.0.1:0", "Ben")) {
             club.play("""

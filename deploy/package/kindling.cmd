@@ -26,7 +26,7 @@ exit /b 1
 set k_role=short
 for %%c in (peer tracker) do if "%~1"=="%%c" set k_role=%%c
 for %%c in (host init join) do if "%~1"=="%%c" set k_role=peer
-for %%c in (demo show compare up network doctor capsule backup lab bench man-pages share-classes) do if "%~1"=="%%c" set k_role=other
+for %%c in (demo show compare up network child doctor capsule backup lab bench man-pages share-classes) do if "%~1"=="%%c" set k_role=other
 set "k_command=-%~1"
 if "%k_command:~1,1%"=="@" set k_role=other
 

@@ -35,6 +35,7 @@ import picocli.CommandLine.Option;
             BenchPeerCommands.Propagation.class,
             BenchPeerCommands.Storage.class,
             BenchPeerCommands.Startup.class,
+            BenchPeerCommands.History.class,
             BenchPeerCommands.Stall.class,
             BenchPeerCommands.Memory.class,
             BenchCommandsCommand.class

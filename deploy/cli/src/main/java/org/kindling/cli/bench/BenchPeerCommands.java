@@ -1,5 +1,7 @@
 package org.kindling.cli.bench;
 
+import java.nio.file.Files;
+import org.kindling.bench.ledger.HistoryBench;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -181,6 +183,55 @@ final class BenchPeerCommands {
             int times = BenchCommand.positive(starts, "--starts");
             BenchPeerCommands.run(
                     printer, directory -> new StartupBench(count, times, directory, printer::message)::run);
+        }
+    }
+
+    /** {@code kindling bench history}. */
+    @Command(
+            name = "history",
+            description = {
+                "Measure how long it takes to read the history of an account.",
+                "In a chain of full blocks, a busy account receives every fourth payment, and a rare one every 128th."
+            },
+            mixinStandardHelpOptions = true,
+            footerHeading = "%nExample:%n",
+            footer = "  kindling bench history --other-launcher old/bin/kindling --json")
+    static final class History implements Runnable {
+        @Mixin
+        private Printer printer;
+
+        @Option(
+                names = "--transactions",
+                defaultValue = "256000",
+                paramLabel = "N",
+                description = "Number of transactions in the ledger (default: ${DEFAULT-VALUE}).")
+        private int transactions;
+
+        @Option(
+                names = "--rounds",
+                defaultValue = "3",
+                paramLabel = "N",
+                description = "How often each history is read (default: ${DEFAULT-VALUE}).")
+        private int rounds;
+
+        @Option(
+                names = "--other-launcher",
+                paramLabel = "FILE",
+                description = "The script that starts another build of kindling, to measure it on the same chain.")
+        private @Nullable Path other;
+
+        @Override
+        public void run() {
+            if (other != null && !(Files.isRegularFile(other) && Files.isExecutable(other))) {
+                throw new CommandFailed(
+                        ExitCode.USAGE,
+                        "--other-launcher: '" + other + "' is no program; name bin/kindling of another installation");
+            }
+            HistoryBench.Plan plan = new HistoryBench.Plan(
+                    BenchCommand.positive(transactions, "--transactions"),
+                    BenchCommand.positive(rounds, "--rounds"),
+                    Optional.ofNullable(other));
+            BenchPeerCommands.run(printer, directory -> new HistoryBench(plan, directory, printer::message)::run);
         }
     }
 

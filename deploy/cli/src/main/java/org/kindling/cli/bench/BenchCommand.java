@@ -36,6 +36,7 @@ import picocli.CommandLine.Option;
             BenchPeerCommands.Storage.class,
             BenchPeerCommands.Startup.class,
             BenchPeerCommands.History.class,
+            BenchPeerCommands.Backfill.class,
             BenchPeerCommands.Stall.class,
             BenchPeerCommands.Memory.class,
             BenchCommandsCommand.class

@@ -1,13 +1,14 @@
 package org.kindling.cli.bench;
 
-import java.nio.file.Files;
-import org.kindling.bench.ledger.HistoryBench;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
+import org.kindling.bench.ledger.HistoryBench;
+import org.kindling.bench.ledger.JoinBench;
 import org.kindling.bench.ledger.StallBench;
 import org.kindling.bench.ledger.StartupBench;
 import org.kindling.bench.ledger.StorageBench;
@@ -232,6 +233,43 @@ final class BenchPeerCommands {
                     BenchCommand.positive(rounds, "--rounds"),
                     Optional.ofNullable(other));
             BenchPeerCommands.run(printer, directory -> new HistoryBench(plan, directory, printer::message)::run);
+        }
+    }
+
+    /** {@code kindling bench backfill}. */
+    @Command(
+            name = "backfill",
+            description = {
+                "Measure how fast a new peer fetches the blocks below its snapshot.",
+                "Compares it with a peer that fetches the same chain without a snapshot."
+            },
+            mixinStandardHelpOptions = true,
+            footerHeading = "%nExample:%n",
+            footer = "  kindling bench backfill --blocks 100000 --json")
+    static final class Backfill implements Runnable {
+        /** A shorter chain has arrived before its snapshot. */
+        private static final int BLOCKS_MIN = 3_000;
+
+        private static final int ACCOUNTS = 1_000;
+
+        @Mixin
+        private Printer printer;
+
+        @Option(
+                names = "--blocks",
+                defaultValue = "30000",
+                paramLabel = "N",
+                description = "Number of blocks in the ledger (default: ${DEFAULT-VALUE}).")
+        private int blocks;
+
+        @Override
+        public void run() {
+            if (blocks < BLOCKS_MIN) {
+                throw new CommandFailed(
+                        ExitCode.USAGE, "--blocks is " + blocks + "; it must be " + BLOCKS_MIN + " or more");
+            }
+            BenchPeerCommands.run(
+                    printer, directory -> new JoinBench(blocks, ACCOUNTS, directory, printer::message)::run);
         }
     }
 

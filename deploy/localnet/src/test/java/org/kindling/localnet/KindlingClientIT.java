@@ -24,6 +24,7 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -73,6 +74,7 @@ final class KindlingClientIT {
         network = LocalNetwork.builder(directory)
                 .peers(1)
                 .tracker(false)
+                .latestRules(true)
                 .slot(Duration.ofMillis(200))
                 .start();
     }
@@ -106,6 +108,69 @@ final class KindlingClientIT {
                 .hasSize(8)
                 .doesNotHaveDuplicates()
                 .allMatch(line -> line.reference().equals(Optional.of("Dues")));
+    }
+
+    @Test
+    void manyPaymentsOfOneWalletShareAFewRequests() throws Exception {
+        try (LossyProxy proxy = new LossyProxy(0)) {
+            KindlingClient counted = proxy.client();
+            List<Future<Receipt>> receipts = new ArrayList<>();
+            // Holding the wallet lets all calls queue up.
+            alice.exclusively(() -> {
+                for (int i = 0; i < 200; i++) {
+                    receipts.add(counted.payAsync(alice, bob, 1, "Refund " + i));
+                }
+                return receipts;
+            });
+            client.awaitFinal(receipts.get(199).get().id());
+
+            assertThat(client.balance(bob)).isEqualTo(200);
+            assertThat(proxy.submitted).hasSizeLessThan(60);
+        }
+    }
+
+    @Test
+    void aRefusalAmongPaymentsLeavesNoGapAlsoIfAnswersAreLost() throws Exception {
+        try (LossyProxy proxy = new LossyProxy(1)) {
+            KindlingClient lossy = proxy.client();
+            Wallet poor = Wallet.generate();
+            client.awaitFinal(client.pay(alice, client.address(poor), 100).id());
+
+            client.awaitFinal(lossy.pay(poor, bob, 1).id());
+            List<Future<Receipt>> receipts = poor.exclusively(() -> List.of(
+                    lossy.payAsync(poor, bob, 60), lossy.payAsync(poor, bob, 60), lossy.payAsync(poor, bob, 5)));
+
+            client.awaitFinal(receipts.get(2).get().id());
+            assertThatExceptionOfType(ExecutionException.class)
+                    .isThrownBy(receipts.get(1)::get)
+                    .matches(
+                            e -> e.getCause() instanceof ProblemException problem && problem.is(Fault.BALANCE_TOO_LOW));
+            assertThat(client.balance(bob)).isEqualTo(66);
+        }
+    }
+
+    @Test
+    void twoProgramsThatTakeTurnsWithAWalletMakeAllTheirEqualPayments() throws Exception {
+        KindlingClient other = network.peer(0).client();
+        Receipt last = client.pay(alice, bob, 1);
+        for (int i = 0; i < 10; i++) {
+            other.pay(alice, bob, 1);
+            last = client.pay(alice, bob, 1);
+        }
+
+        client.awaitFinal(last.id());
+        assertThat(client.balance(bob)).isEqualTo(21);
+    }
+
+    @Test
+    void aCancelledCallIsNotMade() throws Exception {
+        Future<Receipt> kept = alice.exclusively(() -> {
+            assertThat(client.payAsync(alice, bob, 5).cancel(true)).isTrue();
+            return client.payAsync(alice, bob, 2);
+        });
+
+        client.awaitFinal(kept.get().id());
+        assertThat(client.balance(bob)).isEqualTo(2);
     }
 
     @Test

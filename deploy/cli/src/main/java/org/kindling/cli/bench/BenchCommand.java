@@ -27,6 +27,7 @@ import picocli.CommandLine.Option;
             BenchTrackerCommand.class,
             BenchThroughputCommand.class,
             BenchPaymentsCommand.class,
+            BenchClientsCommand.class,
             BenchFinalityCommand.class,
             BenchPledgeCommands.Cheques.class,
             BenchPledgeCommands.Partnered.class,

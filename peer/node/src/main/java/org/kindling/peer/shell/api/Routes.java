@@ -45,6 +45,7 @@ import org.kindling.peer.shell.api.route.CertificateRoute;
 import org.kindling.peer.shell.api.route.EventStream;
 import org.kindling.peer.shell.api.route.FinalityTimes;
 import org.kindling.peer.shell.api.route.MemberRoutes;
+import org.kindling.peer.shell.api.route.NextSubmissions;
 import org.kindling.peer.shell.api.route.ProposalRoute;
 import org.kindling.peer.shell.api.route.ReadHandlers;
 import org.kindling.peer.shell.api.route.Readiness;
@@ -116,6 +117,8 @@ final class Routes {
         SubmissionRoutes submissions = new SubmissionRoutes(peer);
         // The status page submits no transactions, because it has no keys; pages of allowed origins may have.
         route(PeerRoutes.SUBMIT, gate::admitChange).handler(context -> submissions.submit(context, Visibility.ALL));
+        route(PeerRoutes.SUBMIT_NEXT, gate::admitChange)
+                .handler(context -> NextSubmissions.submit(peer, context, Visibility.ALL));
         probes();
         route(PeerRoutes.EVENTS).handler(events::open);
         route(PeerRoutes.FINAL_EVENTS)

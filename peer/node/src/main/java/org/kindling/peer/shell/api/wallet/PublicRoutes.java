@@ -39,6 +39,7 @@ import org.kindling.peer.shell.api.request.Visibility;
 import org.kindling.peer.shell.api.route.BooksRoutes;
 import org.kindling.peer.shell.api.route.FinalityTimes;
 import org.kindling.peer.shell.api.route.MemberRoutes;
+import org.kindling.peer.shell.api.route.NextSubmissions;
 import org.kindling.peer.shell.api.route.ReadHandlers;
 import org.kindling.peer.shell.api.route.SubmissionRoutes;
 import org.kindling.peer.shell.api.statement.StatementRoutes;
@@ -101,6 +102,8 @@ final class PublicRoutes {
         proofs(new ProofRoutes(peer, attachments), new WalletClocks(vertx, peer));
         SubmissionRoutes submissions = new SubmissionRoutes(peer);
         forMembers(PeerRoutes.SUBMIT, FROM_MEMORY).handler(context -> submissions.submit(context, visibility(context)));
+        forMembers(PeerRoutes.SUBMIT_NEXT, FROM_MEMORY)
+                .handler(context -> NextSubmissions.submit(peer, context, visibility(context)));
         forMembers(PeerRoutes.FINAL_EVENTS, FROM_DISK).handler(context -> {
             streams.addresses(context).forEach(visibility(context)::require);
             Optional<WalletSessions.Session> session = sessions.of(context.request());

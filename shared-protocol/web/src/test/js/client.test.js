@@ -75,6 +75,19 @@ for (const seed of seeds(6)) {
   });
 }
 
+for (const fault of [undefined, 'lost-answer', 'down']) {
+  test(`concurrent payments share a request, and each is made once: ${fault}`, async context => {
+    const [network, paths] = [new Network(context), []];
+    const client = network.client(ANNA);
+    network.faultOf = url => (paths.push(url.pathname) && url.pathname === '/v1/txs/next' ? fault : undefined);
+
+    const ids = await Promise.all(Array.from({length: 10}, () => client.pay(textOf(key(2)), 1)));
+
+    assert.deepEqual([...network.waiting.keys()], ids);
+    assert.equal(paths.filter(path => /^.v1.(txs|accounts)/.test(path)).length, fault ? 12 : 2);
+  });
+}
+
 test('only a failed transfer, or an answer that is of no peer, is reported as unreachable', async context => {
   const network = new Network(context);
   const client = network.client();

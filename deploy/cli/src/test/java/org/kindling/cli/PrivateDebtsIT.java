@@ -158,7 +158,7 @@ final class PrivateDebtsIT {
 
     private void keepBooks() throws Exception {
         for (Wallet member : List.of(anna, ben, cleo)) {
-            String name = member == anna ? "Anna" : member == ben ? "Ben" : "Cleo";
+            String name = member.equals(anna) ? "Anna" : member.equals(ben) ? "Ben" : "Cleo";
             operator.send(member, new Payload.Join(invitation(name).credentialOf(member.publicKey())));
         }
         Patience.until("all have joined", () -> Stream.of(anna, ben, cleo).allMatch(this::isMember));

@@ -207,8 +207,8 @@ public final class KindlingClient {
     }
 
     /**
-     * As {@link #send}, without waiting for the peer. The calls of one wallet are sent in their order; while 4,096 of them
-     * wait, this method blocks. The JVM does not end by itself before they have their results.
+     * As {@link #send}, without waiting for the peer. The calls of one wallet are sent in their order; while 4,096 of
+     * them wait, this method blocks. The JVM does not end by itself before they have their results.
      *
      * @return fails with what {@code send} throws; {@code cancel} returns true only if the transaction is never sent
      */

@@ -18,8 +18,8 @@ import org.kindling.client.http.UnreachableException;
 import org.kindling.protocol.ledger.Transaction;
 
 /**
- * Submits the transactions of several threads in one request to {@link PeerRoutes#SUBMIT_NEXT}. A request leaves at once
- * if none is under way; what arrives meanwhile shares the next one. It has no thread and no timer.
+ * Submits the transactions of several threads in one request to {@link PeerRoutes#SUBMIT_NEXT}. A request leaves at
+ * once if none is under way; what arrives meanwhile shares the next one. It has no thread and no timer.
  */
 final class SharedRequests {
     /** Of the transactions of one thread. A request has at most twice as many, which fit into a body in Base64. */

@@ -456,7 +456,7 @@ final class WalletQueues {
                     unknown.getCause());
         }
 
-        /** @param isFresh whether the peer was asked just now; otherwise no refusal counts, and it is asked next time */
+        /** @param isFresh whether the peer was asked just now; otherwise a refusal only makes it be asked */
         private void signAndSubmit(Remembered known, boolean isFresh) {
             TransactionSigner next = known.next();
             List<Signed> signed = new ArrayList<>();

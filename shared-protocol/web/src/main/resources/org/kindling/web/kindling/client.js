@@ -3,12 +3,13 @@ import {addressOf, addressText, entries, parseAddress} from './addresses.js';
 import {base64, equal, fromBase64, fromHex, hex} from './bytes.js';
 import {decode, encode, present} from './codec.js';
 import {KindlingError, check} from './errors.js';
-import {credentialOf, missingSignatures, parseLink, signedAsync, transactionId} from './messages.js';
+import {credentialOf, parseLink, transactionId} from './messages.js';
 import {Peers, isRefusal} from './peers.js';
 import {TRUSTING_PERIOD_MILLIS, slotMillis, verifyProof} from './proofs.js';
+import {sendInTurn} from './sending.js';
 import {accountIn, hasFeature, stateOf} from './state.js';
 import {checkedReference} from './text.js';
-import {pause, unlessAborted, unreachable, within} from './waiting.js';
+import {pause, unlessAborted, within} from './waiting.js';
 
 /** @import {Fields} from './schema.js' */
 /** @typedef {import('./peers.js').Peer} Peer */
@@ -33,12 +34,6 @@ const LAG_CHECKPOINTS = 16;
 const ADMIN = 3;
 const COMPARISON_MILLIS = 60_000;
 const COMPARISON_WAIT_MILLIS = 1_000;
-/** Payments to one address in a request; with the longest references they fit into its body. */
-const SHARED_MAX = 64;
-const ROOM_MILLIS = 500;
-const NO_ROOM = ['too-many-pending', 'nonce-too-far', 'mempool-full'];
-
-/** @typedef {{payload: Partial<Fields<'Body'>>, resolve: (id: string) => void, reject: (error: any) => void}} Call */
 
 /** @type {(a: string, b: string) => number} */
 export function compareCursors(a, b) {
@@ -64,8 +59,6 @@ export class Client {
   #trust;
   #comparedMillis = 0;
   #version = 0;
-  /** Of {@link Client#send}; the first ones are being sent. @type {Call[]} */
-  #calls = [];
 
   /**
    * Continues with what {@link Client#save} gave; needs no connection.
@@ -249,37 +242,35 @@ export class Client {
    * @returns {Promise<Fields<'Body'>>} its nonce is the next one by the word of a peer
    */
   async draft(payload, sender) {
-    return this.#body(payload, sender, await this.#terms(sender));
+    return (await this.#drafter(sender))(payload);
   }
 
-  /** @param {Uint8Array} sender */
-  async #terms(sender) {
+  /** @type {import('./sending.js').Drafter} */
+  async #drafter(sender) {
     const {header} = await this.prove([]);
-    return {header, account: await this.ask(peer => peer.json(`/v1/accounts/${this.addressText(addressOf(sender))}`))};
-  }
-
-  /** @type {(payload: Partial<Fields<'Body'>>, sender: Uint8Array, terms: Record<string, any>) => Fields<'Body'>} */
-  #body(payload, sender, {header, account}) {
-    const {network, rules} = this.charter;
-    const isFree = FREE.some(kind => payload[kind]) || payload.pledging?.free;
-    const signers = account.keys && {needed: account.keys.needed, keys: account.keys.signers.map(fromHex)};
-    const isOwn = !signers || (signers.keys.length === 1 && equal(signers.keys[0], sender));
-    const interval = rules.proofOfWork?.blockIntervalMillis ?? present(rules.voting).slotMillis;
-    const body = {
-      ...payload,
-      network,
-      branch: rules.branch,
-      sender,
-      nonce: account.nextNonce,
-      expiry: hasFeature(header.version, 'expiry-by-time')
-        ? Date.now() + VALID_MILLIS
-        : header.height + Math.ceil(VALID_MILLIS / interval),
-      signers: isFree || isOwn ? undefined : signers
+    const account = await this.ask(peer => peer.json(`/v1/accounts/${this.addressText(addressOf(sender))}`));
+    return payload => {
+      const {network, rules} = this.charter;
+      const isFree = FREE.some(kind => payload[kind]) || payload.pledging?.free;
+      const signers = account.keys && {needed: account.keys.needed, keys: account.keys.signers.map(fromHex)};
+      const isOwn = !signers || (signers.keys.length === 1 && equal(signers.keys[0], sender));
+      const interval = rules.proofOfWork?.blockIntervalMillis ?? present(rules.voting).slotMillis;
+      const body = {
+        ...payload,
+        network,
+        branch: rules.branch,
+        sender,
+        nonce: account.nextNonce,
+        expiry: hasFeature(header.version, 'expiry-by-time')
+          ? Date.now() + VALID_MILLIS
+          : header.height + Math.ceil(VALID_MILLIS / interval),
+        signers: isFree || isOwn ? undefined : signers
+      };
+      const signatures = body.signers ? 102 * signers.needed : 66;
+      // Room for the fee, a longer nonce, and the length of the body.
+      const size = encode('Body', body).length + signatures + 24;
+      return {...body, fee: isFree ? 0 : rules.feePerKibMin * Math.ceil(size / 1024)};
     };
-    const signatures = body.signers ? 102 * signers.needed : 66;
-    // Room for the fee, a longer nonce, and the length of the body.
-    const size = encode('Body', body).length + signatures + 24;
-    return {...body, fee: isFree ? 0 : rules.feePerKibMin * Math.ceil(size / 1024)};
   }
 
   /**
@@ -292,86 +283,16 @@ export class Client {
   }
 
   /**
-   * Signs once and submits, in the order of the calls. An `Outbox` also survives restarts and lost answers.
+   * Signs once and submits. An `Outbox` also survives restarts and lost answers.
    * @param {Partial<Fields<'Body'>>} payload a vote or the end of a partnership is sent by the key itself, all else by
    *     its account
    * @returns {Promise<string>} the id
    */
   async send(payload) {
-    const {key} = this.#options;
+    const {key, account} = this.#options;
     check(key, 'no-key', 'Connect with a key in order to send.');
-    return new Promise((resolve, reject) => {
-      if (this.#calls.push({payload, resolve, reject}) === 1) this.#sendAll(key);
-    });
-  }
-
-  /**
-   * Payments that are made while the peer is asked for the nonce share the answer, and one request.
-   * @param {import('./keys.js').Key} key
-   */
-  async #sendAll(key) {
-    while (this.#calls.length) {
-      const [{payload}] = this.#calls;
-      const isOwn = payload.cosign || payload.configure || payload.pledging?.free;
-      const sender = isOwn ? key.publicKey : (this.#options.account ?? key.publicKey);
-      const [terms] = await Promise.allSettled([this.#terms(sender)]);
-      const first = this.#calls.slice(0, SHARED_MAX);
-      const end = first.findIndex(call => call.payload.transfer?.payments?.length !== 1);
-      const calls = end < 0 ? first : first.slice(0, end || 1);
-      if (terms.status === 'rejected') calls.forEach(call => call.reject(terms.reason));
-      else await this.#sendTogether(calls, key, each => this.#body(each, sender, terms.value));
-      this.#calls.splice(0, calls.length);
-    }
-  }
-
-  /**
-   * A refusal is a peer's word, so the payments behind a failed one are not signed again.
-   * @param {Call[]} calls
-   * @param {import('./keys.js').Key} key
-   * @param {(payload: Call['payload']) => Fields<'Body'>} draft
-   */
-  async #sendTogether(calls, key, draft) {
-    /** @type {(Call & {transaction: import('./messages.js').Signable})[]} */
-    const signed = [];
-    for (const call of calls) {
-      try {
-        const body = draft(call.payload);
-        const transaction = await signedAsync({body: {...body, nonce: body.nonce + signed.length}}, key);
-        check(!missingSignatures(transaction), 'wrong-signers', 'Several keys must sign for this account.');
-        signed.push({...call, transaction});
-      } catch (error) {
-        call.reject(error);
-      }
-    }
-    const items = signed.map(each => ({transaction: base64(encode('Transaction', each.transaction))}));
-    // A peer of an earlier release refuses the route. What is not accepted here goes alone.
-    const shared = items.length > 1 ? this.peers.all[0].json('/v1/txs/next', items) : Promise.resolve([]);
-    const answers = await shared.catch(error => isRefusal(error) && []);
-    /** @type {unknown} */
-    let failure;
-    for (const [index, {transaction, resolve, reject}] of signed.entries()) {
-      const id = hex(transactionId(transaction.body));
-      if (answers[index]?.id === id) resolve(id);
-      else if (failure) reject(failure);
-      else {
-        await this.#submitPatiently(transaction).then(resolve, error => {
-          reject(error);
-          const notNext = new KindlingError('not-next', 'The payment before this one was refused.');
-          failure = answers && isRefusal(error) ? notNext : unreachable();
-        });
-      }
-    }
-  }
-
-  /** Waits for a block while the peers have no room. @param {import('./messages.js').Signable} transaction */
-  async #submitPatiently(transaction) {
-    for (const end = Date.now() + timeoutOf(this.#options); ; await pause(ROOM_MILLIS)) {
-      try {
-        return await this.submit(transaction);
-      } catch (error) {
-        if (!(error instanceof KindlingError && NO_ROOM.includes(error.code)) || Date.now() >= end) throw error;
-      }
-    }
+    const options = {key, account, timeoutMillis: timeoutOf(this.#options), drafter: this.#drafter.bind(this)};
+    return sendInTurn(this, options, payload);
   }
 
   /** Makes the key a member by the invitation in the wallet link. */

@@ -17,8 +17,8 @@ import org.kindling.protocol.ledger.Transaction;
  * Decides which transactions of one request continue the nonces of their senders. Those replace nothing, and leave no
  * gap. It only selects: each still gets its verdict when it is submitted.
  *
- * <p>Rationale: a client can then sign several payments ahead with a nonce that it remembers. If one of them is refused,
- * the later ones would otherwise be acknowledged, and wait behind its nonce.
+ * <p>Rationale: a client can then sign several payments ahead with a nonce that it remembers. If one of them is
+ * refused, the later ones would otherwise be acknowledged, and wait behind its nonce.
  */
 public final class NextInLine {
     private final Mempool mempool;
@@ -34,7 +34,7 @@ public final class NextInLine {
         this.height = chain.height().next();
     }
 
-    /** Whether to submit this one after those that were taken before; also true if it is known, or may be in a block. */
+    /** Whether to submit this one after those that were taken before; also if it is known or may be in a block. */
     public boolean takes(Transaction transaction) {
         Account account = state.account(transaction.sender());
         long nonce = transaction.body().nonce();

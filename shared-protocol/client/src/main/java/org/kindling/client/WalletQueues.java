@@ -63,19 +63,22 @@ final class WalletQueues {
     private static final Duration PAUSE_MAX = Duration.ofMillis(200);
     private static final long TICK_NANOS = 100_000;
 
+    /** Daemons, so that a program ends although daemons of its own go on paying. */
+    private static final Executor SENDERS = threads(/* areDaemons= */ true);
+
     /** No daemons, so that a program does not end before its asynchronous calls. */
-    private static final Executor THREADS =
-            new ThreadPoolExecutor(0, Integer.MAX_VALUE, 100, TimeUnit.MILLISECONDS, new SynchronousQueue<>(), work -> {
-                Thread thread = new Thread(work, "kindling-client");
-                thread.setDaemon(false);
-                return thread;
-            });
+    private static final Executor KEEPERS = threads(/* areDaemons= */ false);
 
     private final PeerClient peer;
     private final NetworkId network;
     private final SharedRequests requests;
     /** Those with calls. Guarded by this, as are their calls. */
     private final Map<Wallet, WalletQueue> queues = new HashMap<>();
+
+    /** Asynchronous calls without a result, and whether a thread waits for them. Guarded by this. */
+    private int asyncCalls;
+
+    private boolean isKept;
 
     private final Map<Wallet, Remembered> remembered = Collections.synchronizedMap(new WeakHashMap<>());
     private volatile long earlierPeerUntilNanos = System.nanoTime();
@@ -144,6 +147,15 @@ final class WalletQueues {
         this.requests = new SharedRequests(peer);
     }
 
+    private static Executor threads(boolean areDaemons) {
+        return new ThreadPoolExecutor(
+                0, Integer.MAX_VALUE, 100, TimeUnit.MILLISECONDS, new SynchronousQueue<>(), work -> {
+                    Thread thread = new Thread(work, "kindling-client");
+                    thread.setDaemon(areDaemons);
+                    return thread;
+                });
+    }
+
     Receipt send(Wallet wallet, Order order) throws IOException {
         Call call = new Call(wallet, order, /* isAsync= */ false);
         Optional<WalletQueue> own = add(call);
@@ -153,7 +165,7 @@ final class WalletQueues {
                 own.get().turn(1);
             }
             if (own.get().continues()) {
-                THREADS.execute(own.get()::work);
+                SENDERS.execute(own.get()::work);
             }
         }
         return await(call);
@@ -167,15 +179,37 @@ final class WalletQueues {
                 while (isFull(wallet)) {
                     wait();
                 }
+                if (!isKept) {
+                    KEEPERS.execute(this::keepJvm);
+                    isKept = true;
+                }
+                asyncCalls++;
                 call = new Call(wallet, order, /* isAsync= */ true);
                 own = add(call);
             }
-            own.ifPresent(queue -> THREADS.execute(queue::work));
+            own.ifPresent(queue -> SENDERS.execute(queue::work));
             return call;
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return CompletableFuture.failedFuture(interrupted());
         }
+    }
+
+    private synchronized void keepJvm() {
+        try {
+            while (asyncCalls > 0) {
+                wait();
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        } finally {
+            isKept = false;
+        }
+    }
+
+    private synchronized void asyncEnded(int count) {
+        asyncCalls -= count;
+        notifyAll();
     }
 
     private boolean isFull(Wallet wallet) {
@@ -193,8 +227,9 @@ final class WalletQueues {
 
     private synchronized boolean withdraw(Call call) {
         WalletQueue queue = queues.get(call.wallet);
-        notifyAll();
-        return !call.isTaken && queue != null && queue.calls.remove(call);
+        boolean isWithdrawn = !call.isTaken && queue != null && queue.calls.remove(call);
+        asyncEnded(isWithdrawn && call.isAsync ? 1 : 0);
+        return isWithdrawn;
     }
 
     private Receipt await(Call call) throws IOException {
@@ -299,6 +334,13 @@ final class WalletQueues {
         void turn(int most) {
             if (obstacle != null) {
                 pause();
+                if (Thread.currentThread().isInterrupted()) {
+                    // An interrupted thread cannot lock a wallet file, which would hide the reason.
+                    take(most);
+                    taken.forEach(call -> call.failure = obstacle);
+                    publish(release());
+                    return;
+                }
             }
             obstacle = null;
             try {
@@ -326,7 +368,7 @@ final class WalletQueues {
             try {
                 backoff.pause();
             } catch (InterruptedIOException stillInterrupted) {
-                // The next attempt notices it.
+                // The caller notices it.
             }
         }
 
@@ -393,7 +435,8 @@ final class WalletQueues {
                 }
             }
             if (!later.isEmpty()) {
-                THREADS.execute(() -> later.forEach(Call::publish));
+                KEEPERS.execute(() -> later.forEach(Call::publish));
+                asyncEnded(later.size());
             }
         }
 

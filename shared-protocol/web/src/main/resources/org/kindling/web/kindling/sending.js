@@ -85,17 +85,19 @@ class Sender {
     // A peer of an earlier release refuses the route. What is not accepted here goes alone.
     const shared = items.length > 1 ? this.#client.peers.all[0].json('/v1/txs/next', items) : Promise.resolve([]);
     const answers = await shared.catch(error => isRefusal(error) && []);
-    /** @type {unknown} */
+    /** @type {{error: unknown} | undefined} */
     let failure;
     for (const [index, {transaction, resolve, reject}] of signed.entries()) {
       const id = hex(transactionId(transaction.body));
       if (answers[index]?.id === id) resolve(id);
-      else if (failure) reject(failure);
-      else {
+      else if (failure) {
+        // Without a verdict the peer may have taken it.
+        const isLeft = answers && (!answers.length || answers[index]?.status < 500) && isRefusal(failure.error);
+        reject(isLeft ? new KindlingError('not-next', 'The payment before this one was refused.') : unreachable());
+      } else {
         await this.#submitPatiently(transaction).then(resolve, error => {
           reject(error);
-          const notNext = new KindlingError('not-next', 'The payment before this one was refused.');
-          failure = answers && isRefusal(error) ? notNext : unreachable();
+          failure = {error};
         });
       }
     }

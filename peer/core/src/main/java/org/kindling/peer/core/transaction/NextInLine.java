@@ -38,32 +38,31 @@ public final class NextInLine {
     public boolean takes(Transaction transaction) {
         Account account = state.account(transaction.sender());
         long nonce = transaction.body().nonce();
-        if (nonce < account.nonce()
-                || mempool.contains(transaction.id())
-                || own.waiting(transaction.id()).isPresent()) {
+        if (mempool.contains(transaction.id()) || own.waiting(transaction.id()).isPresent()) {
             return true;
         }
+        boolean isUsed = nonce < account.nonce();
         Line line = lines.get(transaction.sender());
         if (line != null) {
-            return line.takes(transaction);
+            return isUsed || line.takes(transaction);
         }
+        // After a stale nonce a later one may be the next by chance, and would overtake the earlier ones.
         boolean isNext = nonce == own.nextNonce(transaction.sender(), account, mempool);
-        if (isNext) {
-            lines.put(transaction.sender(), new Line(transaction));
-        }
-        return isNext;
+        lines.put(transaction.sender(), new Line(transaction, isNext));
+        return isUsed || isNext;
     }
 
     /** The transactions that are taken of one sender. Only payments follow each other, because they void nothing. */
     private final class Line {
         private final Transaction first;
         private int length = 1;
-        private boolean isOpen = true;
+        private boolean isOpen;
         private long unitsLeft;
         private long freeBytesLeft;
 
-        Line(Transaction first) {
+        Line(Transaction first, boolean isOpen) {
             this.first = first;
+            this.isOpen = isOpen;
         }
 
         boolean takes(Transaction transaction) {

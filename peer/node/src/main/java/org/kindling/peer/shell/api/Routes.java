@@ -104,6 +104,10 @@ final class Routes {
             router.route().handler(this::admitMember);
         }
         router.route().failureHandler(ApiHttp::ignoreClosed);
+        // First, because /v1/txs/{id} also matches its path.
+        route(PeerRoutes.SUBMIT_NEXT, gate::admitChange)
+                .handler(context -> NextSubmissions.submit(peer, context, Visibility.ALL));
+        paths.answerOthers();
         reads(new ReadHandlers(peer, finalityTimes));
         members(new MemberRoutes(peer));
         books(new BooksRoutes(peer));
@@ -117,8 +121,6 @@ final class Routes {
         SubmissionRoutes submissions = new SubmissionRoutes(peer);
         // The status page submits no transactions, because it has no keys; pages of allowed origins may have.
         route(PeerRoutes.SUBMIT, gate::admitChange).handler(context -> submissions.submit(context, Visibility.ALL));
-        route(PeerRoutes.SUBMIT_NEXT, gate::admitChange)
-                .handler(context -> NextSubmissions.submit(peer, context, Visibility.ALL));
         probes();
         route(PeerRoutes.EVENTS).handler(events::open);
         route(PeerRoutes.FINAL_EVENTS)

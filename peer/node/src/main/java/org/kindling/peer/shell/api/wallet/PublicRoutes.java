@@ -93,6 +93,10 @@ final class PublicRoutes {
         LetterRoutes letters = new LetterRoutes(peer);
         letters(letters);
         router.route("/v1/*").handler(this::admitMember);
+        // First, because /v1/txs/{id} also matches its path.
+        forMembers(PeerRoutes.SUBMIT_NEXT, FROM_MEMORY)
+                .handler(context -> NextSubmissions.submit(peer, context, visibility(context)));
+        paths.answerOthers();
         reads(new ReadHandlers(peer, finalityTimes));
         members(new MemberRoutes(peer));
         books(new BooksRoutes(peer));
@@ -102,8 +106,6 @@ final class PublicRoutes {
         proofs(new ProofRoutes(peer, attachments), new WalletClocks(vertx, peer));
         SubmissionRoutes submissions = new SubmissionRoutes(peer);
         forMembers(PeerRoutes.SUBMIT, FROM_MEMORY).handler(context -> submissions.submit(context, visibility(context)));
-        forMembers(PeerRoutes.SUBMIT_NEXT, FROM_MEMORY)
-                .handler(context -> NextSubmissions.submit(peer, context, visibility(context)));
         forMembers(PeerRoutes.FINAL_EVENTS, FROM_DISK).handler(context -> {
             streams.addresses(context).forEach(visibility(context)::require);
             Optional<WalletSessions.Session> session = sessions.of(context.request());

@@ -136,7 +136,7 @@ public final class TransactionSender {
         }
     }
 
-    private static SubmitAnswer submit(PeerClient peer, Transaction transaction) throws IOException {
+    static SubmitAnswer submit(PeerClient peer, Transaction transaction) throws IOException {
         return checked(peer.submit(transaction), transaction);
     }
 

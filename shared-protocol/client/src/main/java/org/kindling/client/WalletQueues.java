@@ -601,7 +601,7 @@ final class WalletQueues {
                 if (!signed.isInDoubt()) {
                     throw e;
                 }
-                return TransactionSender.checked(peer.submit(signed.transaction()), signed.transaction());
+                return TransactionSender.submit(peer, signed.transaction());
             }
         }
     }

@@ -87,16 +87,23 @@ public abstract class Index implements Closeable {
      */
     public abstract Height nextWith(Address address, Height from);
 
-    /** As {@link #nextWith}, and the following heights of the next {@code max} lines; empty if there is none. */
-    public abstract List<Height> heightsWith(Address address, Height from, int max);
+    /** As {@link #nextWith}, and the following heights of up to {@code max} lines; empty if there is none. */
+    public List<Height> heightsWith(Address address, Height from, int max) {
+        Height next = nextWith(address, from);
+        return next.isAbove(height()) ? List.of() : List.of(next);
+    }
 
     /** The header of the followed chain at a height. */
-    public abstract Optional<BlockHeader> header(Height height);
+    public Optional<BlockHeader> header(Height height) {
+        return block(height).map(Block::header);
+    }
 
     /**
      * The transactions of a block that may be in the histories of these addresses; empty if the block cannot be read.
      */
-    public abstract Optional<Excerpt> excerpt(Height height, Set<Address> addresses);
+    public Optional<Excerpt> excerpt(Height height, Set<Address> addresses) {
+        return block(height).map(Excerpt::all);
+    }
 
     /** Proves the transaction at a position to a client that has the header at a later height, or at the same. */
     public abstract Optional<Inclusion> inclusion(ChainPosition position, Height last);

@@ -21,7 +21,7 @@ import org.kindling.protocol.ledger.Transaction;
  */
 public final class TransactionSender {
     /** Attempts for a transaction that may have been accepted, even if the time is over. */
-    static final int ATTEMPTS_MIN = 3;
+    private static final int ATTEMPTS_MIN = 3;
 
     /** Codes of answers that come before the verdict. */
     private static final Set<String> UNDECIDED =
@@ -31,7 +31,6 @@ public final class TransactionSender {
 
     private final PeerClient peer;
     private final Duration retryTimeout;
-    private final boolean waitsForRoom;
 
     /** Makes an attempt at one peer after the other, until one succeeds. */
     @FunctionalInterface
@@ -47,37 +46,16 @@ public final class TransactionSender {
 
     /** @param retryTimeout how long to try again while the peer is busy or does not answer */
     public TransactionSender(PeerClient peer, Duration retryTimeout) {
-        this(peer, retryTimeout, /* waitsForRoom= */ false);
-    }
-
-    private TransactionSender(PeerClient peer, Duration retryTimeout, boolean waitsForRoom) {
         this.peer = peer;
         this.retryTimeout = retryTimeout;
-        this.waitsForRoom = waitsForRoom;
-    }
-
-    /** A sender that also tries again while the peer {@linkplain #lacksRoom lacks room}. */
-    static TransactionSender waitingForRoom(PeerClient peer, Duration retryTimeout) {
-        return new TransactionSender(peer, retryTimeout, /* waitsForRoom= */ true);
-    }
-
-    /** Whether the refusal ends when a block includes some of the waiting transactions. */
-    static boolean lacksRoom(IOException failure) {
-        return failure instanceof ProblemException problem
-                && (problem.is(Fault.TOO_MANY_PENDING)
-                        || problem.is(Fault.NONCE_TOO_FAR)
-                        || problem.is(Fault.MEMPOOL_FULL));
-    }
-
-    /** For a transaction without a second one for its reference. */
-    static Receipt receipt(SubmitAnswer answer, Transaction transaction) {
-        return new Receipt(answer, PaymentReference.within(transaction).map(text -> answer), Optional.empty());
     }
 
     /** Submits a transaction, then its reference. A failure of the reference is in the receipt. */
     public Receipt send(SignedPayload payload) throws IOException {
         if (payload.reference().isEmpty()) {
-            return receipt(send(payload.transaction()), payload.transaction());
+            SubmitAnswer answer = send(payload.transaction());
+            return new Receipt(
+                    answer, PaymentReference.within(payload.transaction()).map(text -> answer), Optional.empty());
         }
         Transaction reference = payload.reference().get();
         requireCovered(payload.transaction(), reference);
@@ -97,13 +75,12 @@ public final class TransactionSender {
             try {
                 return submit(peer, transaction);
             } catch (IOException e) {
-                boolean isEarly = waitsForRoom && lacksRoom(e);
-                if (isVerdict(e) && !isEarly) {
+                if (isVerdict(e)) {
                     throw e;
                 }
                 mayBeAccepted = mayBeAccepted || mayHaveTakenEffect(e);
-                boolean isRepeated = ((isEarly || Retries.isTemporary(e)) && retries.pause())
-                        || (mayBeAccepted && attempt < ATTEMPTS_MIN);
+                boolean isRepeated =
+                        (Retries.isTemporary(e) && retries.pause()) || (mayBeAccepted && attempt < ATTEMPTS_MIN);
                 if (!isRepeated) {
                     throw mayBeAccepted ? new OutcomeUnknownException(transaction, e) : e;
                 }
@@ -118,29 +95,15 @@ public final class TransactionSender {
      * @throws OutcomeUnknownException unless a peer has accepted it; its cause may be the refusal of a peer
      */
     public static SubmitAnswer send(Transaction transaction, Peers untrusted) throws OutcomeUnknownException {
-        return send(transaction, untrusted, Duration.ZERO);
-    }
-
-    /** As {@link #send(Transaction, Peers)}, and tries again for this time while the peers have no room for it. */
-    public static SubmitAnswer send(Transaction transaction, Peers untrusted, Duration timeout)
-            throws OutcomeUnknownException {
-        Retries retries = new Retries(timeout);
-        while (true) {
-            try {
-                return untrusted.any(peer -> submit(peer, transaction));
-            } catch (IOException e) {
-                if (!lacksRoom(e) || !retries.pause()) {
-                    throw new OutcomeUnknownException(transaction, e);
-                }
-            }
+        try {
+            return untrusted.any(peer -> submit(peer, transaction));
+        } catch (IOException e) {
+            throw new OutcomeUnknownException(transaction, e);
         }
     }
 
-    static SubmitAnswer submit(PeerClient peer, Transaction transaction) throws IOException {
-        return checked(peer.submit(transaction), transaction);
-    }
-
-    static SubmitAnswer checked(SubmitAnswer answer, Transaction transaction) throws UnreachableException {
+    private static SubmitAnswer submit(PeerClient peer, Transaction transaction) throws IOException {
+        SubmitAnswer answer = peer.submit(transaction);
         if (!answer.id().equals(transaction.id())) {
             throw new UnreachableException("the peer answers with another id", /* isUnsent= */ false, null);
         }
@@ -148,13 +111,13 @@ public final class TransactionSender {
     }
 
     /** A waiting rival is no verdict on an earlier attempt: a block may still include either transaction. */
-    static boolean isVerdict(IOException failure) {
+    private static boolean isVerdict(IOException failure) {
         return failure instanceof ProblemException problem
                 && problem.status() == HTTP_UNPROCESSABLE
                 && !problem.is(Fault.CONFLICTING_TRANSACTION);
     }
 
-    static boolean mayHaveTakenEffect(IOException failure) {
+    private static boolean mayHaveTakenEffect(IOException failure) {
         if (failure instanceof ProblemException problem) {
             return problem.status() >= HttpURLConnection.HTTP_INTERNAL_ERROR && UNDECIDED.contains(problem.code());
         }

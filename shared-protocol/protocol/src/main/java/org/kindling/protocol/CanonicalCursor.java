@@ -22,8 +22,7 @@ public final class CanonicalCursor {
         this(bytes, 0, bytes.length);
     }
 
-    /** Reads a part of an array, which must not change meanwhile. */
-    public CanonicalCursor(byte[] bytes, int start, int end) {
+    private CanonicalCursor(byte[] bytes, int start, int end) {
         this.bytes = bytes;
         this.position = start;
         this.end = end;
@@ -100,14 +99,6 @@ public final class CanonicalCursor {
     public CanonicalCursor nested(int field) {
         expect(startsField(field));
         return nested();
-    }
-
-    /** Continues after this length-delimited field, which must be next. */
-    public void skip(int field) {
-        expect(startsField(field));
-        long length = varint();
-        expect(length <= end - position);
-        position += (int) length;
     }
 
     /** A copy of the byte string of this field, which must be next and have this size. */

@@ -27,7 +27,6 @@ import picocli.CommandLine.Option;
             BenchTrackerCommand.class,
             BenchThroughputCommand.class,
             BenchPaymentsCommand.class,
-            BenchClientsCommand.class,
             BenchFinalityCommand.class,
             BenchPledgeCommands.Cheques.class,
             BenchPledgeCommands.Partnered.class,
@@ -36,8 +35,6 @@ import picocli.CommandLine.Option;
             BenchPeerCommands.Propagation.class,
             BenchPeerCommands.Storage.class,
             BenchPeerCommands.Startup.class,
-            BenchPeerCommands.History.class,
-            BenchPeerCommands.Backfill.class,
             BenchPeerCommands.Stall.class,
             BenchPeerCommands.Memory.class,
             BenchCommandsCommand.class

@@ -219,7 +219,7 @@ public final class VerifiedClient {
     public Hash send(Payload payload) throws IOException {
         return wallet.exclusively(() -> {
             Transaction transaction = peers.any(TIMEOUT, peer -> TERMS.sign(next(peer), payload));
-            TransactionSender.send(transaction, attempt -> peers.any(TIMEOUT, attempt::at), TIMEOUT);
+            submit(transaction);
             return transaction.id();
         });
     }

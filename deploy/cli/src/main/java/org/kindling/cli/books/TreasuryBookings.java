@@ -3,6 +3,7 @@ package org.kindling.cli.books;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import org.kindling.cli.member.books.Departure;
 import org.kindling.cli.option.AccountArgument;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.ExitCode;
@@ -148,6 +149,11 @@ final class TreasuryBookings {
                                 club.name(key) + " owes " + (debt == 0 ? "nothing" : "only " + club.text(debt))
                                         + "; nothing was signed; unpaid dues are waived with 'kindling request withdraw'")
                         .because("no-such-debt");
+            }
+            if (new Departure(club, key).isDebtUncertain(dispatch.peer())) {
+                dispatch.printer()
+                        .message("warning: money of " + club.name(key) + " can still come back from a tab or another"
+                                + " ledger, and the club then owes it");
             }
             dispatch.printer().message("this writes off " + club.text(units) + " that " + club.name(key) + " owes");
             dispatch.book(

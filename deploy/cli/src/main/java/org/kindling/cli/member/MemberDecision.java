@@ -180,6 +180,14 @@ public final class MemberDecision {
 
     private void show(Departure departure, boolean isWrittenOff) {
         departure.lines(isWrittenOff, peer).forEach(printer::message);
+        if (isWrittenOff && !isForced && departure.isDebtUncertain(peer)) {
+            throw new CommandFailed(
+                            ExitCode.REFUSED,
+                            "money of this member can still come back, and the club would then owe it; nothing was"
+                                    + " signed; leave out --write-off, and run 'kindling treasury write-off' when the"
+                                    + " debt is certain")
+                    .because("debt-uncertain");
+        }
         departure.lockout().ifPresent(warning -> {
             printer.message(warning);
             if (!isForced && !isDryRun && !Terminal.agrees("Remove this signer nevertheless?")) {

@@ -109,7 +109,8 @@ final class ChildExitCommand implements Runnable {
     private enum Reason {
         KEYS_CHANGED,
         NO_MEMBER,
-        NOT_IN_DECIDED_STATE
+        NOT_IN_DECIDED_STATE,
+        NOT_COVERED
     }
 
     @Override
@@ -164,15 +165,16 @@ final class ChildExitCommand implements Runnable {
     private static void requireStopped(Side parent, Side child, PartnerAnswer known) {
         PartnerAnswer there = child.other(known.id());
         if (LedgerLists.hasEnded(there)
-                || parent.network().fingerprint().equals(Optional.of(there.fingerprint()))
+                || !isFork(parent, there)
                 || known.state() == PartnerAnswer.State.ENDED
                 || known.state() == PartnerAnswer.State.ENDING
                         && known.noticeEnds().isPresent()) {
             return;
         }
-        Instant gone = Instant.ofEpochMilli(ChildExit.goneMillis(
+        Instant byCopy = Instant.ofEpochMilli(ChildExit.goneMillis(
                 child.letter(known.id()).evidence().header().orElseThrow().timeMillis(),
                 child.state().number(EntryKind.IDLE.at())));
+        Instant gone = known.runsUntil().filter(byCopy::isBefore).orElse(byCopy);
         if (Instant.now().isBefore(gone)) {
             throw new CommandFailed(
                             ExitCode.REFUSED,
@@ -182,6 +184,11 @@ final class ChildExitCommand implements Runnable {
                                     + LedgerLists.time(gone))
                     .because("child-runs");
         }
+    }
+
+    /** @param there the parent as the child knows it */
+    private static boolean isFork(Side parent, PartnerAnswer there) {
+        return !parent.network().fingerprint().equals(Optional.of(there.fingerprint()));
     }
 
     private void choose(Side child, StoredPartner stored, List<KeyPair> keys, String payee, Club club) {
@@ -324,7 +331,7 @@ final class ChildExitCommand implements Runnable {
         PartnerAnswer after = parent.other(id);
         List<Unpaid> unpaid = after.state() == PartnerAnswer.State.ENDED
                 ? List.of()
-                : Stream.concat(unpaid(child, stored, names).stream(), unnamed.stream())
+                : Stream.concat(unpaid(parent, child, id, names).stream(), unnamed.stream())
                         .toList();
         Printer printer = dispatch.printer();
         if (printer.isJson()) {
@@ -336,13 +343,17 @@ final class ChildExitCommand implements Runnable {
         unpaid.forEach(each -> printer.line(
                 "unpaid    " + each.name() + ", " + club.text(each.balance()) + ": " + words(each.reason())));
         if (after.state() != PartnerAnswer.State.ENDED && after.owed() > 0) {
-            printer.line("The owner of each other account runs: kindling child exit " + after.name()
-                    + " WALLET --to ACCOUNT --copy " + ShellWord.of(copy));
+            if (unpaid.isEmpty() || unpaid.stream().anyMatch(each -> each.reason() != Reason.NOT_COVERED)) {
+                printer.line("The owner of each other account runs: kindling child exit " + after.name()
+                        + " WALLET --to ACCOUNT --copy " + ShellWord.of(copy));
+            }
             printer.line("What is not claimed within 400 days after the end goes to the treasury.");
         }
     }
 
-    private static List<Unpaid> unpaid(Side child, StoredPartner stored, Map<PublicKey, String> names) {
+    private static List<Unpaid> unpaid(Side parent, Side child, Hash id, Map<PublicKey, String> names) {
+        StoredPartner stored = parent.state().partner(new Pledge(id));
+        boolean isFork = isFork(parent, child.other(id));
         StateView state = child.state();
         List<Unpaid> unpaid = new ArrayList<>();
         names.forEach((key, called) -> {
@@ -351,6 +362,9 @@ final class ChildExitCommand implements Runnable {
                 Reason reason = account.hasMade(PledgeAct.Choice.same(key), stored.state())
                         ? Reason.NOT_IN_DECIDED_STATE
                         : account.keys().isPresent() ? Reason.KEYS_CHANGED : Reason.NO_MEMBER;
+                if (isFork && account.balance().units() > stored.available()) {
+                    reason = Reason.NOT_COVERED;
+                }
                 unpaid.add(new Unpaid(
                         Optional.of(key),
                         called.isEmpty() ? key.hex() : called,
@@ -366,6 +380,7 @@ final class ChildExitCommand implements Runnable {
             case KEYS_CHANGED -> "it has changed its keys, so its signers must choose an account";
             case NO_MEMBER -> "its key is no member here, so it must choose an account";
             case NOT_IN_DECIDED_STATE -> "it got these units after the state that counts";
+            case NOT_COVERED -> "this fork lacks deposits of the child, and holds too little; the treasury must pay it";
         };
     }
 

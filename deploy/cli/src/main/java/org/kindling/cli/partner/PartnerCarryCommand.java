@@ -5,6 +5,7 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.kindling.api.pledge.PartnerAnswer;
@@ -131,9 +132,18 @@ final class PartnerCarryCommand implements Runnable {
             printer.message("warning: payments in this letter have not arrived, because "
                     + (LedgerLists.hasEnded(own.other(other.id()))
                             ? "the partnership has ended"
-                            : "it is too old; ask for a new one"));
+                            : "it is too old" + dated(theirs)
+                                    + "; ask for a new one, and if that has a wrong date, have the clock of '"
+                                    + other.name() + "' corrected"));
         }
         return answer;
+    }
+
+    private static String dated(Letter letter) {
+        return letter.evidence()
+                .header()
+                .map(header -> ", with a last block of " + LedgerLists.time(Instant.ofEpochMilli(header.timeMillis())))
+                .orElse("");
     }
 
     private static Optional<Letter> read(Path file) {

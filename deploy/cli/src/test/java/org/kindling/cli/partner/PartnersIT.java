@@ -88,7 +88,12 @@ class PartnersIT {
             rowing.me().kill();
 
             chess.play("""
+                    admin@me$ credit set 20 --wait final
                     me$ wallet send ~/anna.wallet --to treasury@rowing=20 --wait final
+                    me$ wallet send ~/anna.wallet --to treasury=90 --wait final
+                    admin@me$ member revoke Anna --write-off
+                    exit: 4
+                    err: 20.00 EUR to 'rowing' is under way … can still come back
                     me$ partner end rowing ~/anna.wallet
                     exit: 4
                     err: not the key of an administrator
@@ -105,7 +110,7 @@ class PartnersIT {
             Ledgers.await(chess.me(), "partner list", "partner, ended");
             chess.play("""
                     me$ wallet balance Anna
-                    out: 100.00 EUR
+                    out: 10.00 EUR
                     me$ wallet history Anna
                     out: back from rowing
                     me$ partner payments rowing

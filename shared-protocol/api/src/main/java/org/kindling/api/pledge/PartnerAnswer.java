@@ -21,6 +21,7 @@ import org.kindling.protocol.crypto.Hash;
  * @param noticeEnds after the end: until when evidence is awaited
  * @param endsByAnyone of a running child: from when on its silence lets any member end it
  * @param lastContact when this peer last had a letter of the other ledger
+ * @param runsUntil of a child that is not frozen: until when this peer takes its validators for alive
  * @param problem why this peer's latest exchange failed, as a sentence
  * @param termsHex the encoding of the terms, whose hash is the id
  */
@@ -47,6 +48,7 @@ public record PartnerAnswer(
         Optional<Instant> endsByAnyone,
         List<String> urls,
         Optional<Instant> lastContact,
+        Optional<Instant> runsUntil,
         Optional<String> problem,
         Instant made,
         String termsHex) {

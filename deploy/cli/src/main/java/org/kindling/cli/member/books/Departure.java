@@ -4,7 +4,10 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.kindling.api.PeerRoutes;
 import org.kindling.api.member.People;
+import org.kindling.api.pledge.ForeignPaymentsAnswer;
+import org.kindling.api.pledge.PartnerAnswer;
 import org.kindling.api.pledge.TabAnswer;
 import org.kindling.cli.option.PeerOption;
 import org.kindling.cli.support.Durations;
@@ -34,6 +37,7 @@ public record Departure(Club club, PublicKey member) {
             money(isWrittenOff).ifPresent(lines::add);
             lines.addAll(requests());
             lines.addAll(tabs(peer));
+            lines.addAll(elsewhere(peer));
         }
         club.signedBy(member).stream()
                 .filter(account -> !account.equals(member) && !club.isTreasury(account))
@@ -86,12 +90,48 @@ public record Departure(Club club, PublicKey member) {
                 .toList();
     }
 
-    /** A peer of an earlier release has neither the route nor tabs. */
-    private List<String> tabs(PeerOption peer) {
+    /** Whether the member has a debt, and money that can still come back and lessen it. */
+    public boolean isDebtUncertain(PeerOption peer) {
         String address = club.address(member);
-        List<TabAnswer> open = peer.query(client -> {
+        return club.account(member).debt().isPresent()
+                && (!elsewhere(peer).isEmpty()
+                        || openTabs(peer).stream()
+                                .anyMatch(tab -> tab.payer().equals(address) && tab.paid() < tab.amount()));
+    }
+
+    /** What it has sent to other ledgers, and can come back. */
+    private List<String> elsewhere(PeerOption peer) {
+        List<String> lines = new ArrayList<>();
+        for (PartnerAnswer other :
+                ifKnown(peer, client -> client.call(PeerRoutes.PARTNERS.at()).partners())) {
+            if (other.state() == PartnerAnswer.State.ENDED) {
+                continue;
+            }
+            List<ForeignPaymentsAnswer.Sent> sent = peer.query(client -> client.call(
+                            PeerRoutes.PARTNER_PAYMENTS.at(other.id().hex()).with("account", club.address(member)))
+                    .payments());
+            sent.stream()
+                    .filter(payment -> payment.state() == ForeignPaymentsAnswer.State.UNDER_WAY)
+                    .forEach(payment -> lines.add("its payment of " + club.text(payment.amount()) + " to '"
+                            + other.name() + "' is under way, and comes back if it does not arrive"));
+            if (other.relation() == PartnerAnswer.Relation.CHILD && !sent.isEmpty()) {
+                lines.add("it has paid into '" + other.name() + "', and its balance there comes back at the end");
+            }
+        }
+        return lines;
+    }
+
+    private List<TabAnswer> openTabs(PeerOption peer) {
+        return ifKnown(
+                peer,
+                client -> KindlingClient.connect(client).tabs().list(club.address(member), /* isOnlyAlive= */ true));
+    }
+
+    /** A peer of an earlier release has neither the routes nor pledges. */
+    private static <T> List<T> ifKnown(PeerOption peer, PeerOption.Query<List<T>> query) {
+        return peer.query(client -> {
             try {
-                return KindlingClient.connect(client).tabs().list(address, /* isOnlyAlive= */ true);
+                return query.run(client);
             } catch (ProblemException refused) {
                 if (refused.isUnknownPath()) {
                     return List.of();
@@ -99,7 +139,11 @@ public record Departure(Club club, PublicKey member) {
                 throw refused;
             }
         });
-        return open.stream()
+    }
+
+    private List<String> tabs(PeerOption peer) {
+        String address = club.address(member);
+        return openTabs(peer).stream()
                 .map(tab -> "the tab " + Dispatch.shortId(tab.id()) + " of " + club.name(tab.payer()) + " with "
                         + club.name(tab.payee()) + " stays open, and holds " + club.text(tab.amount() - tab.paid())
                         + (tab.payer().equals(address)

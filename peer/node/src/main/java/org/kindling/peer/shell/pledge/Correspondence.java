@@ -43,6 +43,8 @@ final class Correspondence {
     /** In a parent: until when the latest state of the child shows that it runs. */
     private long runsUntilMillis;
 
+    private long newestBlockMillis;
+
     enum Source {
         /** The answer of a URL that the ledger names. */
         FETCHED,
@@ -84,6 +86,9 @@ final class Correspondence {
         boolean isCalled = calledMillis > 0 && around.now() - calledMillis < CALLED_MILLIS;
         return new PostOffice.Contact(
                 Optional.of(contactMillis).filter(millis -> millis > 0).map(Instant::ofEpochMilli),
+                Optional.of(runsUntilMillis)
+                        .filter(millis -> millis > 0 && !hasEndedThere())
+                        .map(Instant::ofEpochMilli),
                 exits.problem()
                         .or(this::distrust)
                         .or(this::runningChild)
@@ -175,15 +180,18 @@ final class Correspondence {
             if (source == Source.FETCHED && partner.open().role() == Partnership.Role.CHILD) {
                 theirRoot = letter.wish().decided();
             }
-            boolean isRunning = noteLife(arrival);
+            boolean isRunning = noteLife(arrival, source);
             inbox.add(arrival, source == Source.FETCHED, source == Source.OPERATOR || !isRunning);
             wake();
             return arrival;
         });
     }
 
-    /** Whether the letter is that of a child which is not frozen, and whose validators are not evidently gone. */
-    private boolean noteLife(Arrival arrival) {
+    /**
+     * Whether the letter is that of a child which is not frozen, and whose validators are not evidently gone. The
+     * child's clock may be behind, so a new block that it sends by itself counts from its arrival.
+     */
+    private boolean noteLife(Arrival arrival, Source source) {
         if (partner.open().role() != Partnership.Role.PARENT
                 || arrival.status().stream().allMatch(Partnership.Status::hasEnded)) {
             return false;
@@ -191,7 +199,10 @@ final class Correspondence {
         long blockMillis = arrival.letter().evidence().header().orElseThrow().timeMillis();
         long restMillis =
                 partner.trusted().charter().orElseThrow().rules().firstRules().idleMillis();
-        runsUntilMillis = Math.max(runsUntilMillis, ChildExit.goneMillis(blockMillis, restMillis));
+        boolean isNew = source != Source.OPERATOR && blockMillis > newestBlockMillis;
+        newestBlockMillis = Math.max(newestBlockMillis, blockMillis);
+        long seenMillis = isNew ? Math.max(blockMillis, around.now()) : blockMillis;
+        runsUntilMillis = Math.max(runsUntilMillis, ChildExit.goneMillis(seenMillis, restMillis));
         return around.now() < runsUntilMillis;
     }
 

@@ -59,10 +59,11 @@ public final class PostOffice {
 
     /**
      * @param last when this peer last had a letter of the other ledger
+     * @param runsUntil of a child that is not frozen: until when its validators count as alive
      * @param problem why its latest exchange has failed, with a remedy
      */
-    public record Contact(Optional<Instant> last, Optional<String> problem) {
-        public static final Contact NONE = new Contact(Optional.empty(), Optional.empty());
+    public record Contact(Optional<Instant> last, Optional<Instant> runsUntil, Optional<String> problem) {
+        public static final Contact NONE = new Contact(Optional.empty(), Optional.empty(), Optional.empty());
     }
 
     /** @param files opens a file of the data directory by its name */

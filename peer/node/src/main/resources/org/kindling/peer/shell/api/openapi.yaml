@@ -1909,6 +1909,7 @@ components:
         endsByAnyone: {type: string, format: date-time, description: "of a running child: from when on its silence lets any member end it"}
         urls: {type: array, items: {type: string}}
         lastContact: {type: string, format: date-time, description: "when this peer last had a letter of the other ledger, since its start"}
+        runsUntil: {type: string, format: date-time, description: "of a child that is not frozen: until when this peer takes its validators for alive"}
         problem: {type: string, description: "why this peer's latest exchange failed, with a remedy"}
         made: {$ref: "#/components/schemas/Time"}
         termsHex: {type: string, description: "the encoding of the terms, whose hash is the id"}

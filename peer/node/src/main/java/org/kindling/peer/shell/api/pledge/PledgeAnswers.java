@@ -81,6 +81,7 @@ final class PledgeAnswers {
                 ifSet(hasRunningChild ? stored.heardMillis() + stored.silenceMillis() : 0),
                 partner.contact().urls().stream().map(WalletUrl::text).toList(),
                 contact.last(),
+                contact.runsUntil(),
                 contact.problem(),
                 Instant.ofEpochMilli(partner.timeMillis()),
                 Bytes.wrap(open.terms().encoded()).hex());

@@ -64,7 +64,7 @@ final class DemoIT {
     }
 
     @Test
-    @Tag("processes")
+    @Tag("long")
     @Tag("alone")
     void fiftyPeersRunOnASmallMachine() throws Exception {
         Kindling.Said said = Kindling.run(directory, "demo", "--peers", "50", "--json");

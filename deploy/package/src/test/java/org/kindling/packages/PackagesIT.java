@@ -18,6 +18,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
 import org.yaml.snakeyaml.Yaml;
 
@@ -26,6 +27,7 @@ import org.yaml.snakeyaml.Yaml;
  * Maven. Needs root and debootstrap. Each test has its own copy of the system, and each command its own network.
  */
 @Tag("interop")
+@EnabledIf(value = "isInTime", disabledReason = "the deadline has passed")
 final class PackagesIT {
     private static final Path PACKAGES = Path.of(System.getProperty("kindling.packages"));
 
@@ -113,6 +115,11 @@ final class PackagesIT {
 
     /** The copy of {@link #original} that belongs to this test. */
     private Path system;
+
+    /** Like the lengthy tests of the commands, these do not begin after the second in {@code kindling.deadline}. */
+    static boolean isInTime() {
+        return System.currentTimeMillis() / 1_000 < Long.getLong("kindling.deadline", Long.MAX_VALUE);
+    }
 
     @BeforeAll
     static void createSystem(@TempDir Path temporary) throws Exception {

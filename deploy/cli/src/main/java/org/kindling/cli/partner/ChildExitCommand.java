@@ -178,7 +178,9 @@ final class ChildExitCommand implements Runnable {
         if (Instant.now().isBefore(gone)) {
             throw new CommandFailed(
                             ExitCode.REFUSED,
-                            "'" + known.name() + "' still makes blocks, and does not believe a fork that it has ended;"
+                            "'" + known.name()
+                                    + "' still makes blocks as far as this peer knows, and does not believe a fork"
+                                    + " that it has ended;"
                                     + " nothing was signed; its administrator must run there: kindling child end "
                                     + known.name() + " WALLET; if its validators are gone, repeat this command after "
                                     + LedgerLists.time(gone))
@@ -307,6 +309,7 @@ final class ChildExitCommand implements Runnable {
                         member.key(), People.name(member), (first, second) -> first.isEmpty() ? second : first));
         given.forEach(key -> names.putIfAbsent(key.publicKey(), ""));
         List<Unpaid> unnamed = new ArrayList<>();
+        Map<PublicKey, Long> decided = new LinkedHashMap<>();
         StoredPartner stored = parent.state().partner(new Pledge(id));
         if (parent.other(id).state() == PartnerAnswer.State.DECIDED
                 && !stored.root().equals(Hash.ZERO)) {
@@ -320,7 +323,10 @@ final class ChildExitCommand implements Runnable {
             }
             Letter named = ChildExit.named(answer, stored.root(), List.copyOf(names.keySet()));
             parent.take(named, timeout());
-            named.balances().forEach(each -> names.putIfAbsent(each.choice().account(), ""));
+            named.balances()
+                    .forEach(each ->
+                            decided.put(each.choice().account(), each.amount().units()));
+            decided.keySet().forEach(key -> names.putIfAbsent(key, ""));
             ChildExit.unnamed(named, stored.root())
                     .forEach((address, balance) -> unnamed.add(new Unpaid(
                             Optional.empty(),
@@ -331,7 +337,7 @@ final class ChildExitCommand implements Runnable {
         PartnerAnswer after = parent.other(id);
         List<Unpaid> unpaid = after.state() == PartnerAnswer.State.ENDED
                 ? List.of()
-                : Stream.concat(unpaid(parent, child, id, names).stream(), unnamed.stream())
+                : Stream.concat(unpaid(parent, child, id, names, decided).stream(), unnamed.stream())
                         .toList();
         Printer printer = dispatch.printer();
         if (printer.isJson()) {
@@ -351,7 +357,9 @@ final class ChildExitCommand implements Runnable {
         }
     }
 
-    private static List<Unpaid> unpaid(Side parent, Side child, Hash id, Map<PublicKey, String> names) {
+    /** @param decided the balances in the state that counts, as far as the copy has named them */
+    private static List<Unpaid> unpaid(
+            Side parent, Side child, Hash id, Map<PublicKey, String> names, Map<PublicKey, Long> decided) {
         StoredPartner stored = parent.state().partner(new Pledge(id));
         boolean isFork = isFork(parent, child.other(id));
         StateView state = child.state();
@@ -362,13 +370,13 @@ final class ChildExitCommand implements Runnable {
                 Reason reason = account.hasMade(PledgeAct.Choice.same(key), stored.state())
                         ? Reason.NOT_IN_DECIDED_STATE
                         : account.keys().isPresent() ? Reason.KEYS_CHANGED : Reason.NO_MEMBER;
-                if (isFork && account.balance().units() > stored.available()) {
+                if (isFork && decided.getOrDefault(key, 0L) > stored.available()) {
                     reason = Reason.NOT_COVERED;
                 }
                 unpaid.add(new Unpaid(
                         Optional.of(key),
                         called.isEmpty() ? key.hex() : called,
-                        account.balance().units(),
+                        decided.getOrDefault(key, account.balance().units()),
                         reason));
             }
         });

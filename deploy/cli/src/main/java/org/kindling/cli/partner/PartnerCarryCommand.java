@@ -134,7 +134,7 @@ final class PartnerCarryCommand implements Runnable {
                             ? "the partnership has ended"
                             : "it is too old" + dated(theirs)
                                     + "; ask for a new one, and if that has a wrong date, have the clock of '"
-                                    + other.name() + "' corrected"));
+                                    + other.name() + "' corrected, and do what 'kindling status' says there"));
         }
         return answer;
     }

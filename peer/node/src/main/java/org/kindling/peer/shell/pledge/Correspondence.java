@@ -24,6 +24,9 @@ final class Correspondence {
     /** While the other side calls this one, it does not matter that this one cannot call back. */
     private static final long CALLED_MILLIS = 3 * PostOffice.HOLD_MILLIS;
 
+    /** Twice the longest pause of a caller whose calls fail. */
+    private static final long RECALL_MILLIS = 120_000;
+
     private final Surroundings around;
     private final LetterWriter writer;
     private final Exits exits;
@@ -45,6 +48,9 @@ final class Correspondence {
 
     private long newestBlockMillis;
 
+    /** Until then a running child may not have called again since this peer started. */
+    private final long unheardUntilMillis;
+
     enum Source {
         /** The answer of a URL that the ledger names. */
         FETCHED,
@@ -64,6 +70,7 @@ final class Correspondence {
 
     Correspondence(Office office, PledgeRegister.Partner partner, Standing standing) {
         this.around = office.around();
+        this.unheardUntilMillis = around.now() + RECALL_MILLIS;
         this.writer = office.writer();
         this.exits = office.exits();
         this.wake = office.wake();
@@ -86,8 +93,8 @@ final class Correspondence {
         boolean isCalled = calledMillis > 0 && around.now() - calledMillis < CALLED_MILLIS;
         return new PostOffice.Contact(
                 Optional.of(contactMillis).filter(millis -> millis > 0).map(Instant::ofEpochMilli),
-                Optional.of(runsUntilMillis)
-                        .filter(millis -> millis > 0 && !hasEndedThere())
+                Optional.of(Math.max(runsUntilMillis, unheardUntilMillis))
+                        .filter(any -> partner.open().role() == Partnership.Role.PARENT && !hasEndedThere())
                         .map(Instant::ofEpochMilli),
                 exits.problem()
                         .or(this::distrust)

@@ -75,6 +75,37 @@ for (const seed of seeds(6)) {
   });
 }
 
+for (const fault of [undefined, 'lost-answer', 'down']) {
+  test(`concurrent payments share a request, and each is made once: ${fault}`, async context => {
+    const [network, paths] = [new Network(context), []];
+    const client = network.client(ANNA);
+    network.faultOf = url => (paths.push(url.pathname) && url.pathname === '/v1/txs/next' ? fault : undefined);
+
+    const ids = await Promise.all(Array.from({length: 10}, () => client.pay(textOf(key(2)), 1)));
+
+    assert.deepEqual([...network.waiting.keys()], ids);
+    assert.equal(paths.filter(path => /^.v1.(txs|accounts)/.test(path)).length, fault ? 12 : 2);
+  });
+}
+
+test('behind a refused payment, only one that the peer has left can be made again', async context => {
+  const network = new Network(context);
+  const client = network.client(ANNA);
+  const [peer] = client.peers.all;
+  const json = peer.json.bind(peer);
+  const answers = [{status: 422}, {status: 503, code: 'undecided'}, {status: 409, code: 'not-next'}];
+  peer.json = async (path, body) => (path === '/v1/txs/next' ? answers : json(path, body));
+  client.peers.all = [peer];
+  network.faultOfBody = () => 'balance-too-low';
+
+  const results = await Promise.allSettled(answers.map(() => client.pay(textOf(key(2)), 1)));
+
+  assert.deepEqual(
+    results.map(result => result.reason.code),
+    ['balance-too-low', 'unreachable', 'not-next']
+  );
+});
+
 test('only a failed transfer, or an answer that is of no peer, is reported as unreachable', async context => {
   const network = new Network(context);
   const client = network.client();

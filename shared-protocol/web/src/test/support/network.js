@@ -75,6 +75,11 @@ export class Network {
   /** @type {(url: URL, options: RequestInit, fault?: Fault) => Response} */
   #answer({pathname, searchParams: query}, {body}, fault) {
     if (pathname === '/v1/txs') return fault === 'swallows' ? Response.json({}) : this.#submit(String(body));
+    if (pathname === '/v1/txs/next') {
+      const bodies = JSON.parse(String(body)).map(item => decode('Transaction', fromBase64(item.transaction)).body);
+      for (const each of bodies) this.waiting.set(hex(transactionId(each)), each);
+      return Response.json(bodies.map(each => ({id: hex(transactionId(each))})));
+    }
     if (pathname.startsWith('/v1/txs/')) return Response.json(fault === 'holds' ? {obstacle: 'balance-too-low'} : {});
     if (pathname === '/v1/members') return Response.json({members: this.members});
     if (pathname === '/v1/proof') return this.#proof(query, fault);

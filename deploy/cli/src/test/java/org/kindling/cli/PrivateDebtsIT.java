@@ -34,6 +34,9 @@ import org.kindling.api.PeerRoutes;
 import org.kindling.api.SessionRoutes;
 import org.kindling.api.books.RequestAnswer;
 import org.kindling.api.file.FileAnswer;
+import org.kindling.api.ledger.SubmitAllRequest;
+import org.kindling.api.ledger.SubmitRequest;
+import org.kindling.api.ledger.SubmitResult;
 import org.kindling.api.wallet.SessionRequest;
 import org.kindling.client.KindlingClient;
 import org.kindling.client.PeerClient;
@@ -155,7 +158,7 @@ final class PrivateDebtsIT {
 
     private void keepBooks() throws Exception {
         for (Wallet member : List.of(anna, ben, cleo)) {
-            String name = member == anna ? "Anna" : member == ben ? "Ben" : "Cleo";
+            String name = member.equals(anna) ? "Anna" : member.equals(ben) ? "Ben" : "Cleo";
             operator.send(member, new Payload.Join(invitation(name).credentialOf(member.publicKey())));
         }
         Patience.until("all have joined", () -> Stream.of(anna, ben, cleo).allMatch(this::isMember));
@@ -349,7 +352,14 @@ final class PrivateDebtsIT {
                 }
             });
         }
+        SubmitRequest foreign = SubmitRequest.of(signed(ben, Payload.Transfer.to(cleo.address(), Amount.of(1))));
+        assertThat(peer.call(PeerRoutes.SUBMIT_NEXT.at(), new SubmitAllRequest(List.of(foreign)))
+                        .results())
+                .singleElement()
+                .matches(result -> result instanceof SubmitResult.Refused refused
+                        && refused.problem().code().equals("foreign-transaction"));
         asked.add(PeerRoutes.SUBMIT.toString());
+        asked.add(PeerRoutes.SUBMIT_NEXT.toString());
     }
 
     private void filesShowNothingForeign(String phone) throws Exception {

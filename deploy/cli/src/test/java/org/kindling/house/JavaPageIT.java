@@ -36,9 +36,11 @@ final class JavaPageIT {
             import java.nio.file.Path;
             import java.time.Duration;
             import java.time.Instant;
+            import java.util.ArrayList;
             import java.util.List;
             import java.util.Optional;
             import java.util.concurrent.CountDownLatch;
+            import java.util.concurrent.Future;
             import org.kindling.api.books.*;
             import org.kindling.api.event.*;
             import org.kindling.api.ledger.*;
@@ -106,7 +108,7 @@ final class JavaPageIT {
                             "Dinner is PAID",
                             "saved fetched",
                             "has earned 200");
-            assertThat(client.balance(bob)).isEqualTo(50);
+            assertThat(client.balance(bob)).isEqualTo(150);
         }
     }
 

@@ -24,10 +24,14 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -52,10 +56,14 @@ import org.kindling.client.http.ProblemException;
 import org.kindling.client.http.UnreachableException;
 import org.kindling.client.wallet.Wallet;
 import org.kindling.client.wallet.WalletFile;
+import org.kindling.protocol.Bytes;
 import org.kindling.protocol.Fault;
 import org.kindling.protocol.crypto.Hash;
+import org.kindling.protocol.ledger.AccountKeys;
 import org.kindling.protocol.ledger.Amount;
 import org.kindling.protocol.ledger.Payload;
+import org.kindling.protocol.ledger.PayloadV2;
+import org.kindling.protocol.ledger.Signers;
 
 /** The promises of docs/java.md, against a real peer that is the only validator. */
 @Timeout(120)
@@ -73,6 +81,7 @@ final class KindlingClientIT {
         network = LocalNetwork.builder(directory)
                 .peers(1)
                 .tracker(false)
+                .latestRules(true)
                 .slot(Duration.ofMillis(200))
                 .start();
     }
@@ -106,6 +115,213 @@ final class KindlingClientIT {
                 .hasSize(8)
                 .doesNotHaveDuplicates()
                 .allMatch(line -> line.reference().equals(Optional.of("Dues")));
+    }
+
+    @Test
+    void manyPaymentsOfOneWalletShareAFewRequests() throws Exception {
+        try (LossyProxy proxy = new LossyProxy(0)) {
+            KindlingClient counted = proxy.client();
+            List<Future<Receipt>> receipts = new ArrayList<>();
+            // Holding the wallet lets all calls queue up.
+            alice.exclusively(() -> {
+                for (int i = 0; i < 200; i++) {
+                    receipts.add(counted.payAsync(alice, bob, 1, "Refund " + i));
+                }
+                return receipts;
+            });
+            client.awaitFinal(receipts.get(199).get().id());
+
+            assertThat(client.balance(bob)).isEqualTo(200);
+            assertThat(proxy.submitted).hasSizeLessThan(60);
+        }
+    }
+
+    @Test
+    void aRefusalAmongPaymentsLeavesNoGap() throws Exception {
+        try (LossyProxy proxy = new LossyProxy(1)) {
+            KindlingClient lossy = proxy.client();
+            Wallet poor = Wallet.generate();
+            client.awaitFinal(client.pay(alice, client.address(poor), 100).id());
+
+            client.awaitFinal(lossy.pay(poor, bob, 1).id());
+            List<Future<Receipt>> receipts = poor.exclusively(() -> List.of(
+                    lossy.payAsync(poor, bob, 60), lossy.payAsync(poor, bob, 60), lossy.payAsync(poor, bob, 5)));
+
+            client.awaitFinal(receipts.get(2).get().id());
+            assertThatExceptionOfType(ExecutionException.class)
+                    .isThrownBy(receipts.get(1)::get)
+                    .matches(
+                            e -> e.getCause() instanceof ProblemException problem && problem.is(Fault.BALANCE_TOO_LOW));
+            assertThat(client.balance(bob)).isEqualTo(66);
+        }
+    }
+
+    @Test
+    void twoProgramsThatTakeTurnsWithAWalletMakeAllTheirEqualPayments() throws Exception {
+        KindlingClient other = network.peer(0).client();
+        Receipt last = client.pay(alice, bob, 1);
+        for (int i = 0; i < 10; i++) {
+            other.pay(alice, bob, 1);
+            last = client.pay(alice, bob, 1);
+        }
+
+        client.awaitFinal(last.id());
+        assertThat(client.balance(bob)).isEqualTo(21);
+    }
+
+    @Test
+    void paymentsKeepTheirOrderAfterAnotherProgramHasUsedTheWallet() throws Exception {
+        Wallet shared = funded(100);
+        client.pay(shared, bob, 1);
+        network.peer(0).client().pay(shared, bob, 1);
+
+        List<Future<Receipt>> receipts =
+                shared.exclusively(() -> List.of(client.payAsync(shared, bob, 60), client.payAsync(shared, bob, 50)));
+
+        client.awaitFinal(receipts.get(0).get().id());
+        assertThatExceptionOfType(ExecutionException.class).isThrownBy(receipts.get(1)::get);
+        assertThat(client.balance(bob)).isEqualTo(62);
+    }
+
+    @Test
+    void aLoneCallTakesThreeRequestsAtFirstAndThenOne() throws Exception {
+        try (LossyProxy proxy = new LossyProxy(0)) {
+            KindlingClient counted = proxy.client();
+            proxy.requests.set(0);
+            List<Integer> requests = new ArrayList<>();
+
+            for (int i = 0; i < 5; i++) {
+                counted.pay(alice, bob, 1);
+                requests.add(proxy.requests.getAndSet(0));
+            }
+
+            assertThat(requests).startsWith(3).containsOnly(3, 1);
+        }
+    }
+
+    @Test
+    void aChangeOfKeysIsNoticed() throws Exception {
+        Wallet first = funded(100);
+        Wallet second = Wallet.generate();
+        Signers both = new Signers(
+                1, Stream.of(first.publicKey(), second.publicKey()).sorted().toList());
+
+        client.awaitFinal(client.send(first, new PayloadV2.SetKeys(new AccountKeys(both, 0)))
+                .id());
+        client.pay(first, bob, 1);
+        Wallet successor = second.signingFor(first.address());
+        Payload alone = new PayloadV2.SetKeys(new AccountKeys(Signers.of(second.publicKey()), 0));
+        client.awaitFinal(client.send(successor, alone).id());
+
+        assertThatExceptionOfType(ProblemException.class).isThrownBy(() -> client.pay(first, bob, 10));
+        client.awaitFinal(client.pay(successor, bob, 2).id());
+        assertThat(client.balance(bob)).isEqualTo(3);
+    }
+
+    @Test
+    void eachCallHasItsOwnFeeAndLimit() throws Exception {
+        Payload large = new Payload.Inscription(Bytes.of(new byte[1_000]));
+        long fee = client.network().feePerKibMin();
+        KindlingClient thrifty = client.withFeeMax(fee);
+        thrifty.pay(alice, bob, 1);
+
+        assertThatExceptionOfType(RefusedException.class)
+                .isThrownBy(() -> thrifty.send(alice, large))
+                .matches(refusal -> refusal.reason() == RefusedException.Reason.FEE_TOO_HIGH);
+        thrifty.pay(alice, bob, 1);
+        client.awaitFinal(client.send(alice, large).id());
+        assertThat(client.balance(bob)).isEqualTo(2);
+    }
+
+    @Test
+    void anExpiryIsNotKeptForAnotherValidity() throws Exception {
+        try (LossyProxy proxy = new LossyProxy(0)) {
+            KindlingClient counted = proxy.client();
+            counted.withValidity(Duration.ofHours(1)).pay(alice, bob, 1);
+            proxy.requests.set(0);
+
+            counted.pay(alice, bob, 1);
+
+            assertThat(proxy.requests).hasValue(3);
+        }
+    }
+
+    @Test
+    void anOldExpiryIsNotUsedAgain() throws Exception {
+        try (LossyProxy proxy = new LossyProxy(0)) {
+            Duration validity = Duration.ofSeconds(20);
+            KindlingClient brief = proxy.client().withValidity(validity);
+            brief.pay(alice, bob, 1);
+            // A client keeps an expiry for a hundredth of the validity.
+            for (long paid = System.nanoTime(); System.nanoTime() - paid <= validity.toNanos() / 100; ) {
+                funded(1);
+            }
+            proxy.requests.set(0);
+
+            brief.pay(alice, bob, 1);
+
+            assertThat(proxy.requests).hasValue(3);
+        }
+    }
+
+    @Test
+    void underTheFirstRulesAReferenceIsASecondTransaction(@TempDir Path directory) throws Exception {
+        try (LocalNetwork early = LocalNetwork.builder(directory)
+                .peers(1)
+                .tracker(false)
+                .slot(Duration.ofMillis(200))
+                .start()) {
+            KindlingClient first = early.peer(0).client();
+            Wallet payer = early.wallet(0);
+            String payee = first.address(Wallet.generate());
+            List<Future<Receipt>> receipts = payer.exclusively(() -> List.of(
+                    first.payAsync(payer, payee, 5),
+                    first.payAsync(payer, payee, 5),
+                    first.payAsync(payer, payee, 5, "Dues"),
+                    first.payAsync(payer, payee, 5)));
+            Receipt last = first.pay(payer, payee, 5, "Dues");
+
+            first.awaitFinal(last.reference().orElseThrow().id());
+            Receipt third = receipts.get(2).get();
+            assertThat(third.reference().orElseThrow().id()).isNotEqualTo(third.id());
+            assertThat(first.balance(payee)).isEqualTo(25);
+            assertThat(first.history(payee, HistoryQuery.ALL).lines())
+                    .filteredOn(line -> line.reference().equals(Optional.of("Dues")))
+                    .hasSize(2);
+        }
+    }
+
+    @Test
+    void anInterruptionWhileThePeerIsAwayNamesThePeer(@TempDir Path directory) throws Exception {
+        Wallet inAFile = Wallet.create(directory.resolve("own.wallet"));
+        try (LossyProxy proxy = new LossyProxy(0)) {
+            KindlingClient cut = proxy.client();
+            FutureTask<Receipt> payment = new FutureTask<>(() -> cut.pay(inAFile, bob, 1));
+            Thread payer = new Thread(payment);
+            proxy.interrupted = Optional.of(payer);
+            payer.start();
+
+            assertThatExceptionOfType(ExecutionException.class)
+                    .isThrownBy(payment::get)
+                    .withCauseInstanceOf(UnreachableException.class);
+        }
+    }
+
+    private Wallet funded(long units) throws IOException {
+        Wallet wallet = Wallet.generate();
+        client.awaitFinal(client.pay(alice, client.address(wallet), units).id());
+        return wallet;
+    }
+
+    @Test
+    void aCancelledCallIsNotMade() throws Exception {
+        Future<Receipt> kept = alice.exclusively(() -> {
+            assertThat(client.payAsync(alice, bob, 5).cancel(true)).isTrue();
+            return client.payAsync(alice, bob, 2);
+        });
+
+        client.awaitFinal(kept.get().id());
+        assertThat(client.balance(bob)).isEqualTo(2);
     }
 
     @Test
@@ -212,6 +428,9 @@ final class KindlingClientIT {
                 HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
         private final HttpServer server;
         private final int lost;
+        private final AtomicInteger requests = new AtomicInteger();
+        /** If present, each request interrupts this thread and gets no answer. */
+        private volatile Optional<Thread> interrupted = Optional.empty();
 
         LossyProxy(int lost) throws IOException {
             this.lost = lost;
@@ -228,6 +447,11 @@ final class KindlingClientIT {
 
         private void forward(HttpExchange exchange) throws IOException {
             try (exchange) {
+                requests.incrementAndGet();
+                if (interrupted.isPresent()) {
+                    interrupted.get().interrupt();
+                    return;
+                }
                 HttpRequest.Builder request = HttpRequest.newBuilder(
                                 URI.create(network.peer(0).apiUrl() + exchange.getRequestURI()))
                         .header("Authorization", exchange.getRequestHeaders().getFirst("Authorization"));

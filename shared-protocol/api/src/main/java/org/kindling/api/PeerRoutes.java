@@ -94,6 +94,10 @@ public final class PeerRoutes {
     public static final ApiRoute<SubmitAllRequest, SubmitAllAnswer> SUBMIT_ALL =
             change(Method.POST, "/v1/txs", SubmitAllRequest.class, SubmitAllAnswer.class);
 
+    /** As {@link #SUBMIT_ALL}, but no transaction replaces another or leaves a gap; such a one is {@code not-next}. */
+    public static final ApiRoute<SubmitAllRequest, SubmitAllAnswer> SUBMIT_NEXT =
+            change(Method.POST, "/v1/txs/next", SubmitAllRequest.class, SubmitAllAnswer.class);
+
     public static final ApiRoute<Void, TransactionAnswer> TRANSACTION =
             get("/v1/txs/{id}", TransactionAnswer.class, "wait");
 

@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import org.kindling.api.chain.NetworkAnswer;
 import org.kindling.api.ledger.AccountAnswer;
 import org.kindling.api.ledger.TransactionAnswer;
@@ -31,9 +32,10 @@ import org.kindling.protocol.ledger.Transaction;
 /**
  * Pays, notarises and reads the ledger through one peer. It chooses nonce, fee and expiry, and signs in this process.
  *
- * <p>Immutable and thread-safe, with nothing to close. While the peer is busy or does not answer, a call tries again
- * for {@link #withRetryTimeout a time}, and never signs a second transaction. If a method that sends throws anything
- * but an {@link OutcomeUnknownException}, the peer has not accepted the transaction.
+ * <p>Immutable and thread-safe, with nothing to close. A lone call leaves at once, and concurrent calls share requests.
+ * While the peer is busy, has no room or does not answer, a call tries again for {@link #withRetryTimeout a time}. At
+ * most one transaction of a call is accepted. If a method that sends throws anything but an {@link
+ * OutcomeUnknownException}, the peer has accepted none.
  */
 public final class KindlingClient {
     /** The default of {@link #withFeeMax}, in units. */
@@ -44,10 +46,13 @@ public final class KindlingClient {
 
     private final PeerClient peer;
     private final NetworkAnswer network;
+    private final WalletQueues queues;
     private final SigningTerms terms;
     private final Duration retryTimeout;
 
-    private KindlingClient(PeerClient peer, NetworkAnswer network, SigningTerms terms, Duration retryTimeout) {
+    private KindlingClient(
+            PeerClient peer, NetworkAnswer network, WalletQueues queues, SigningTerms terms, Duration retryTimeout) {
+        this.queues = queues;
         this.peer = peer;
         this.network = network;
         this.terms = terms;
@@ -69,24 +74,26 @@ public final class KindlingClient {
 
     /** Asks the peer for its network, once; fails at once if it does not answer. */
     public static KindlingClient connect(PeerClient peer) throws IOException {
-        return new KindlingClient(peer, peer.network(), SigningTerms.STANDARD, RETRY_TIMEOUT);
+        NetworkAnswer network = peer.network();
+        return new KindlingClient(
+                peer, network, new WalletQueues(peer, network.id()), SigningTerms.STANDARD, RETRY_TIMEOUT);
     }
 
     /** A client that pays at most this fee for a transaction; the network sets the fee. */
     public KindlingClient withFeeMax(long units) {
         Check.argument(units >= 0 && units <= Amount.MAX_UNITS, "%s units are no fee", units);
-        return new KindlingClient(peer, network, terms.withFeeMax(units), retryTimeout);
+        return new KindlingClient(peer, network, queues, terms.withFeeMax(units), retryTimeout);
     }
 
     /** A client whose transactions expire if they are in no block after this time; the default is seven days. */
     public KindlingClient withValidity(Duration time) {
         Check.argument(!time.isNegative() && !time.isZero(), "a validity is positive, not %s", time);
-        return new KindlingClient(peer, network, terms.withValidity(time), retryTimeout);
+        return new KindlingClient(peer, network, queues, terms.withValidity(time), retryTimeout);
     }
 
     /** A client that repeats a request for this time; the default is 30 seconds. */
     public KindlingClient withRetryTimeout(Duration time) {
-        return new KindlingClient(peer, network, terms, time);
+        return new KindlingClient(peer, network, queues, terms, time);
     }
 
     /** The client of all other routes. */
@@ -166,6 +173,16 @@ public final class KindlingClient {
         return send(from, Payload.Transfer.to(parse(to), Amount.of(units)), Optional.of(reference));
     }
 
+    /** As {@link #pay(Wallet, String, long)}, without waiting for the peer; see {@link #sendAsync}. */
+    public CompletableFuture<Receipt> payAsync(Wallet from, String to, long units) {
+        return sendAsync(from, Payload.Transfer.to(parse(to), Amount.of(units)));
+    }
+
+    /** As {@link #pay(Wallet, String, long, String)}, without waiting for the peer; see {@link #sendAsync}. */
+    public CompletableFuture<Receipt> payAsync(Wallet from, String to, long units, String reference) {
+        return queues.sendAsync(from, order(Payload.Transfer.to(parse(to), Amount.of(units)), Optional.of(reference)));
+    }
+
     /** Stores the SHA-256 hash of a file, which proves later that the file existed. The file stays here. */
     public Receipt notarise(Wallet wallet, Path file) throws IOException {
         return notarise(wallet, FileHash.sha256(file));
@@ -186,8 +203,21 @@ public final class KindlingClient {
     }
 
     private Receipt send(Wallet wallet, Payload payload, Optional<String> reference) throws IOException {
-        // The peer tells the next nonce from the transactions that it has, so each must arrive before the next asks.
-        return wallet.exclusively(() -> sender().send(terms.sign(next(wallet), payload, reference)));
+        return queues.send(wallet, order(payload, reference));
+    }
+
+    /**
+     * As {@link #send}, without waiting for the peer. The calls of one wallet are sent in their order; while 4,096 of
+     * them wait, this method blocks. The JVM does not end by itself before they have their results.
+     *
+     * @return fails with what {@code send} throws; {@code cancel} returns true only if the transaction is never sent
+     */
+    public CompletableFuture<Receipt> sendAsync(Wallet wallet, Payload payload) {
+        return queues.sendAsync(wallet, order(payload, Optional.empty()));
+    }
+
+    private WalletQueues.Order order(Payload payload, Optional<String> reference) {
+        return new WalletQueues.Order(payload, reference, terms, retryTimeout);
     }
 
     /**
@@ -195,30 +225,12 @@ public final class KindlingClient {
      * PartlySigned#signedBy}, and the last one {@linkplain #submit submits} the result.
      */
     public PartlySigned begin(Wallet wallet, Payload payload) throws IOException {
-        return terms.begin(next(wallet), payload);
-    }
-
-    private TransactionSigner next(Wallet wallet) throws IOException {
-        return read(() -> terms.next(peer, sameNetwork(), wallet));
-    }
-
-    private NetworkAnswer sameNetwork() throws IOException {
-        NetworkAnswer now = peer.network();
-        if (!now.id().equals(network.id())) {
-            throw new RefusedException(
-                    RefusedException.Reason.OTHER_NETWORK,
-                    "the peer at " + peer.url() + " now belongs to another network; nothing was sent; connect again");
-        }
-        return now;
+        return terms.begin(read(() -> queues.ask(wallet, terms)), payload);
     }
 
     /** Submits a signed transaction. However often that is done, it is executed at most once. */
     public Receipt submit(Transaction transaction) throws IOException {
-        return sender().send(new SignedPayload(transaction, Optional.empty()));
-    }
-
-    private TransactionSender sender() {
-        return new TransactionSender(peer, retryTimeout);
+        return new TransactionSender(peer, retryTimeout).send(new SignedPayload(transaction, Optional.empty()));
     }
 
     /** Waits up to five minutes until a transaction is final; see {@link #await}. */

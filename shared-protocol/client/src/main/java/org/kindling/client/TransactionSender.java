@@ -21,7 +21,7 @@ import org.kindling.protocol.ledger.Transaction;
  */
 public final class TransactionSender {
     /** Attempts for a transaction that may have been accepted, even if the time is over. */
-    private static final int ATTEMPTS_MIN = 3;
+    static final int ATTEMPTS_MIN = 3;
 
     /** Codes of answers that come before the verdict. */
     private static final Set<String> UNDECIDED =
@@ -31,6 +31,7 @@ public final class TransactionSender {
 
     private final PeerClient peer;
     private final Duration retryTimeout;
+    private final boolean waitsForRoom;
 
     /** Makes an attempt at one peer after the other, until one succeeds. */
     @FunctionalInterface
@@ -46,16 +47,37 @@ public final class TransactionSender {
 
     /** @param retryTimeout how long to try again while the peer is busy or does not answer */
     public TransactionSender(PeerClient peer, Duration retryTimeout) {
+        this(peer, retryTimeout, /* waitsForRoom= */ false);
+    }
+
+    private TransactionSender(PeerClient peer, Duration retryTimeout, boolean waitsForRoom) {
         this.peer = peer;
         this.retryTimeout = retryTimeout;
+        this.waitsForRoom = waitsForRoom;
+    }
+
+    /** A sender that also tries again while the peer {@linkplain #lacksRoom lacks room}. */
+    static TransactionSender waitingForRoom(PeerClient peer, Duration retryTimeout) {
+        return new TransactionSender(peer, retryTimeout, /* waitsForRoom= */ true);
+    }
+
+    /** Whether the refusal ends when a block includes some of the waiting transactions. */
+    static boolean lacksRoom(IOException failure) {
+        return failure instanceof ProblemException problem
+                && (problem.is(Fault.TOO_MANY_PENDING)
+                        || problem.is(Fault.NONCE_TOO_FAR)
+                        || problem.is(Fault.MEMPOOL_FULL));
+    }
+
+    /** For a transaction without a second one for its reference. */
+    static Receipt receipt(SubmitAnswer answer, Transaction transaction) {
+        return new Receipt(answer, PaymentReference.within(transaction).map(text -> answer), Optional.empty());
     }
 
     /** Submits a transaction, then its reference. A failure of the reference is in the receipt. */
     public Receipt send(SignedPayload payload) throws IOException {
         if (payload.reference().isEmpty()) {
-            SubmitAnswer answer = send(payload.transaction());
-            return new Receipt(
-                    answer, PaymentReference.within(payload.transaction()).map(text -> answer), Optional.empty());
+            return receipt(send(payload.transaction()), payload.transaction());
         }
         Transaction reference = payload.reference().get();
         requireCovered(payload.transaction(), reference);
@@ -75,12 +97,13 @@ public final class TransactionSender {
             try {
                 return submit(peer, transaction);
             } catch (IOException e) {
-                if (isVerdict(e)) {
+                boolean isEarly = waitsForRoom && lacksRoom(e);
+                if (isVerdict(e) && !isEarly) {
                     throw e;
                 }
                 mayBeAccepted = mayBeAccepted || mayHaveTakenEffect(e);
-                boolean isRepeated =
-                        (Retries.isTemporary(e) && retries.pause()) || (mayBeAccepted && attempt < ATTEMPTS_MIN);
+                boolean isRepeated = ((isEarly || Retries.isTemporary(e)) && retries.pause())
+                        || (mayBeAccepted && attempt < ATTEMPTS_MIN);
                 if (!isRepeated) {
                     throw mayBeAccepted ? new OutcomeUnknownException(transaction, e) : e;
                 }
@@ -95,15 +118,29 @@ public final class TransactionSender {
      * @throws OutcomeUnknownException unless a peer has accepted it; its cause may be the refusal of a peer
      */
     public static SubmitAnswer send(Transaction transaction, Peers untrusted) throws OutcomeUnknownException {
-        try {
-            return untrusted.any(peer -> submit(peer, transaction));
-        } catch (IOException e) {
-            throw new OutcomeUnknownException(transaction, e);
+        return send(transaction, untrusted, Duration.ZERO);
+    }
+
+    /** As {@link #send(Transaction, Peers)}, and tries again for this time while the peers have no room for it. */
+    public static SubmitAnswer send(Transaction transaction, Peers untrusted, Duration timeout)
+            throws OutcomeUnknownException {
+        Retries retries = new Retries(timeout);
+        while (true) {
+            try {
+                return untrusted.any(peer -> submit(peer, transaction));
+            } catch (IOException e) {
+                if (!lacksRoom(e) || !retries.pause()) {
+                    throw new OutcomeUnknownException(transaction, e);
+                }
+            }
         }
     }
 
-    private static SubmitAnswer submit(PeerClient peer, Transaction transaction) throws IOException {
-        SubmitAnswer answer = peer.submit(transaction);
+    static SubmitAnswer submit(PeerClient peer, Transaction transaction) throws IOException {
+        return checked(peer.submit(transaction), transaction);
+    }
+
+    static SubmitAnswer checked(SubmitAnswer answer, Transaction transaction) throws UnreachableException {
         if (!answer.id().equals(transaction.id())) {
             throw new UnreachableException("the peer answers with another id", /* isUnsent= */ false, null);
         }
@@ -111,13 +148,13 @@ public final class TransactionSender {
     }
 
     /** A waiting rival is no verdict on an earlier attempt: a block may still include either transaction. */
-    private static boolean isVerdict(IOException failure) {
+    static boolean isVerdict(IOException failure) {
         return failure instanceof ProblemException problem
                 && problem.status() == HTTP_UNPROCESSABLE
                 && !problem.is(Fault.CONFLICTING_TRANSACTION);
     }
 
-    private static boolean mayHaveTakenEffect(IOException failure) {
+    static boolean mayHaveTakenEffect(IOException failure) {
         if (failure instanceof ProblemException problem) {
             return problem.status() >= HttpURLConnection.HTTP_INTERNAL_ERROR && UNDECIDED.contains(problem.code());
         }

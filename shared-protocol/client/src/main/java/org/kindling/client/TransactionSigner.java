@@ -11,6 +11,7 @@ import org.kindling.client.wallet.Wallet;
 import org.kindling.protocol.Check;
 import org.kindling.protocol.crypto.KeyPair;
 import org.kindling.protocol.crypto.PublicKey;
+import org.kindling.protocol.crypto.Signature;
 import org.kindling.protocol.identity.NetworkId;
 import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Amount;
@@ -40,6 +41,9 @@ public final class TransactionSigner {
     private static final long REPLACEMENT_DIVISOR = 10;
 
     private static final long KIB = 1_024;
+
+    /** Gives a transaction its size without the cost of a signature. */
+    private static final Signature UNSIGNED = Signature.of(new byte[Signature.SIZE]);
 
     private final Rules rules;
     private final Sender sender;
@@ -211,6 +215,9 @@ public final class TransactionSigner {
     }
 
     private int sizeBytes(Payload payload, Amount fee) {
+        if (sender.signers().isEmpty() && isSigner()) {
+            return new Transaction(body(sender.firstKey(), payload, fee, Optional.empty()), UNSIGNED).sizeBytes();
+        }
         if (!needsOthers()) {
             return sign(payload, fee).sizeBytes();
         }

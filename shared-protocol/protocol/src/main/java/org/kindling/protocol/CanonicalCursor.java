@@ -22,7 +22,8 @@ public final class CanonicalCursor {
         this(bytes, 0, bytes.length);
     }
 
-    private CanonicalCursor(byte[] bytes, int start, int end) {
+    /** Reads a part of an array, which must not change meanwhile. */
+    public CanonicalCursor(byte[] bytes, int start, int end) {
         this.bytes = bytes;
         this.position = start;
         this.end = end;
@@ -99,6 +100,14 @@ public final class CanonicalCursor {
     public CanonicalCursor nested(int field) {
         expect(startsField(field));
         return nested();
+    }
+
+    /** Continues after this length-delimited field, which must be next. */
+    public void skip(int field) {
+        expect(startsField(field));
+        long length = varint();
+        expect(length <= end - position);
+        position += (int) length;
     }
 
     /** A copy of the byte string of this field, which must be next and have this size. */

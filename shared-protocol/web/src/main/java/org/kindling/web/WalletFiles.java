@@ -34,6 +34,7 @@ public final class WalletFiles {
     /** By path; the page loads its libraries from its own host. */
     private static final Map<String, String> LIBRARIES = new TreeMap<>(Map.of(
             "kindling/libraries.js", "browser/libraries.js",
+            "kindling/sending.js", "browser/sending.js",
             "lib/nacl.js", WEBJARS + "tweetnacl/0.14.5/nacl-fast.min.js",
             "lib/sha256.js", WEBJARS + "js-sha256/0.11.1/build/sha256.min.js",
             "lib/sha256-license.txt", WEBJARS + "js-sha256/0.11.1/LICENSE.txt",

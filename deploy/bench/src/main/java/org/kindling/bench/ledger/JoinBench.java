@@ -12,6 +12,7 @@ import java.util.stream.IntStream;
 import org.kindling.bench.Rounding;
 import org.kindling.localnet.process.Await;
 import org.kindling.localnet.process.NotReady;
+import org.kindling.peer.boundary.Limits;
 import org.kindling.peer.boundary.PeerView;
 import org.kindling.peer.boundary.Verdict;
 import org.kindling.peer.shell.Facilities;
@@ -39,7 +40,8 @@ import org.kindling.protocol.ledger.TransactionBody;
 
 /**
  * Measures how soon a newcomer to a long ledger can pay, and when it has the whole history. All peers run in this
- * process and share its cores; the times begin before the newcomer starts.
+ * process and share its cores; the times begin before the newcomer starts. Afterwards another newcomer, which takes no
+ * snapshot, fetches the same chain.
  */
 public final class JoinBench {
     private static final Duration TIMEOUT = Duration.ofHours(1);
@@ -68,8 +70,16 @@ public final class JoinBench {
      * @param snapshotHeight 0 if the newcomer took none
      * @param paidSeconds until a payment at the newcomer has reached the serving peer
      * @param heightAfterRestart of the newcomer, alone
+     * @param syncSeconds until the newcomer without a snapshot has all blocks
+     * @param shareOfSync the speed of the history, divided by that of this sync
      */
-    public record Result(long snapshotHeight, double paidSeconds, double historySeconds, long heightAfterRestart) {}
+    public record Result(
+            long snapshotHeight,
+            double paidSeconds,
+            double historySeconds,
+            long heightAfterRestart,
+            double syncSeconds,
+            double shareOfSync) {}
 
     public Result run() throws IOException {
         NetworkSpec spec = VotedChain.spec(
@@ -152,12 +162,37 @@ public final class JoinBench {
         progress.accept("the newcomer has paid after " + paid + " s");
         await(newcomer, view -> !view.history().hasGap());
         double complete = secondsSince(start);
-        Await.result(server.close(), "the serving peer did not stop");
         Await.result(newcomer.close(), "the newcomer did not stop");
+        double synced = sync(facilities, spec, capsule);
+        Await.result(server.close(), "the serving peer did not stop");
         PeerNode again = start(facilities, alone);
         long height = ask(again, view -> view.head().height().value());
         Await.result(again.close(), "the newcomer did not stop");
-        return new Result(base, paid, complete, height);
+        return new Result(base, paid, complete, height, synced, Rounding.hundredths(synced / complete));
+    }
+
+    /** The seconds of an ordinary sync. */
+    private double sync(Facilities facilities, NetworkSpec spec, Capsule capsule) {
+        Limits.Sync usual = Limits.standard().sync();
+        Limits withoutSnapshot = Limits.standard()
+                .withSync(new Limits.Sync(
+                        usual.blocksPerLink(),
+                        usual.blocksAhead(),
+                        usual.blockTimeoutMillisMin(),
+                        usual.blockTimeoutMillisMax(),
+                        usual.headersTimeoutMillis(),
+                        /* snapshotBehindBlocks= */ Integer.MAX_VALUE));
+        long start = System.nanoTime();
+        PeerNode peer = start(
+                facilities,
+                PeerOptions.in(directory.resolve("ordinary"))
+                        .of(spec)
+                        .invitedBy(capsule)
+                        .within(withoutSnapshot));
+        await(peer, view -> view.head().height().value() == blocks);
+        double seconds = secondsSince(start);
+        Await.result(peer.close(), "the newcomer without a snapshot did not stop");
+        return seconds;
     }
 
     private static double secondsSince(long nanos) {

@@ -8,7 +8,9 @@ import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import org.kindling.peer.boundary.storage.StoredEntry;
 import org.kindling.peer.core.chain.Genesis;
@@ -39,7 +41,7 @@ import org.kindling.protocol.ledger.TransactionBody;
  * Builds a valid chain of signed payments. The proof of work has the lowest difficulty that a network may have, so
  * building takes little time.
  *
- * <p>A block holds 1,000 payments, ten from each of a hundred accounts: about 200 KiB.
+ * <p>By default a block holds 1,000 payments, ten from each of a hundred accounts: about 200 KiB.
  */
 final class SignedChain {
     private static final int ACCOUNTS = 100;
@@ -48,6 +50,8 @@ final class SignedChain {
     private static final Height EXPIRY = Height.of(1_000_000);
 
     private final int transactions;
+    private final int perBlock;
+    private final IntFunction<Optional<Address>> recipients;
     private final List<KeyPair> accounts = new ArrayList<>();
     private final NetworkSpec spec;
     private final StateTransition transition;
@@ -58,7 +62,14 @@ final class SignedChain {
 
     /** @param nowMillis time of the last block */
     SignedChain(int transactions, long nowMillis) {
+        this(transactions, PER_BLOCK, payment -> Optional.empty(), nowMillis);
+    }
+
+    /** @param recipients by the number of the payment; empty for the next of the paying accounts */
+    SignedChain(int transactions, int perBlock, IntFunction<Optional<Address>> recipients, long nowMillis) {
         this.transactions = transactions;
+        this.perBlock = perBlock;
+        this.recipients = recipients;
         List<NetworkSpec.Allocation> allocations = new ArrayList<>();
         for (int i = 0; i < ACCOUNTS; i++) {
             KeyPair key = KeyPair.fromSeed(Hash.sha256(("account " + i).getBytes(StandardCharsets.UTF_8))
@@ -89,7 +100,7 @@ final class SignedChain {
     }
 
     int blocks() {
-        return (transactions + PER_BLOCK - 1) / PER_BLOCK;
+        return (transactions + perBlock - 1) / perBlock;
     }
 
     /** Header of the last block built so far. */
@@ -99,8 +110,8 @@ final class SignedChain {
 
     /** Builds all blocks in order; payments are signed on all cores. */
     void build(Consumer<Block> each) {
-        for (int from = 0; from < transactions; from += PER_BLOCK) {
-            int to = Math.min(from + PER_BLOCK, transactions);
+        for (int from = 0; from < transactions; from += perBlock) {
+            int to = Math.min(from + perBlock, transactions);
             each.accept(next(
                     IntStream.range(from, to).parallel().mapToObj(this::payment).toList()));
         }
@@ -135,7 +146,10 @@ final class SignedChain {
     /** Payment number {@code number} of the chain. The accounts pay in turn, so the nonces of each rise by one. */
     private Transaction payment(int number) {
         KeyPair from = accounts.get(number % ACCOUNTS);
-        Address to = Address.of(accounts.get((number + 1) % ACCOUNTS).publicKey());
+        Address to = recipients
+                .apply(number)
+                .orElseGet(
+                        () -> Address.of(accounts.get((number + 1) % ACCOUNTS).publicKey()));
         return new TransactionBody(
                         spec.id(),
                         spec.rulesId(),

@@ -93,7 +93,7 @@ public final class StartupBench {
         return peer;
     }
 
-    private static boolean isReady(Path url, long height) {
+    static boolean isReady(Path url, long height) {
         try {
             return PeerClient.of(TextFile.value(url), "")
                     .call(PeerRoutes.STATUS.at())

@@ -11,6 +11,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import org.kindling.bench.Rounding;
 import org.kindling.localnet.process.Daemons;
 import org.kindling.localnet.process.StartFailed;
@@ -35,8 +36,13 @@ public record RequestLoad(int accounts, int transactions, int batch, int connect
 
     /**
      * @param isRefusal whether an answer refuses any payment; the request is then repeated
+     * @param bodyOfArray makes a request of the array of several payments
      */
-    record Server(URI url, String token, Predicate<String> isRefusal) {}
+    record Server(URI url, String token, Predicate<String> isRefusal, UnaryOperator<String> bodyOfArray) {
+        Server(URI url, String token, Predicate<String> isRefusal) {
+            this(url, token, isRefusal, UnaryOperator.identity());
+        }
+    }
 
     /**
      * The figures after the warm-up.
@@ -75,7 +81,8 @@ public record RequestLoad(int accounts, int transactions, int batch, int connect
     }
 
     private Result time(Server server, List<List<String>> payments, Executor pool) {
-        List<List<String>> bodies = payments.stream().map(this::bodies).toList();
+        List<List<String>> bodies =
+                payments.stream().map(own -> bodies(server, own)).toList();
         AtomicInteger repeated = new AtomicInteger();
         long start = System.nanoTime();
         List<CompletableFuture<List<Double>>> senders = bodies.stream()
@@ -92,11 +99,11 @@ public record RequestLoad(int accounts, int transactions, int batch, int connect
                 repeated.get());
     }
 
-    private List<String> bodies(List<String> payments) {
+    private List<String> bodies(Server server, List<String> payments) {
         List<String> bodies = new ArrayList<>();
         for (int from = 0; from < payments.size(); from += batch) {
             String joined = String.join(",", payments.subList(from, Math.min(payments.size(), from + batch)));
-            bodies.add(batch == 1 ? joined : "[" + joined + "]");
+            bodies.add(batch == 1 ? joined : server.bodyOfArray().apply("[" + joined + "]"));
         }
         return bodies;
     }

@@ -3,15 +3,18 @@ package org.kindling.bench.network;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
+import java.util.stream.DoubleStream;
 import org.kindling.api.PeerRoutes;
 import org.kindling.api.chain.BlocksAnswer;
 import org.kindling.api.json.JsonInline;
@@ -44,15 +47,26 @@ public final class ThroughputBench {
     /** The first part of the payments, in which the JVMs still compile the code; the others wait for its end. */
     private static final double WARM_UP = 0.25;
 
+    private static final double PACED_SHARE = 0.8;
+
     private final Load load;
     private final Path directory;
     private final Consumer<String> progress;
     private final Stopper stopper = new Stopper();
     private final AtomicInteger accepted = new AtomicInteger();
     private final Queue<Sample> samples = new ConcurrentLinkedQueue<>();
+    /** The payments in each final block of the first peer, in order. */
+    private final List<Integer> blocks = new ArrayList<>();
 
-    /** @param ratePerSecond payments offered per second; 0 for as many as the peers accept */
-    public record Load(int peers, int accounts, int transactions, int ratePerSecond, Duration slot) {}
+    /**
+     * @param ratePerSecond payments offered per second; 0 for as many as the peers accept
+     * @param paced for how long four fifths of the measured rate are offered afterwards; zero for not at all
+     */
+    public record Load(int peers, int accounts, int transactions, int ratePerSecond, Duration slot, Duration paced) {
+        public Load(int peers, int accounts, int transactions, int ratePerSecond, Duration slot) {
+            this(peers, accounts, transactions, ratePerSecond, slot, Duration.ZERO);
+        }
+    }
 
     /** @param directory directory for the data of all peers; not deleted */
     public ThroughputBench(Load load, Path directory, Consumer<String> progress) {
@@ -61,15 +75,9 @@ public final class ThroughputBench {
         this.progress = new DistinctMessages(progress);
     }
 
-    /** Time and CPU time since the start of the payments. */
-    private record Expense(double seconds, double cpuMillis) {
-        Expense minus(Expense other) {
-            return new Expense(seconds - other.seconds, cpuMillis - other.cpuMillis);
-        }
-    }
-
-    /** The first part of the payments, and when they were final. */
-    private record WarmUp(long payments, Instant end, Expense expense) {}
+    /** The counters at one moment; {@code payments} are final on all peers. */
+    private record Reading(
+            Instant time, long nanos, Duration cpu, WorkByPart work, long payments, int refused, int blocks) {}
 
     /** A payment whose way to finality is timed. */
     private record Sample(Hash payment, Instant sentAt) {}
@@ -90,7 +98,8 @@ public final class ThroughputBench {
             @JsonInline Rates rates,
             Map<String, Double> cpuMillisByPart,
             @JsonInline Optional<Delays> delays,
-            Optional<Warm> afterWarmUp) {}
+            Optional<Warm> afterWarmUp,
+            Optional<Paced> atFourFifths) {}
 
     /** Payments that became final, against the time and the signature checks that they took. */
     public record Rates(
@@ -103,7 +112,24 @@ public final class ThroughputBench {
     public record Delays(long millisToFinalMedian, long millisToFinalP99) {}
 
     /** The figures without the first part of the payments. */
-    public record Warm(@JsonInline Rates rates, @JsonInline Optional<Delays> delays) {}
+    public record Warm(
+            @JsonInline Rates rates,
+            Map<String, Double> cpuMillisByPart,
+            int refusedAtFirst,
+            @JsonInline Optional<Delays> delays,
+            Blocks blocks) {}
+
+    /** The figures at a fixed rate that the network has room for. */
+    public record Paced(
+            int offeredPerSecond,
+            long submittedPerSecond,
+            int transactions,
+            int refusedAtFirst,
+            @JsonInline Optional<Delays> delays,
+            Blocks blocks) {}
+
+    /** Payments in the blocks between the first and the last that have some: tenth percentile, median, ninetieth. */
+    public record Blocks(int count, long paymentsP10, long paymentsMedian, long paymentsP90) {}
 
     public Result run() {
         double raw = new SignatureBench(Duration.ofMillis(500), 5)
@@ -111,7 +137,8 @@ public final class ThroughputBench {
         LocalNetworkBuilder settings = LocalNetwork.builder(directory)
                 .peers(load.peers())
                 .accounts(load.accounts())
-                .slot(load.slot());
+                .slot(load.slot())
+                .latestRules(true);
         return BenchNetwork.measure(settings, progress, network -> {
             for (LocalPeer peer : network.peers()) {
                 Await.until("the first final blocks", STALL, () -> finalHeight(peer) >= 2);
@@ -119,7 +146,7 @@ public final class ThroughputBench {
             progress.accept("signing " + load.transactions() + " payments of " + load.accounts() + " accounts");
             try (PaymentLoad payments = new PaymentLoad(network, load.accounts(), Optional.empty(), this::sample)) {
                 payments.signInAdvance(load.transactions());
-                return measure(network, payments, raw);
+                return new Run(network, payments, raw).measure();
             }
         });
     }
@@ -131,78 +158,143 @@ public final class ThroughputBench {
         }
     }
 
-    private Result measure(LocalNetwork network, PaymentLoad payments, double raw) {
-        Duration cpuBefore = cpuTime(network);
-        WorkByPart workBefore = WorkByPart.of(processIds(network));
-        long start = System.nanoTime();
-        long first = payments.start(PaymentLoad.Pace.toAll(network, load.ratePerSecond()), WARM_UP);
-        // Stays 0 if the last payments are final before their answers arrive.
-        double submitSeconds = 0;
-        @Nullable WarmUp warmUp = null;
-        long[] done = new long[load.peers()];
-        long[] heights = new long[load.peers()];
-        long lastChange = start;
-        while (least(done) < load.transactions()) {
-            stopper.pause(POLL_MILLIS);
-            payments.requireNoRefusal();
-            long before = Arrays.stream(done).sum();
-            for (int peer = 0; peer < load.peers(); peer++) {
-                done[peer] += newlyFinal(network.peer(peer), heights);
-            }
-            long now = System.nanoTime();
-            if (submitSeconds == 0 && payments.accepted() == load.transactions()) {
-                submitSeconds = (now - start) / 1e9;
-            }
-            if (warmUp == null && least(done) >= first) {
-                warmUp = new WarmUp(least(done), Instant.now(), expense(network, start, cpuBefore));
-                progress.accept(warmUp.payments() + " payments are final");
-                payments.sendRest();
-            }
-            lastChange = Arrays.stream(done).sum() > before ? now : lastChange;
-            if (now - lastChange > STALL.toNanos()) {
-                throw new StartFailed(
-                        "no payment became final for " + STALL.toMinutes() + " minutes, after " + least(done));
-            }
+    /** The payments on one network. */
+    private final class Run {
+        private final LocalNetwork network;
+        private final PaymentLoad payments;
+        private final double signaturesPerSecond;
+        private final long[] done = new long[load.peers()];
+        private final long[] heights = new long[load.peers()];
+
+        Run(LocalNetwork network, PaymentLoad payments, double signaturesPerSecond) {
+            this.network = network;
+            this.payments = payments;
+            this.signaturesPerSecond = signaturesPerSecond;
         }
-        Expense all = expense(network, start, cpuBefore);
-        Map<String, Double> byPart =
-                WorkByPart.of(processIds(network)).since(workBefore, (double) load.transactions() * load.peers());
-        return new Result(
-                load.peers(),
-                load.accounts(),
-                load.transactions(),
-                load.slot().toMillis(),
-                Rounding.thousandths(all.seconds()),
-                Math.round(load.transactions() / (submitSeconds > 0 ? submitSeconds : all.seconds())),
-                payments.repeated(),
-                rates(all, load.transactions(), raw),
-                byPart,
-                delays(network.peer(0), Instant.MIN),
-                Optional.ofNullable(warmUp)
-                        .filter(part -> part.payments() < load.transactions())
-                        .map(part -> new Warm(
-                                rates(all.minus(part.expense()), load.transactions() - part.payments(), raw),
-                                delays(network.peer(0), part.end()))));
+
+        Result measure() {
+            Reading start = read();
+            awaitFinal(payments.start(PaymentLoad.Pace.toAll(network, load.ratePerSecond()), WARM_UP));
+            Reading warm = read();
+            progress.accept(warm.payments() + " payments are final");
+            payments.sendRest();
+            long submittedNanos = awaitFinal(load.transactions());
+            Reading end = read();
+            Optional<Warm> afterWarmUp = Optional.of(warm)
+                    .filter(from -> from.payments() < end.payments())
+                    .map(from -> new Warm(
+                            rates(from, end),
+                            byPart(from, end),
+                            end.refused() - from.refused(),
+                            delays(network.peer(0), from.time()),
+                            blocksSince(from)));
+            Rates rates = rates(start, end);
+            return new Result(
+                    load.peers(),
+                    load.accounts(),
+                    load.transactions(),
+                    load.slot().toMillis(),
+                    Rounding.thousandths((end.nanos() - start.nanos()) / 1e9),
+                    Math.round(load.transactions() * 1e9 / (submittedNanos - start.nanos())),
+                    end.refused(),
+                    rates,
+                    byPart(start, end),
+                    delays(network.peer(0), start.time()),
+                    afterWarmUp,
+                    load.paced().isZero()
+                            ? Optional.empty()
+                            : Optional.of(paced(afterWarmUp.map(Warm::rates).orElse(rates))));
+        }
+
+        private Paced paced(Rates measured) {
+            int rate = (int) Math.max(1, PACED_SHARE * measured.finalPerSecond());
+            int count = Math.toIntExact(Math.max(1, rate * load.paced().toMillis() / 1_000));
+            progress.accept("signing " + count + " payments to offer at " + rate + " a second");
+            payments.signInAdvance(count);
+            Reading start = read();
+            payments.start(PaymentLoad.Pace.toAll(network, rate), 1);
+            long submittedNanos = awaitFinal(start.payments() + count);
+            return new Paced(
+                    rate,
+                    Math.round(count * 1e9 / (submittedNanos - start.nanos())),
+                    count,
+                    payments.repeated() - start.refused(),
+                    delays(network.peer(0), start.time()),
+                    blocksSince(start));
+        }
+
+        /** @return when all of them had been accepted, by {@link System#nanoTime} */
+        private long awaitFinal(long count) {
+            OptionalLong submittedNanos = OptionalLong.empty();
+            long lastChange = System.nanoTime();
+            while (least(done) < count) {
+                stopper.pause(POLL_MILLIS);
+                payments.requireNoRefusal();
+                long before = Arrays.stream(done).sum();
+                for (int peer = 0; peer < load.peers(); peer++) {
+                    done[peer] += newlyFinal(network.peer(peer), heights);
+                }
+                long now = System.nanoTime();
+                if (submittedNanos.isEmpty() && payments.accepted() >= count) {
+                    submittedNanos = OptionalLong.of(now);
+                }
+                lastChange = Arrays.stream(done).sum() > before ? now : lastChange;
+                if (now - lastChange > STALL.toNanos()) {
+                    throw new StartFailed(
+                            "no payment became final for " + STALL.toMinutes() + " minutes, after " + least(done));
+                }
+            }
+            // The last payments may be final before their answers arrive.
+            Await.until("the answers to the last payments", STALL, () -> payments.accepted() >= count);
+            return submittedNanos.orElseGet(System::nanoTime);
+        }
+
+        private Reading read() {
+            List<ProcessHandle> processes =
+                    network.peers().stream().map(LocalPeer::process).toList();
+            return new Reading(
+                    Instant.now(),
+                    System.nanoTime(),
+                    processes.stream()
+                            .map(process -> process.info().totalCpuDuration().orElse(Duration.ZERO))
+                            .reduce(Duration.ZERO, Duration::plus),
+                    WorkByPart.of(processes.stream().map(ProcessHandle::pid).toList()),
+                    least(done),
+                    payments.repeated(),
+                    blocks.size());
+        }
+
+        private Rates rates(Reading from, Reading to) {
+            double count = (double) (to.payments() - from.payments());
+            double rate = count * 1e9 / (to.nanos() - from.nanos());
+            return new Rates(
+                    Math.round(rate),
+                    Rounding.thousandths(to.cpu().minus(from.cpu()).toMillis() / count / load.peers()),
+                    Math.round(signaturesPerSecond / load.peers()),
+                    Rounding.thousandths(rate * load.peers() / signaturesPerSecond));
+        }
+
+        private Map<String, Double> byPart(Reading from, Reading to) {
+            return to.work().since(from.work(), (double) (to.payments() - from.payments()) * load.peers());
+        }
     }
 
-    private static List<Long> processIds(LocalNetwork network) {
-        return network.peers().stream().map(peer -> peer.process().pid()).toList();
-    }
-
-    private static Duration cpuTime(LocalNetwork network) {
-        return network.peers().stream()
-                .map(peer -> peer.process().info().totalCpuDuration().orElse(Duration.ZERO))
-                .reduce(Duration.ZERO, Duration::plus);
+    private Blocks blocksSince(Reading from) {
+        List<Integer> sizes = new ArrayList<>(blocks.subList(from.blocks(), blocks.size()));
+        while (sizes.size() > 1 && sizes.get(0) == 0) {
+            sizes.remove(0);
+        }
+        while (sizes.size() > 1 && sizes.get(sizes.size() - 1) == 0) {
+            sizes.remove(sizes.size() - 1);
+        }
+        Distribution all = Distribution.of(
+                sizes.isEmpty() ? DoubleStream.of(0) : sizes.stream().mapToDouble(Integer::doubleValue));
+        return new Blocks(
+                sizes.size(), Math.round(all.quantile(0.1)), Math.round(all.median()), Math.round(all.quantile(0.9)));
     }
 
     private static long least(long[] counts) {
         return Arrays.stream(counts).min().orElse(0);
-    }
-
-    private static Expense expense(LocalNetwork network, long start, Duration cpuBefore) {
-        return new Expense(
-                (System.nanoTime() - start) / 1e9,
-                cpuTime(network).minus(cpuBefore).toMillis());
     }
 
     private static long finalHeight(LocalPeer peer) {
@@ -212,7 +304,7 @@ public final class ThroughputBench {
     }
 
     /** Payments in the blocks that have become final on this peer since the last call. */
-    private static long newlyFinal(LocalPeer peer, long[] heights) {
+    private long newlyFinal(LocalPeer peer, long[] heights) {
         int number = peer.number();
         long last = finalHeight(peer);
         long found = 0;
@@ -223,9 +315,14 @@ public final class ThroughputBench {
             if (answer.isEmpty()) {
                 return found;
             }
-            found += answer.get().blocks().stream()
-                    .mapToLong(block -> block.header().transactionCount())
-                    .sum();
+            List<Integer> counts = new ArrayList<>(answer.get().blocks().stream()
+                    .map(block -> block.header().transactionCount())
+                    .toList());
+            Collections.reverse(counts);
+            found += counts.stream().mapToLong(Integer::longValue).sum();
+            if (number == 0) {
+                blocks.addAll(counts);
+            }
             heights[number] = top;
         }
         return found;
@@ -248,14 +345,5 @@ public final class ThroughputBench {
         }
         Distribution all = new Distribution(millis);
         return Optional.of(new Delays(Math.round(all.median()), Math.round(all.quantile(0.99))));
-    }
-
-    private Rates rates(Expense expense, long payments, double raw) {
-        double rate = payments / expense.seconds();
-        return new Rates(
-                Math.round(rate),
-                Rounding.thousandths(expense.cpuMillis() / payments / load.peers()),
-                Math.round(raw / load.peers()),
-                Rounding.thousandths(rate * load.peers() / raw));
     }
 }

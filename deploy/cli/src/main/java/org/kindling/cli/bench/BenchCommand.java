@@ -27,6 +27,7 @@ import picocli.CommandLine.Option;
             BenchTrackerCommand.class,
             BenchThroughputCommand.class,
             BenchPaymentsCommand.class,
+            BenchClientsCommand.class,
             BenchFinalityCommand.class,
             BenchPledgeCommands.Cheques.class,
             BenchPledgeCommands.Partnered.class,
@@ -35,6 +36,8 @@ import picocli.CommandLine.Option;
             BenchPeerCommands.Propagation.class,
             BenchPeerCommands.Storage.class,
             BenchPeerCommands.Startup.class,
+            BenchPeerCommands.History.class,
+            BenchPeerCommands.Backfill.class,
             BenchPeerCommands.Stall.class,
             BenchPeerCommands.Memory.class,
             BenchCommandsCommand.class

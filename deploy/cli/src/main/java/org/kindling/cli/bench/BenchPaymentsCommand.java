@@ -1,8 +1,10 @@
 package org.kindling.cli.bench;
 
+import java.util.List;
 import java.util.Optional;
 import org.kindling.api.json.JsonInline;
 import org.kindling.bench.network.AnvilBench;
+import org.kindling.bench.network.EtcdBench;
 import org.kindling.bench.network.PaymentsBench;
 import org.kindling.bench.network.RequestLoad;
 import org.kindling.cli.support.CommandFailed;
@@ -10,8 +12,10 @@ import org.kindling.cli.support.ExitCode;
 import org.kindling.cli.support.Printer;
 import org.kindling.localnet.load.PaymentLoad;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.TypeConversionException;
 
 /** {@code kindling bench payments}: acknowledged payments per second, by size of request and connections. */
 @Command(
@@ -22,7 +26,7 @@ import picocli.CommandLine.Option;
         },
         mixinStandardHelpOptions = true,
         footerHeading = "%nExample:%n",
-        footer = "  kindling bench payments --connections 32 --against anvil")
+        footer = "  kindling bench payments --connections 32 --against anvil,etcd")
 final class BenchPaymentsCommand implements Runnable {
     private static final int ACCOUNTS_MIN = 256;
 
@@ -50,11 +54,43 @@ final class BenchPaymentsCommand implements Runnable {
             description = "Number of payments (default: ${DEFAULT-VALUE}).")
     private int transactions;
 
-    @Mixin
-    private AnvilOption anvil;
+    @Option(
+            names = "--against",
+            paramLabel = "OTHER",
+            split = ",",
+            converter = Rival.class,
+            description = "anvil, etcd or anvil,etcd: also send as many payments to the development node of Foundry,"
+                    + " or as many writes to etcd.")
+    private List<String> against = List.of();
+
+    @Option(
+            names = "--anvil",
+            defaultValue = "anvil",
+            paramLabel = "FILE",
+            description = "Path of anvil, if it is not on the PATH.")
+    private String anvil;
+
+    @Option(
+            names = "--etcd",
+            defaultValue = "etcd",
+            paramLabel = "FILE",
+            description = "Path of etcd, if it is not on the PATH.")
+    private String etcd;
+
+    /** A program to compare with. */
+    static final class Rival implements ITypeConverter<String> {
+        @Override
+        public String convert(String text) {
+            if (!text.equals("anvil") && !text.equals("etcd")) {
+                throw new TypeConversionException("it must be anvil, etcd or anvil,etcd");
+            }
+            return text;
+        }
+    }
 
     /** What the command prints. */
-    private record Compared(@JsonInline PaymentsBench.Result own, Optional<AnvilBench.Result> anvil) {}
+    private record Compared(
+            @JsonInline PaymentsBench.Result own, Optional<AnvilBench.Result> anvil, Optional<EtcdBench.Result> etcd) {}
 
     @Override
     public void run() {
@@ -68,8 +104,13 @@ final class BenchPaymentsCommand implements Runnable {
                 BenchCommand.positive(batch, "--batch-size"),
                 BenchCommand.positive(connections, "--connections"));
         BenchCommand.print(printer, BenchCommand.inTemporaryDirectory(directory -> {
-            Optional<AnvilBench.Result> rival = anvil.run(load, directory, printer);
-            return new Compared(new PaymentsBench(load, directory, printer::message).run(), rival);
+            Optional<AnvilBench.Result> ofAnvil = against.contains("anvil")
+                    ? Optional.of(new AnvilBench(anvil, load, directory, printer::message).run())
+                    : Optional.empty();
+            Optional<EtcdBench.Result> ofEtcd = against.contains("etcd")
+                    ? Optional.of(new EtcdBench(etcd, load, directory, printer::message).run())
+                    : Optional.empty();
+            return new Compared(new PaymentsBench(load, directory, printer::message).run(), ofAnvil, ofEtcd);
         }));
     }
 }

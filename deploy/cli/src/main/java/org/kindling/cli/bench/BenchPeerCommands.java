@@ -1,11 +1,14 @@
 package org.kindling.cli.bench;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
+import org.kindling.bench.ledger.HistoryBench;
+import org.kindling.bench.ledger.JoinBench;
 import org.kindling.bench.ledger.StallBench;
 import org.kindling.bench.ledger.StartupBench;
 import org.kindling.bench.ledger.StorageBench;
@@ -181,6 +184,92 @@ final class BenchPeerCommands {
             int times = BenchCommand.positive(starts, "--starts");
             BenchPeerCommands.run(
                     printer, directory -> new StartupBench(count, times, directory, printer::message)::run);
+        }
+    }
+
+    /** {@code kindling bench history}. */
+    @Command(
+            name = "history",
+            description = {
+                "Measure how long it takes to read the history of an account.",
+                "In a chain of full blocks, a busy account receives every fourth payment, and a rare one every 128th."
+            },
+            mixinStandardHelpOptions = true,
+            footerHeading = "%nExample:%n",
+            footer = "  kindling bench history --other-launcher old/bin/kindling --json")
+    static final class History implements Runnable {
+        @Mixin
+        private Printer printer;
+
+        @Option(
+                names = "--transactions",
+                defaultValue = "256000",
+                paramLabel = "N",
+                description = "Number of transactions in the ledger (default: ${DEFAULT-VALUE}).")
+        private int transactions;
+
+        @Option(
+                names = "--rounds",
+                defaultValue = "3",
+                paramLabel = "N",
+                description = "How often each history is read (default: ${DEFAULT-VALUE}).")
+        private int rounds;
+
+        @Option(
+                names = "--other-launcher",
+                paramLabel = "FILE",
+                description = "The script that starts another build of kindling, to measure it on the same chain.")
+        private @Nullable Path other;
+
+        @Override
+        public void run() {
+            if (other != null && !(Files.isRegularFile(other) && Files.isExecutable(other))) {
+                throw new CommandFailed(
+                        ExitCode.USAGE,
+                        "--other-launcher: '" + other + "' is no program; name bin/kindling of another installation");
+            }
+            HistoryBench.Plan plan = new HistoryBench.Plan(
+                    BenchCommand.positive(transactions, "--transactions"),
+                    BenchCommand.positive(rounds, "--rounds"),
+                    Optional.ofNullable(other));
+            BenchPeerCommands.run(printer, directory -> new HistoryBench(plan, directory, printer::message)::run);
+        }
+    }
+
+    /** {@code kindling bench backfill}. */
+    @Command(
+            name = "backfill",
+            description = {
+                "Measure how fast a new peer fetches the blocks below its snapshot.",
+                "Compares it with a peer that fetches the same chain without a snapshot."
+            },
+            mixinStandardHelpOptions = true,
+            footerHeading = "%nExample:%n",
+            footer = "  kindling bench backfill --blocks 100000 --json")
+    static final class Backfill implements Runnable {
+        /** A shorter chain has arrived before its snapshot. */
+        private static final int BLOCKS_MIN = 3_000;
+
+        private static final int ACCOUNTS = 1_000;
+
+        @Mixin
+        private Printer printer;
+
+        @Option(
+                names = "--blocks",
+                defaultValue = "30000",
+                paramLabel = "N",
+                description = "Number of blocks in the ledger (default: ${DEFAULT-VALUE}).")
+        private int blocks;
+
+        @Override
+        public void run() {
+            if (blocks < BLOCKS_MIN) {
+                throw new CommandFailed(
+                        ExitCode.USAGE, "--blocks is " + blocks + "; it must be " + BLOCKS_MIN + " or more");
+            }
+            BenchPeerCommands.run(
+                    printer, directory -> new JoinBench(blocks, ACCOUNTS, directory, printer::message)::run);
         }
     }
 

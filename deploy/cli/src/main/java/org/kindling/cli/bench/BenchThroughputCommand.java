@@ -1,11 +1,14 @@
 package org.kindling.cli.bench;
 
+import java.time.Duration;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import org.kindling.api.json.JsonInline;
 import org.kindling.bench.network.AnvilBench;
 import org.kindling.bench.network.RequestLoad;
 import org.kindling.bench.network.ThroughputBench;
 import org.kindling.cli.network.StakeOption;
+import org.kindling.cli.support.Durations;
 import org.kindling.cli.support.Printer;
 import org.kindling.localnet.load.PaymentLoad;
 import picocli.CommandLine.Command;
@@ -24,6 +27,7 @@ import picocli.CommandLine.Option;
         footerHeading = "%nExamples:%n",
         footer = {
             "  kindling bench throughput --peers 4 --transactions 20000 --json",
+            "  kindling bench throughput --transactions 100000 --slot 500ms --then-paced 20s",
             "  kindling bench throughput --peers 1 --slot 500ms --against anvil"
         })
 final class BenchThroughputCommand implements Runnable {
@@ -65,6 +69,12 @@ final class BenchThroughputCommand implements Runnable {
             description = "Interval between blocks, from 500ms (default: ${DEFAULT-VALUE}).")
     private String slot;
 
+    @Option(
+            names = "--then-paced",
+            paramLabel = "TIME",
+            description = "Afterwards, offer four fifths of the measured rate for this long, and time these payments.")
+    private @Nullable String paced;
+
     @Mixin
     private AnvilOption anvil;
 
@@ -78,7 +88,8 @@ final class BenchThroughputCommand implements Runnable {
                 BenchCommand.positive(accounts, "--accounts"),
                 BenchCommand.positive(transactions, "--transactions"),
                 BenchCommand.notNegative(rate, "--rate"),
-                StakeOption.slot(slot));
+                StakeOption.slot(slot),
+                paced == null ? Duration.ZERO : Durations.positive("--then-paced", paced));
         RequestLoad requests = new RequestLoad(accounts, transactions, PaymentLoad.BATCH, PaymentLoad.CONNECTIONS);
         BenchCommand.print(printer, BenchCommand.inTemporaryDirectory(directory -> {
             Optional<AnvilBench.Result> rival = anvil.run(requests, directory, printer);

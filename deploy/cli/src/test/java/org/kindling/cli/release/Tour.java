@@ -227,6 +227,7 @@ final class Tour implements AutoCloseable {
         see.refused("GET {peer}/v1/files/{unknown}/content", "{token}");
         see.refused("PUT {peer}/v1/files/{unknown}/content?offset=0", "{token}");
         see.refused("POST {peer}/v1/txs {}", "{token}");
+        see.refused("POST {peer}/v1/txs/next []", "{token}");
         see.refused("POST {peer}/v1/instructions/dance {}", "{token}");
         see.refused("POST {peer}/v1/bans {}", NO_TOKEN);
         see.fail("wallet send {dir}/alice.wallet --to {staker}=9999 --nonce 0 --data {dir}/a");

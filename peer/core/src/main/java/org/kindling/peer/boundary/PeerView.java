@@ -2,6 +2,7 @@ package org.kindling.peer.boundary;
 
 import java.math.BigInteger;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -135,6 +136,14 @@ public interface PeerView {
 
     /** The next nonce of this address: after all its waiting transactions without a gap. */
     long nextNonce(Address address);
+
+    /**
+     * For each transaction, whether it continues the nonces of its sender if those before it are submitted, or is known
+     * already. None does in other implementations.
+     */
+    default List<Boolean> areNext(List<Transaction> transactions) {
+        return Collections.nCopies(transactions.size(), false);
+    }
 
     /** A transaction in the mempool, or one submitted here that is neither in a block nor dropped. */
     Optional<Transaction> waiting(Hash transaction);

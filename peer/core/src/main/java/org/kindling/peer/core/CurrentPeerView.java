@@ -35,6 +35,7 @@ import org.kindling.peer.core.rules.KnownVersion;
 import org.kindling.peer.core.session.Session;
 import org.kindling.peer.core.snapshot.SnapshotJoin;
 import org.kindling.peer.core.sync.Sync;
+import org.kindling.peer.core.transaction.NextInLine;
 import org.kindling.peer.core.voting.Advice;
 import org.kindling.peer.core.voting.Finality;
 import org.kindling.peer.core.voting.OwnVotes;
@@ -377,6 +378,14 @@ final class CurrentPeerView implements PeerView {
     @Override
     public long nextNonce(Address address) {
         return components.own.nextNonce(address, account(address), components.mempool);
+    }
+
+    @Override
+    public List<Boolean> areNext(List<Transaction> transactions) {
+        NextInLine line = new NextInLine(components.chain, components.mempool, components.own);
+        List<Boolean> taken = new ArrayList<>();
+        transactions.forEach(transaction -> taken.add(line.takes(transaction)));
+        return taken;
     }
 
     @Override

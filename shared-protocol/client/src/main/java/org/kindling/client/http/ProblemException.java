@@ -22,6 +22,11 @@ public final class ProblemException extends IOException {
         this.problem = problem;
     }
 
+    /** The refusal of one of several items in a request. */
+    public static ProblemException of(ProblemDetails problem) {
+        return new ProblemException(problem.status(), Answer.of(problem));
+    }
+
     /** The HTTP status. */
     public int status() {
         return status;

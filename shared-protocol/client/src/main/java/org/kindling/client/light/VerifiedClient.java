@@ -219,7 +219,7 @@ public final class VerifiedClient {
     public Hash send(Payload payload) throws IOException {
         return wallet.exclusively(() -> {
             Transaction transaction = peers.any(TIMEOUT, peer -> TERMS.sign(next(peer), payload));
-            submit(transaction);
+            TransactionSender.send(transaction, attempt -> peers.any(TIMEOUT, attempt::at), TIMEOUT);
             return transaction.id();
         });
     }

@@ -3,6 +3,7 @@ package org.kindling.client.wallet;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.kindling.client.wallet.WalletException.Reason;
 import org.kindling.files.FileFailure;
@@ -131,6 +132,20 @@ public final class Wallet {
         return ProcessLock.holding(
                 publicKey(),
                 locked == null ? action : () -> ProcessLock.holding(locked, () -> WalletFile.locked(locked, action)));
+    }
+
+    /** Wallets are equal if they have the same key, account and file. */
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return other instanceof Wallet wallet
+                && publicKey().equals(wallet.publicKey())
+                && address.equals(wallet.address)
+                && Objects.equals(file, wallet.file);
+    }
+
+    @Override
+    public int hashCode() {
+        return address.hashCode();
     }
 
     /** The public key only. */

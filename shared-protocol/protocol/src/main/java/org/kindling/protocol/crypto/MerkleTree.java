@@ -1,5 +1,6 @@
 package org.kindling.protocol.crypto;
 
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import org.kindling.protocol.Bytes;
@@ -53,6 +54,25 @@ public final class MerkleTree {
      * array, where each level replaces the one below.
      */
     public static Hash rootOfLeafHashes(byte[] nodes) {
+        return rootOfLeafHashes(nodes, 0, new ArrayList<>());
+    }
+
+    /** As {@link #inclusionProof}, from the concatenated hashes of all leaves; overwrites the array. */
+    public static LeafProof proofOfLeafHashes(byte[] nodes, int index) {
+        int count = nodes.length / Hash.SIZE;
+        Check.argument(index >= 0 && index < count, "leaf %s is out of range for %s leaves", index, count);
+        Hash leaf = node(nodes, index);
+        List<Hash> siblings = new ArrayList<>();
+        rootOfLeafHashes(nodes, index, siblings);
+        return new LeafProof(leaf, index, count, siblings);
+    }
+
+    private static Hash node(byte[] nodes, int index) {
+        return new Hash(Bytes.wrap(Arrays.copyOfRange(nodes, index * Hash.SIZE, (index + 1) * Hash.SIZE)));
+    }
+
+    /** @param siblings receives those on the path from one leaf to the root */
+    private static Hash rootOfLeafHashes(byte[] nodes, int leaf, List<Hash> siblings) {
         Check.argument(nodes.length % Hash.SIZE == 0, "%s bytes are no multiple of %s", nodes.length, Hash.SIZE);
         if (nodes.length == 0) {
             return Hash.sha256();
@@ -61,7 +81,10 @@ public final class MerkleTree {
         byte[] input = new byte[1 + 2 * Hash.SIZE];
         input[0] = NODE[0];
         Sha256 digest = Sha256.start();
-        while (count > 1) {
+        for (int onPath = leaf; count > 1; onPath /= 2) {
+            if ((onPath ^ 1) < count) {
+                siblings.add(node(nodes, onPath ^ 1));
+            }
             int parents = 0;
             for (int left = 0; left + 1 < count; left += 2) {
                 System.arraycopy(nodes, left * Hash.SIZE, input, 1, 2 * Hash.SIZE);
@@ -72,7 +95,7 @@ public final class MerkleTree {
             }
             count = parents;
         }
-        return new Hash(Bytes.wrap(Arrays.copyOf(nodes, Hash.SIZE)));
+        return node(nodes, 0);
     }
 
     /**

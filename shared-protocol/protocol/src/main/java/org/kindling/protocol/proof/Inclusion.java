@@ -2,12 +2,14 @@ package org.kindling.protocol.proof;
 
 import java.util.List;
 import org.kindling.protocol.Bytes;
+import org.kindling.protocol.MalformedException;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.LeafProof;
 import org.kindling.protocol.crypto.MerkleTree;
 import org.kindling.protocol.crypto.MountainRange;
 import org.kindling.protocol.crypto.TreeHead;
 import org.kindling.protocol.ledger.Block;
+import org.kindling.protocol.ledger.BlockBytes;
 import org.kindling.protocol.ledger.BlockHeader;
 import org.kindling.protocol.ledger.TransactionBody;
 
@@ -34,6 +36,12 @@ public record Inclusion(TransactionBody body, int index, List<Hash> siblings, Bl
                 MerkleTree.inclusionProof(ids, index).siblings(),
                 block.header(),
                 history);
+    }
+
+    /** The same without decoding the other transactions. */
+    public static Inclusion of(BlockBytes block, int index, List<Hash> history) throws MalformedException {
+        List<Hash> siblings = block.proof(index).siblings();
+        return new Inclusion(block.transaction(index).body(), index, siblings, block.header(), history);
     }
 
     /** Whether the transaction is in the chain that ends with this block. */

@@ -14,6 +14,7 @@ import org.kindling.protocol.MalformedException;
 import org.kindling.protocol.identity.Capsule;
 import org.kindling.protocol.identity.IdentityCodec;
 import org.kindling.protocol.identity.IdentityReader;
+import org.kindling.protocol.ledger.BlockBytesTest;
 import org.kindling.protocol.ledger.LedgerCodec;
 import org.kindling.protocol.ledger.LedgerReader;
 import org.kindling.protocol.ledger.PartlySigned;
@@ -43,6 +44,11 @@ class DecodersFuzzTest {
     @FuzzTest(maxDuration = "60s")
     void block(byte[] bytes) {
         assertRefusedOrItself(given -> LedgerCodec.encode(LedgerReader.block(given)), bytes);
+    }
+
+    @FuzzTest(maxDuration = "60s")
+    void blockBytes(byte[] bytes) {
+        BlockBytesTest.compare(bytes);
     }
 
     @FuzzTest(maxDuration = "60s")

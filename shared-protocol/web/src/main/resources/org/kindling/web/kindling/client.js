@@ -3,9 +3,10 @@ import {addressOf, addressText, entries, parseAddress} from './addresses.js';
 import {base64, equal, fromBase64, fromHex, hex} from './bytes.js';
 import {decode, encode, present} from './codec.js';
 import {KindlingError, check} from './errors.js';
-import {credentialOf, missingSignatures, parseLink, signedAsync, transactionId} from './messages.js';
+import {credentialOf, parseLink, transactionId} from './messages.js';
 import {Peers, isRefusal} from './peers.js';
 import {TRUSTING_PERIOD_MILLIS, slotMillis, verifyProof} from './proofs.js';
+import {sendInTurn} from './sending.js';
 import {accountIn, hasFeature, stateOf} from './state.js';
 import {checkedReference} from './text.js';
 import {pause, unlessAborted, within} from './waiting.js';
@@ -241,28 +242,35 @@ export class Client {
    * @returns {Promise<Fields<'Body'>>} its nonce is the next one by the word of a peer
    */
   async draft(payload, sender) {
-    const {network, rules} = this.charter;
+    return (await this.#drafter(sender))(payload);
+  }
+
+  /** @type {import('./sending.js').Drafter} */
+  async #drafter(sender) {
     const {header} = await this.prove([]);
     const account = await this.ask(peer => peer.json(`/v1/accounts/${this.addressText(addressOf(sender))}`));
-    const isFree = FREE.some(kind => payload[kind]) || payload.pledging?.free;
-    const signers = account.keys && {needed: account.keys.needed, keys: account.keys.signers.map(fromHex)};
-    const isOwn = !signers || (signers.keys.length === 1 && equal(signers.keys[0], sender));
-    const interval = rules.proofOfWork?.blockIntervalMillis ?? present(rules.voting).slotMillis;
-    const body = {
-      ...payload,
-      network,
-      branch: rules.branch,
-      sender,
-      nonce: account.nextNonce,
-      expiry: hasFeature(header.version, 'expiry-by-time')
-        ? Date.now() + VALID_MILLIS
-        : header.height + Math.ceil(VALID_MILLIS / interval),
-      signers: isFree || isOwn ? undefined : signers
+    return payload => {
+      const {network, rules} = this.charter;
+      const isFree = FREE.some(kind => payload[kind]) || payload.pledging?.free;
+      const signers = account.keys && {needed: account.keys.needed, keys: account.keys.signers.map(fromHex)};
+      const isOwn = !signers || (signers.keys.length === 1 && equal(signers.keys[0], sender));
+      const interval = rules.proofOfWork?.blockIntervalMillis ?? present(rules.voting).slotMillis;
+      const body = {
+        ...payload,
+        network,
+        branch: rules.branch,
+        sender,
+        nonce: account.nextNonce,
+        expiry: hasFeature(header.version, 'expiry-by-time')
+          ? Date.now() + VALID_MILLIS
+          : header.height + Math.ceil(VALID_MILLIS / interval),
+        signers: isFree || isOwn ? undefined : signers
+      };
+      const signatures = body.signers ? 102 * signers.needed : 66;
+      // Room for the fee, a longer nonce, and the length of the body.
+      const size = encode('Body', body).length + signatures + 24;
+      return {...body, fee: isFree ? 0 : rules.feePerKibMin * Math.ceil(size / 1024)};
     };
-    const signatures = body.signers ? 102 * signers.needed : 66;
-    // Room for the fee, a longer nonce, and the length of the body.
-    const size = encode('Body', body).length + signatures + 24;
-    return {...body, fee: isFree ? 0 : rules.feePerKibMin * Math.ceil(size / 1024)};
   }
 
   /**
@@ -275,7 +283,7 @@ export class Client {
   }
 
   /**
-   * Signs once and submits; await each call before the next. An `Outbox` also survives restarts and lost answers.
+   * Signs once and submits. An `Outbox` also survives restarts and lost answers.
    * @param {Partial<Fields<'Body'>>} payload a vote or the end of a partnership is sent by the key itself, all else by
    *     its account
    * @returns {Promise<string>} the id
@@ -283,11 +291,8 @@ export class Client {
   async send(payload) {
     const {key, account} = this.#options;
     check(key, 'no-key', 'Connect with a key in order to send.');
-    const isOwn = payload.cosign || payload.configure || payload.pledging?.free;
-    const sender = isOwn ? key.publicKey : (account ?? key.publicKey);
-    const transaction = await signedAsync({body: await this.draft(payload, sender)}, key);
-    check(!missingSignatures(transaction), 'wrong-signers', 'Several keys must sign for this account.');
-    return this.submit(transaction);
+    const options = {key, account, timeoutMillis: timeoutOf(this.#options), drafter: this.#drafter.bind(this)};
+    return sendInTurn(this, options, payload);
   }
 
   /** Makes the key a member by the invitation in the wallet link. */

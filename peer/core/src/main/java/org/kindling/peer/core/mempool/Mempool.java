@@ -54,6 +54,9 @@ public final class Mempool {
     /** Clients may submit one half of what a sender may have here. */
     private static final int SUBMITTED_SHARE = 2;
 
+    /** Multiplies the limits for one sender where {@link #senderFactor} allows it. */
+    private static final int LONG_QUEUE_FACTOR = 32;
+
     /** Replacements without a fee for one nonce. */
     private static final int REPLACEMENTS_MAX = 16;
 
@@ -121,7 +124,9 @@ public final class Mempool {
             return verdict;
         }
         Account account = state.account(entry.sender());
-        return verdict(senderFault(entry, account, SUBMITTED_SHARE).or(() -> clientFault(entry, account, state, next)));
+        int factor = mayRepeatEarlier(entry) ? 1 : senderFactor(state);
+        return verdict(senderFault(entry, account, factor, SUBMITTED_SHARE)
+                .or(() -> clientFault(entry, account, state, next)));
     }
 
     private Optional<Fault> clientFault(WaitingTransaction entry, Account account, StateTrie state, Height next) {
@@ -144,13 +149,27 @@ public final class Mempool {
 
     /** Whether a waiting transaction of the sender makes this one void, which would only leave a gap. */
     private Optional<Fault> repetitionFault(WaitingTransaction entry, StateTrie state, Height next) {
-        Payload payload = entry.transaction().body().payload();
-        if (payload.statedPurpose().isEmpty() && Payloads.pledgeAct(payload).isEmpty()) {
+        if (!mayRepeatEarlier(entry)) {
             return Optional.empty();
         }
         StakesInBlock after = new StakesInBlock(payloads, state, next, Integer.MAX_VALUE);
         index.queue(entry).between(-1, entry.nonce()).forEach(earlier -> after.takePaid(earlier.transaction()));
         return after.fault(entry.transaction());
+    }
+
+    /** Such a submission is judged after all earlier ones of its sender, so only few of these may wait. */
+    private static boolean mayRepeatEarlier(WaitingTransaction entry) {
+        Payload payload = entry.transaction().body().payload();
+        return payload.statedPurpose().isPresent()
+                || Payloads.pledgeAct(payload).isPresent();
+    }
+
+    /**
+     * Rationale for the condition: releases that know only earlier rules would drop the end of a long queue, and it
+     * would wait until it is announced again.
+     */
+    private static int senderFactor(StateTrie state) {
+        return state.has(Feature.BOOKS) ? LONG_QUEUE_FACTOR : 1;
     }
 
     /** Adds a transaction and evicts others if needed, or returns the reason of the refusal. */
@@ -187,7 +206,7 @@ public final class Mempool {
         rival.ifPresent(index::evict);
         room.clear();
         SenderQueue queue = index.bySender().get(entry.sender());
-        if (queue != null && queue.size() >= limits.perSenderMax()) {
+        if (queue != null && queue.size() >= (long) limits.perSenderMax() * senderFactor(state)) {
             index.evict(queue.last());
         }
         index.insert(rival.map(entry::replacing).orElse(entry), account);
@@ -225,7 +244,7 @@ public final class Mempool {
         fault = entry.decision().isPresent()
                 ? decisionFault(entry, state, next)
                 : payloads.fault(state, entry.transaction(), next);
-        return fault.isPresent() ? fault : accountFault(entry, account).or(() -> quotaFault(entry, state));
+        return fault.isPresent() ? fault : accountFault(entry, account, state).or(() -> quotaFault(entry, state));
     }
 
     private boolean expiresTooLate(WaitingTransaction entry, StateTrie state, Height next) {
@@ -238,7 +257,9 @@ public final class Mempool {
     /** The quota must cover all waiting transactions of the sender up to this one. */
     private Optional<Fault> quotaFault(WaitingTransaction entry, StateTrie state) {
         OptionalLong left = Quota.left(state, entry.transaction().body().sender());
-        if (left.isEmpty() || Quota.charge(state, entry.transaction()) == 0) {
+        if (left.isEmpty()
+                || Quota.charge(state, entry.transaction()) == 0
+                || index.queue(entry).bytes() + entry.sizeBytes() <= left.getAsLong()) {
             return Optional.empty();
         }
         long waiting = index.queue(entry).between(-1, entry.nonce()).stream()
@@ -303,8 +324,8 @@ public final class Mempool {
         return entry.nonce() > nextNonce(entry.sender(), account);
     }
 
-    private Optional<Fault> accountFault(WaitingTransaction entry, Account account) {
-        Optional<Fault> fault = senderFault(entry, account, 1)
+    private Optional<Fault> accountFault(WaitingTransaction entry, Account account, StateTrie state) {
+        Optional<Fault> fault = senderFault(entry, account, senderFactor(state), 1)
                 .or(() ->
                         index.rival(entry.sender(), entry.nonce()).flatMap(rival -> replacementFault(entry, rival, 1)));
         if (fault.isPresent()) {
@@ -317,14 +338,15 @@ public final class Mempool {
         return isCovered ? Optional.empty() : Optional.of(Fault.BALANCE_TOO_LOW);
     }
 
-    /** @param share divides the limits for the transactions of one sender */
-    private Optional<Fault> senderFault(WaitingTransaction entry, Account account, int share) {
-        if (entry.nonce() - account.nonce() > limits.nonceAheadMax() / share) {
+    /** The limits for the transactions of one sender are multiplied by {@code factor} and divided by {@code share}. */
+    private Optional<Fault> senderFault(WaitingTransaction entry, Account account, long factor, int share) {
+        if (entry.nonce() - account.nonce() > limits.nonceAheadMax() * factor / share) {
             return Optional.of(Fault.NONCE_TOO_FAR);
         }
         SenderQueue queue = index.bySender().get(entry.sender());
-        boolean isCrowded =
-                queue != null && queue.size() >= limits.perSenderMax() / share && queue.endsBefore(entry.nonce());
+        boolean isCrowded = queue != null
+                && queue.size() >= limits.perSenderMax() * factor / share
+                && queue.endsBefore(entry.nonce());
         return isCrowded ? Optional.of(Fault.TOO_MANY_PENDING) : Optional.empty();
     }
 

@@ -11,8 +11,10 @@ import org.kindling.protocol.ledger.Transaction;
 /** Waiting transactions of one sender by nonce, possibly with gaps. */
 final class SenderQueue {
     private final TreeMap<Long, WaitingTransaction> byNonce = new TreeMap<>();
-    /** The sum cannot overflow: each cost is below 2^53 and the queue is short. */
+    /** The sum cannot overflow: the funds of the sender, which are below 2^54, have covered it. */
     private long costs;
+
+    private long bytes;
 
     /** The next nonce of the account. */
     private long start;
@@ -45,19 +47,25 @@ final class SenderQueue {
 
     void put(WaitingTransaction waiting) {
         costs = costBesides(waiting.nonce()) + waiting.cost().units();
-        byNonce.put(waiting.nonce(), waiting);
+        WaitingTransaction replaced = byNonce.put(waiting.nonce(), waiting);
+        bytes += waiting.sizeBytes() - (replaced == null ? 0 : replaced.sizeBytes());
         missing = firstFree(missing);
     }
 
     void remove(WaitingTransaction waiting) {
         if (byNonce.remove(waiting.nonce(), waiting)) {
             costs -= waiting.cost().units();
+            bytes -= waiting.sizeBytes();
             missing = waiting.nonce() < start ? missing : Math.min(missing, waiting.nonce());
         }
     }
 
     int size() {
         return byNonce.size();
+    }
+
+    long bytes() {
+        return bytes;
     }
 
     boolean isEmpty() {

@@ -66,12 +66,22 @@ public final class Backfill {
         private final Set<LinkId> asked = new TreeSet<>();
         private final Map<Hash, LinkId> sources = new BoundedMap<>(SOURCES_MAX);
         private long reportMillis;
+        /**
+         * Whether the header of the snapshot has arrived. Rationale: the search for an unknown id reads the files of
+         * all frozen blocks, which must not happen in every step.
+         */
+        private boolean isBaseKnown;
 
         Run(Checkpoint base, long nowMillis) {
             this.base = base;
             this.sync = new Sync(setup.limits().sync(), history, setup.random(), QUIET_MILLIS, nowMillis);
             this.headers = new HeaderHandler(history, sync, gossip, sessions, out);
             this.reportMillis = nowMillis + REPORT_MILLIS;
+            this.isBaseKnown = history.hasHeader(base.block());
+        }
+
+        boolean isComplete() {
+            return isBaseKnown && history.hasBlock(base.block());
         }
     }
 
@@ -111,7 +121,10 @@ public final class Backfill {
     /** Handles headers of which it {@link #takes} the first. @return the fault of the link, if any */
     public Optional<Fault> received(LinkId from, Message.Headers message, long nowMillis) {
         List<BlockHeader> below = message.headers().stream().filter(this::takes).toList();
-        return Objects.requireNonNull(run).headers.received(from, new Message.Headers(below), nowMillis);
+        Run running = Objects.requireNonNull(run);
+        Optional<Fault> fault = running.headers.received(from, new Message.Headers(below), nowMillis);
+        running.isBaseKnown = running.history.hasHeader(running.base.block());
+        return fault;
     }
 
     /** Handles a block that it {@link #takes}; one without a known header was not requested. */
@@ -157,8 +170,10 @@ public final class Backfill {
             return;
         }
         Height base = chain.baseHeight();
-        running.history.seek(running.base.block());
-        if (running.history.hasBlock(running.base.block())) {
+        if (running.isBaseKnown) {
+            running.history.seek(running.base.block());
+        }
+        if (running.isComplete()) {
             running.history.startForkChoiceAt(running.base, Slot.GENESIS);
             if (chain.joinHistory()) {
                 run = null;
@@ -190,8 +205,6 @@ public final class Backfill {
     }
 
     public long nextDeadlineMillis(long nowMillis) {
-        return run == null || run.history.hasBlock(run.base.block())
-                ? Long.MAX_VALUE
-                : run.sync.nextDeadlineMillis(nowMillis);
+        return run == null || run.isComplete() ? Long.MAX_VALUE : run.sync.nextDeadlineMillis(nowMillis);
     }
 }

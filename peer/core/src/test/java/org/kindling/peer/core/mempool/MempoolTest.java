@@ -27,6 +27,7 @@ import org.kindling.peer.core.validation.VerifiedTransaction;
 import org.kindling.protocol.Bytes;
 import org.kindling.protocol.Fault;
 import org.kindling.protocol.crypto.KeyPair;
+import org.kindling.protocol.crypto.Signature;
 import org.kindling.protocol.crypto.SignatureRule;
 import org.kindling.protocol.identity.NetworkId;
 import org.kindling.protocol.ledger.Account;
@@ -34,7 +35,9 @@ import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Amount;
 import org.kindling.protocol.ledger.Block;
 import org.kindling.protocol.ledger.Height;
+import org.kindling.protocol.ledger.NetworkSpec;
 import org.kindling.protocol.ledger.Payload;
+import org.kindling.protocol.ledger.RuleSet;
 import org.kindling.protocol.ledger.Transaction;
 import org.kindling.protocol.ledger.TransactionBody;
 import org.kindling.protocol.message.Message;
@@ -164,6 +167,38 @@ final class MempoolTest {
                 .contains(Fault.TOO_MANY_PENDING);
         assertThat(ahead.submittable(pay(BOB, 33, ALICE, 5), afterBlock, NEXT).refusal())
                 .contains(Fault.NONCE_TOO_FAR);
+    }
+
+    @Test
+    void thousandsOfOneSenderWaitOnlyUnderRulesThatNoEarlierReleaseFollows() {
+        assertThat(submittedUntilRefused(2)).isEqualTo(64);
+        assertThat(submittedUntilRefused(3)).isEqualTo(2_048);
+    }
+
+    private static int submittedUntilRefused(int version) {
+        NetworkSpec spec = SPEC.with(new RuleSet(version, 0));
+        StateTrie state = Genesis.of(spec).state();
+        Mempool mempool = new Mempool(spec, Limits.standard().mempool());
+        Signature unchecked = pay(ALICE, 0, BOB, 5).signature();
+        while (true) {
+            TransactionBody like = body(ALICE, mempool.size(), 10, Payload.Transfer.to(address(BOB), Amount.of(5)));
+            Transaction next = new Transaction(
+                    new TransactionBody(
+                            spec.id(),
+                            spec.rulesId(),
+                            like.sender(),
+                            like.nonce(),
+                            like.fee(),
+                            like.expiry(),
+                            like.payload()),
+                    unchecked);
+            Verdict verdict = mempool.submittable(next, state, NEXT);
+            if (!verdict.isAccepted()) {
+                assertThat(verdict.refusal()).contains(Fault.TOO_MANY_PENDING);
+                return mempool.size();
+            }
+            assertThat(mempool.readmit(next, Origin.LOCAL, state, NEXT)).isEqualTo(Verdict.ACCEPTED);
+        }
     }
 
     @Test

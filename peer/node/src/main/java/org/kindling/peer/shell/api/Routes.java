@@ -45,6 +45,7 @@ import org.kindling.peer.shell.api.route.CertificateRoute;
 import org.kindling.peer.shell.api.route.EventStream;
 import org.kindling.peer.shell.api.route.FinalityTimes;
 import org.kindling.peer.shell.api.route.MemberRoutes;
+import org.kindling.peer.shell.api.route.NextSubmissions;
 import org.kindling.peer.shell.api.route.ProposalRoute;
 import org.kindling.peer.shell.api.route.ReadHandlers;
 import org.kindling.peer.shell.api.route.Readiness;
@@ -103,6 +104,10 @@ final class Routes {
             router.route().handler(this::admitMember);
         }
         router.route().failureHandler(ApiHttp::ignoreClosed);
+        // First, because /v1/txs/{id} also matches its path.
+        route(PeerRoutes.SUBMIT_NEXT, gate::admitChange)
+                .handler(context -> NextSubmissions.submit(peer, context, Visibility.ALL));
+        paths.answerOthers();
         reads(new ReadHandlers(peer, finalityTimes));
         members(new MemberRoutes(peer));
         books(new BooksRoutes(peer));

@@ -3,9 +3,11 @@ package org.kindling.peer.shell.disk;
 import java.io.Closeable;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Block;
+import org.kindling.protocol.ledger.BlockHeader;
 import org.kindling.protocol.ledger.Height;
 import org.kindling.protocol.ledger.Slot;
 import org.kindling.protocol.proof.Inclusion;
@@ -52,7 +54,7 @@ public abstract class Index implements Closeable {
     /**
      * The history of an address in the followed chain, newest first.
      *
-     * @param max maximum number of lines; each costs reading a block
+     * @param max maximum number of lines
      * @param before only lines before this position; {@link ChainPosition#END} to start with the newest
      */
     public abstract List<HistoryLine> history(Address address, int max, ChainPosition before);
@@ -84,6 +86,24 @@ public abstract class Index implements Closeable {
      * there is none.
      */
     public abstract Height nextWith(Address address, Height from);
+
+    /** As {@link #nextWith}, and the following heights of up to {@code max} lines; empty if there is none. */
+    public List<Height> heightsWith(Address address, Height from, int max) {
+        Height next = nextWith(address, from);
+        return next.isAbove(height()) ? List.of() : List.of(next);
+    }
+
+    /** The header of the followed chain at a height. */
+    public Optional<BlockHeader> header(Height height) {
+        return block(height).map(Block::header);
+    }
+
+    /**
+     * The transactions of a block that may be in the histories of these addresses; empty if the block cannot be read.
+     */
+    public Optional<Excerpt> excerpt(Height height, Set<Address> addresses) {
+        return block(height).map(Excerpt::all);
+    }
 
     /** Proves the transaction at a position to a client that has the header at a later height, or at the same. */
     public abstract Optional<Inclusion> inclusion(ChainPosition position, Height last);

@@ -2,6 +2,7 @@ package org.kindling.peer.shell.statement;
 
 import java.util.Comparator;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.Queue;
@@ -27,8 +28,15 @@ import org.kindling.protocol.ledger.Transaction;
 public final class IndexedBooks {
     private static final long TURN_NANOS = 10_000_000;
 
-    /** The history of this address has no unread line below this height. */
-    private record Due(long height, Address address) {}
+    /** Lines of an address that are looked up at once. Rationale: one takes as long as a hundred. */
+    private static final int LINES_AHEAD = 64;
+
+    /**
+     * The history of this address has no unread line below this height.
+     *
+     * @param later the heights of its next lines, as far as they are known
+     */
+    private record Due(long height, Address address, List<Height> later) {}
 
     private final NetworkSpec spec;
     private final Set<Address> followed = new HashSet<>();
@@ -64,7 +72,7 @@ public final class IndexedBooks {
 
     private void follow(Address address) {
         if (followed.add(address)) {
-            agenda.add(new Due(read + 1, address));
+            agenda.add(new Due(read + 1, address, List.of()));
         }
     }
 
@@ -117,17 +125,25 @@ public final class IndexedBooks {
                 followAll(block.get());
             }
         }
-        Address address = agenda.remove().address();
+        Due done = agenda.remove();
         if (!Bookkeeper.paysRewards(spec)) {
-            agenda.add(new Due(
-                    Math.min(
-                            end + 1,
-                            index.nextWith(address, Height.of(read + 1)).value()),
-                    address));
+            agenda.add(after(done, index, end));
         } else if (agenda.isEmpty()) {
-            agenda.add(new Due(read + 1, address));
+            agenda.add(new Due(read + 1, done.address(), List.of()));
         }
         return true;
+    }
+
+    /** Heights above the end are not kept, because their blocks may be replaced unnoticed. */
+    private Due after(Due done, Index index, long end) {
+        List<Height> heights = done.later().isEmpty()
+                ? index.heightsWith(done.address(), Height.of(read + 1), LINES_AHEAD).stream()
+                        .filter(height -> height.value() <= end)
+                        .toList()
+                : done.later();
+        return heights.isEmpty()
+                ? new Due(end + 1, done.address(), List.of())
+                : new Due(heights.get(0).value(), done.address(), heights.subList(1, heights.size()));
     }
 
     private void followAll(Block block) {

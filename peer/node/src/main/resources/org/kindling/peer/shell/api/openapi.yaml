@@ -168,6 +168,27 @@ paths:
         "422": {$ref: "#/components/responses/Problem"}
         "429": {$ref: "#/components/responses/Problem"}
         "503": {$ref: "#/components/responses/Problem"}
+  /v1/txs/next:
+    post:
+      operationId: submitNext
+      summary: "Submit signed transactions, as far as they continue the nonces of their senders; the others are not-next"
+      security: [{token: []}]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {type: array, minItems: 1, maxItems: 1000, items: {$ref: "#/components/schemas/Submission"}}
+      responses:
+        "200":
+          description: "The answers, in the same order, each with its status"
+          content:
+            application/json:
+              schema: {type: array, items: {oneOf: [{$ref: "#/components/schemas/SubmittedItem"}, {$ref: "#/components/schemas/Problem"}]}}
+        "400": {$ref: "#/components/responses/Problem"}
+        "401": {$ref: "#/components/responses/Problem"}
+        "413": {$ref: "#/components/responses/Problem"}
+        "415": {$ref: "#/components/responses/Problem"}
+        "429": {$ref: "#/components/responses/Problem"}
   /v1/txs/{id}:
     get:
       operationId: transaction

@@ -109,7 +109,7 @@ public final class ApiDescription {
                 .getJsonObject("content");
         assertThat(content.fieldNames()).contains(type);
         if (type.endsWith("json")) {
-            OutputUnit verdict = validate(content.getJsonObject(type).getJsonObject("schema"), answer.json());
+            OutputUnit verdict = validate(content.getJsonObject(type).getJsonObject("schema"), parsed(answer.text()));
             assertThat(verdict.getValid())
                     .as("%s %s: %s: %s", method, path, answer.text(), verdict.getErrors())
                     .isTrue();
@@ -126,11 +126,14 @@ public final class ApiDescription {
                         .findFirst()
                         .orElseThrow()
                         .answer();
-        assertThatCode(() -> assertThat(new JsonObject(
-                                Json.write(Json.read(answer.json().encode(), type))))
-                        .isEqualTo(answer.json()))
+        assertThatCode(() -> assertThat(parsed(Json.write(Json.read(answer.text(), type))))
+                        .isEqualTo(parsed(answer.text())))
                 .as(answer.text())
                 .doesNotThrowAnyException();
+    }
+
+    private static Object parsed(String json) {
+        return json.startsWith("[") ? new JsonArray(json) : new JsonObject(json);
     }
 
     /** All descriptors of {@link PeerRoutes}. */
@@ -144,7 +147,7 @@ public final class ApiDescription {
         });
     }
 
-    private OutputUnit validate(JsonObject schema, JsonObject body) {
+    private OutputUnit validate(JsonObject schema, Object body) {
         JsonObject whole = new JsonObject(schema.copy()
                 .put("$defs", document.getJsonObject("components").getJsonObject("schemas"))
                 .encode()

@@ -273,6 +273,10 @@ final class ApiIT {
         assertThat(get("/v1/txs/{id}", one).status())
                 .as("between mempool and index")
                 .isEqualTo(200);
+        assertThat(post("/v1/txs/next", "/v1/txs/next", "[" + body(payment) + "," + body(peer.payment(5)) + "]")
+                        .text())
+                .as("a repetition, and a gap")
+                .containsSubsequence(payment.id().hex(), "not-next");
         get("/v1/mempool");
         peer.until(view -> view.account(POOR).balance().units() == 100);
 

@@ -8,6 +8,7 @@ import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Amount;
 import org.kindling.protocol.ledger.Block;
+import org.kindling.protocol.ledger.BlockHeader;
 import org.kindling.protocol.ledger.BlockVotes;
 import org.kindling.protocol.ledger.NetworkSpec;
 import org.kindling.protocol.ledger.Vote;
@@ -29,7 +30,12 @@ public final class VoteRewards {
 
     /** The reward per address that this block pays for votes. */
     public Map<Address, Amount> of(Block block) {
-        return of(block.header().timeMillis(), block.header().producer(), block.votes());
+        return of(block.header(), block.votes());
+    }
+
+    /** The same from two parts of a block. */
+    public Map<Address, Amount> of(BlockHeader header, BlockVotes votes) {
+        return of(header.timeMillis(), header.producer(), votes);
     }
 
     Map<Address, Amount> of(long timeMillis, Address producer, BlockVotes votes) {

@@ -10,10 +10,13 @@ import org.kindling.api.wallet.Cursor;
 import org.kindling.api.wallet.FinalEvent;
 import org.kindling.peer.shell.api.answer.LedgerAnswers;
 import org.kindling.peer.shell.api.request.Visibility;
+import org.kindling.peer.shell.disk.Excerpt;
 import org.kindling.peer.shell.disk.Index;
+import org.kindling.peer.shell.disk.Location;
 import org.kindling.peer.shell.disk.index.HistoryLines;
 import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Block;
+import org.kindling.protocol.ledger.BlockHeader;
 import org.kindling.protocol.ledger.Height;
 import org.kindling.protocol.ledger.Transaction;
 
@@ -42,17 +45,16 @@ record FinalScan(LedgerAnswers ledger, Set<Address> addresses, Set<FinalEvent.Ki
                     .mapToLong(address -> index.nextWith(address, from).value())
                     .min()
                     .orElse(from.value());
-            Optional<Block> block = height > last ? Optional.empty() : index.block(Height.of(height));
+            Optional<Excerpt> block = height > last ? Optional.empty() : candidates(index, Height.of(height));
             if (block.isEmpty()) {
                 // An index that found damage has become empty, and its answers mean nothing.
                 boolean isAtEnd = height > last && index.height().value() >= last;
                 return isAtEnd ? Optional.of(new Batch(events, Cursor.endOf(last))) : Optional.empty();
             }
-            List<Transaction> transactions = block.get().transactions();
-            for (int i = 0; i < transactions.size(); i++) {
-                Cursor at = new Cursor(height, i);
-                if (at.isAfter(after) && selects(transactions.get(i), visibility)) {
-                    events.add(event(at, block.get(), transactions.get(i)));
+            for (Location location : block.get().transactions()) {
+                Cursor at = new Cursor(height, location.position().index());
+                if (at.isAfter(after) && selects(location.transaction(), visibility)) {
+                    events.add(event(at, block.get().header(), location.transaction()));
                     if (events.size() == EVENTS_MAX) {
                         return Optional.of(new Batch(events, at));
                     }
@@ -61,6 +63,10 @@ record FinalScan(LedgerAnswers ledger, Set<Address> addresses, Set<FinalEvent.Ki
             end = Cursor.endOf(height);
         }
         return Optional.of(new Batch(events, end));
+    }
+
+    private Optional<Excerpt> candidates(Index index, Height height) {
+        return addresses.isEmpty() ? index.block(height).map(Excerpt::all) : index.excerpt(height, addresses);
     }
 
     /** The addresses in the blocks above one height, up to another; empty if a block is missing. */
@@ -90,12 +96,12 @@ record FinalScan(LedgerAnswers ledger, Set<Address> addresses, Set<FinalEvent.Ki
                 && visibility.shows(transaction);
     }
 
-    private FinalEvent event(Cursor at, Block block, Transaction transaction) {
+    private FinalEvent event(Cursor at, BlockHeader block, Transaction transaction) {
         return new FinalEvent(
                 at.toString(),
                 at.height(),
                 Optional.of(block.id()),
-                Optional.of(Instant.ofEpochMilli(block.header().timeMillis())),
+                Optional.of(Instant.ofEpochMilli(block.timeMillis())),
                 Optional.of(FinalEvent.Kind.of(transaction.body().payload())),
                 Optional.of(ledger.transaction(transaction, Optional.empty())));
     }

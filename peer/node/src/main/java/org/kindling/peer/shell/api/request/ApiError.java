@@ -82,6 +82,9 @@ public enum ApiError {
             detail -> new Problem(422, Fault.NONCE_GAP.slug(), "Refused", detail),
             Fault.NONCE_GAP.text() + "; send the transaction with nonce %s first",
             "missingNonce"),
+    NOT_NEXT(
+            detail -> new Problem(409, "not-next", "Not submitted", detail),
+            "another transaction of the sender has this nonce, or an earlier one is missing or may be refused; send it again first in a request, with the nextNonce of its account"),
     PROPOSAL_REFUSED(
             detail -> new Problem(422, "proposal-refused", "Refused", detail), "the proposal does not count: %s"),
     STATEMENT_TOO_LARGE(detail -> new Problem(422, "statement-too-large", "Too large", detail), "%s"),

@@ -174,7 +174,7 @@ final class AuditRoute {
                             index.inclusion(naming, state.header().height())
                                     .orElseThrow(() -> unreadable(naming.height())));
                 } else if (next == start) {
-                    file.start(block(index, next++).header());
+                    file.start(header(index, next++));
                 } else {
                     file.block(block(index, next++));
                 }
@@ -190,7 +190,7 @@ final class AuditRoute {
             long low = 0;
             for (long high = end; low < high; ) {
                 long middle = (low + high + 1) / 2;
-                if (block(index, middle).header().timeMillis() < beginMillis) {
+                if (header(index, middle).timeMillis() < beginMillis) {
                     low = middle;
                 } else {
                     high = middle - 1;
@@ -209,6 +209,10 @@ final class AuditRoute {
                             .map(step -> StepSelection.of(charter, request, index.steps(Slot.GENESIS), step))
                             .orElse(List.of()),
                     List.of()));
+        }
+
+        private BlockHeader header(Index index, long height) {
+            return index.header(Height.of(height)).orElseThrow(() -> unreadable(Height.of(height)));
         }
 
         private Block block(Index index, long height) {

@@ -39,6 +39,7 @@ import org.kindling.peer.shell.api.request.Visibility;
 import org.kindling.peer.shell.api.route.BooksRoutes;
 import org.kindling.peer.shell.api.route.FinalityTimes;
 import org.kindling.peer.shell.api.route.MemberRoutes;
+import org.kindling.peer.shell.api.route.NextSubmissions;
 import org.kindling.peer.shell.api.route.ReadHandlers;
 import org.kindling.peer.shell.api.route.SubmissionRoutes;
 import org.kindling.peer.shell.api.statement.StatementRoutes;
@@ -92,6 +93,10 @@ final class PublicRoutes {
         LetterRoutes letters = new LetterRoutes(peer);
         letters(letters);
         router.route("/v1/*").handler(this::admitMember);
+        // First, because /v1/txs/{id} also matches its path.
+        forMembers(PeerRoutes.SUBMIT_NEXT, FROM_MEMORY)
+                .handler(context -> NextSubmissions.submit(peer, context, visibility(context)));
+        paths.answerOthers();
         reads(new ReadHandlers(peer, finalityTimes));
         members(new MemberRoutes(peer));
         books(new BooksRoutes(peer));

@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -32,6 +33,7 @@ import org.kindling.protocol.MalformedException;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.identity.NetworkId;
 import org.kindling.protocol.ledger.Block;
+import org.kindling.protocol.ledger.BlockBytes;
 import org.kindling.protocol.ledger.BlockHeader;
 import org.kindling.protocol.ledger.EncodedBlock;
 import org.kindling.protocol.ledger.Height;
@@ -40,13 +42,13 @@ import org.kindling.protocol.ledger.LedgerReader;
 /**
  * All checked blocks, on every branch: the data from which everything else can be rebuilt.
  *
- * <p>One thread appends; any thread reads. Every read verifies the frame, the id and the transaction root again, so a
- * corrupted block is never returned: it is dropped, reported, and fetched from other peers like any missing block. The
- * root is not computed for the index, whose answers come from blocks that are read once more, nor for a block to send,
- * which the other peer checks.
+ * <p>One thread appends; any thread reads. Every read verifies the frame and the id again, so a corrupted block is
+ * never returned: it is dropped, reported, and fetched from other peers like any missing block. A whole block is also
+ * checked against its transaction root, except for the index and for a block to send, which the other peer checks.
  */
 public final class BlockLog implements Archive, Closeable {
     private static final String FROZEN = "frozen";
+    private static final String UNDECODABLE = "it cannot be decoded: ";
 
     private final FrameLog log;
     private final FrozenBlocks frozen;
@@ -246,27 +248,48 @@ public final class BlockLog implements Archive, Closeable {
                         places.of(id).or(() -> frozenEntry(height)).flatMap(entry -> read(id, entry, isRootChecked)));
     }
 
+    /** A block whose parts are decoded on demand; the checksum covers all of it. */
+    public Optional<BlockBytes> bytes(Hash id, long height) {
+        return places.of(id)
+                .or(() -> isFrozen(id, height) ? frozenEntry(height) : entry(id))
+                .flatMap(entry -> read(
+                        id, entry, BlockBytes::of, block -> block.header().id().equals(id)));
+    }
+
+    /** Treats a block as damaged because a part of its {@link #bytes} is malformed. */
+    public void drop(Hash id, MalformedException fault) {
+        entry(id).ifPresent(entry -> drop(id, entry, UNDECODABLE + fault.getMessage()));
+    }
+
     private Optional<Block> read(Hash id, BlockPlaces.Entry entry, boolean isRootChecked) {
+        return read(
+                id,
+                entry,
+                LedgerReader::block,
+                block -> block.id().equals(id) && (!isRootChecked || block.hasTransactionRoot()));
+    }
+
+    private interface Decoder<T> {
+        T decode(byte[] content) throws MalformedException;
+    }
+
+    private <T> Optional<T> read(Hash id, BlockPlaces.Entry entry, Decoder<T> decoder, Predicate<T> isWhole) {
         try {
             Optional<byte[]> content = log.read(entry.place());
             if (content.isEmpty()) {
                 return drop(id, entry, "its checksum does not match");
             }
-            Block block = LedgerReader.block(content.get());
-            boolean isWhole = block.id().equals(id)
-                    && (!isRootChecked
-                            || Block.transactionRoot(block.transactions())
-                                    .equals(block.header().transactionRoot()));
-            return isWhole ? Optional.of(block) : drop(id, entry, "its contents do not match its id");
+            T block = decoder.decode(content.get());
+            return isWhole.test(block) ? Optional.of(block) : drop(id, entry, "its contents do not match its id");
         } catch (MalformedException e) {
-            return drop(id, entry, "it cannot be decoded: " + e.getMessage());
+            return drop(id, entry, UNDECODABLE + e.getMessage());
         } catch (IOException e) {
             report("block " + id.shortHex() + " could not be read: " + e.getMessage());
             return Optional.empty();
         }
     }
 
-    private Optional<Block> drop(Hash id, BlockPlaces.Entry entry, String why) {
+    private <T> Optional<T> drop(Hash id, BlockPlaces.Entry entry, String why) {
         boolean isFrozen = entry.height() <= frozen.height();
         if (places.remove(id, entry) || isFrozen && frozen.damaged().add(id)) {
             report("block " + id.shortHex() + " at offset " + entry.place().offset()

@@ -9,10 +9,10 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -24,6 +24,7 @@ import org.kindling.peer.boundary.storage.FrozenChain;
 import org.kindling.peer.core.chain.state.VoteRewards;
 import org.kindling.peer.shell.disk.ChainPosition;
 import org.kindling.peer.shell.disk.DiskReport;
+import org.kindling.peer.shell.disk.Excerpt;
 import org.kindling.peer.shell.disk.HistoryFilter;
 import org.kindling.peer.shell.disk.HistoryLine;
 import org.kindling.peer.shell.disk.HistoryPage;
@@ -31,11 +32,14 @@ import org.kindling.peer.shell.disk.Index;
 import org.kindling.peer.shell.disk.IndexProgress;
 import org.kindling.peer.shell.disk.Location;
 import org.kindling.peer.shell.disk.blocks.BlockLog;
+import org.kindling.protocol.MalformedException;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.internal.Payloads;
 import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Amount;
 import org.kindling.protocol.ledger.Block;
+import org.kindling.protocol.ledger.BlockBytes;
+import org.kindling.protocol.ledger.BlockHeader;
 import org.kindling.protocol.ledger.Height;
 import org.kindling.protocol.ledger.NetworkSpec;
 import org.kindling.protocol.ledger.PaymentReference;
@@ -67,11 +71,12 @@ public final class DiskIndex extends Index {
     /** Without a failure for this long, earlier ones no longer count. */
     private static final Duration FAILURE_MEMORY = Duration.ofHours(1);
 
-    /** Each costs reading a block: up to two seconds in all if the blocks are full. */
+    /** Each may cost reading a block. */
     private static final int SKIPPED_LINES_MAX = 200;
 
     private final Path directory;
     private final BlockLog blocks;
+    private final IndexedBlocks indexed;
     private final NetworkSpec spec;
     private final Amount reward;
     private final VoteRewards votes;
@@ -83,8 +88,6 @@ public final class DiskIndex extends Index {
     private CleanShutdownMark.Reach reach = CleanShutdownMark.Reach.NOTHING;
     private @Nullable IndexTables tables;
     private @Nullable ValidatorSteps steps;
-    private Optional<Block> latestRead = Optional.empty();
-    private Optional<Height> unreadable = Optional.empty();
 
     /** Height up to which frozen blocks are on the followed chain, as far as it is known. */
     private long frozenMax = Long.MAX_VALUE;
@@ -108,6 +111,7 @@ public final class DiskIndex extends Index {
         PrivateFiles.createDirectory(directory);
         this.directory = directory;
         this.blocks = blocks;
+        this.indexed = new IndexedBlocks(blocks, this::idAt);
         this.spec = spec;
         this.reward = spec.blockReward();
         this.votes = new VoteRewards(spec);
@@ -290,6 +294,7 @@ public final class DiskIndex extends Index {
 
     private void removeLast(IndexTables opened) {
         opened.removeBlock(reach.height());
+        indexed.forget();
         long below = reach.height() - 1;
         reach = below == 0
                 ? CleanShutdownMark.Reach.NOTHING
@@ -313,17 +318,24 @@ public final class DiskIndex extends Index {
         List<Location> found = new ArrayList<>();
         for (int i = places.size() - 1; i >= 0 && found.size() < max; i--) {
             ChainPosition position = places.get(i);
-            Optional<Block> block = blockAt(position.height());
-            Optional<Location> there = block.flatMap(read -> location(read, position.index()));
+            Optional<Optional<Location>> read = location(position);
+            Optional<Location> there = read.flatMap(Function.identity());
             if (there.map(Location::transaction).filter(isMeant).isPresent()) {
                 found.add(there.get());
-            } else if (block.isPresent()
+            } else if (read.isPresent()
                     && there.filter(other -> hasKey(other.transaction(), key)).isEmpty()) {
-                rebuild("it contained a wrong position of a transaction");
+                contradicted(position, "it contained a wrong position of a transaction");
                 return List.of();
             }
         }
         return found;
+    }
+
+    /** Rebuilds the index, unless the block is at fault: a part alone is not checked against the transaction root. */
+    private void contradicted(ChainPosition position, String why) {
+        if (indexed.whole(position.height()).isPresent()) {
+            rebuild(why);
+        }
     }
 
     private static boolean hasKey(Transaction transaction, Hash key) {
@@ -331,12 +343,14 @@ public final class DiskIndex extends Index {
                 .anyMatch(own -> IndexTables.key(own) == IndexTables.key(key));
     }
 
-    private static Optional<Location> location(Block block, int index) {
-        return index < block.transactions().size()
-                ? Optional.of(new Location(
-                        new ChainPosition(block.height(), index),
-                        block.id(),
-                        block.transactions().get(index)))
+    /** Empty if the block cannot be read; an empty location if it has no transaction there. */
+    private Optional<Optional<Location>> location(ChainPosition position) {
+        return indexed.part(position.height(), block -> location(block, position));
+    }
+
+    private static Optional<Location> location(BlockBytes block, ChainPosition position) throws MalformedException {
+        return position.index() < block.header().transactionCount()
+                ? Optional.of(new Location(position, block.header().id(), block.transaction(position.index())))
                 : Optional.empty();
     }
 
@@ -348,8 +362,8 @@ public final class DiskIndex extends Index {
         Optional<List<Hash>> history = position.height().equals(last)
                 ? Optional.of(List.of())
                 : ask(opened -> new HistoryNodes(opened).path(position.height().value(), last.value()));
-        return blockAt(position.height())
-                .flatMap(block -> history.map(siblings -> Inclusion.of(block, position.index(), siblings)));
+        return history.flatMap(
+                siblings -> indexed.part(position.height(), block -> Inclusion.of(block, position.index(), siblings)));
     }
 
     @Override
@@ -367,47 +381,62 @@ public final class DiskIndex extends Index {
 
     @Override
     public synchronized Optional<Block> block(Height height) {
-        return blockAt(height);
+        return indexed.whole(height);
+    }
+
+    @Override
+    public synchronized Optional<BlockHeader> header(Height height) {
+        return indexed.part(height, BlockBytes::header);
+    }
+
+    @Override
+    public synchronized Optional<Excerpt> excerpt(Height height, Set<Address> addresses) {
+        ChainPosition first = new ChainPosition(height, 0);
+        ChainPosition end = new ChainPosition(height.next(), 0);
+        Set<ChainPosition> positions = new TreeSet<>();
+        for (Address address : addresses) {
+            ask(opened -> opened.linesFrom(address, first, end, Integer.MAX_VALUE))
+                    .ifPresent(positions::addAll);
+        }
+        return indexed.part(height, block -> {
+            List<Location> found = new ArrayList<>();
+            for (ChainPosition position : positions) {
+                location(block, position).ifPresent(found::add);
+            }
+            return new Excerpt(block.header(), found);
+        });
     }
 
     @Override
     public synchronized Height nextWith(Address address, Height from) {
-        long low = from.value();
-        long high = reach.height() + 1;
-        // Lines are found downwards. Invariant: none in [from, low), and one at 'high' unless that is above the end.
-        for (long width = 1; low < high; width *= 2) {
-            long until = Math.min(low + width, (low + high) / 2 + 1);
-            ChainPosition end = new ChainPosition(Height.of(until), 0);
-            long last = ask(opened -> opened.linesBefore(address, end, 1)).orElse(List.of()).stream()
-                    .mapToLong(position -> position.height().value())
-                    .findFirst()
-                    .orElse(-1);
-            if (last < low) {
-                low = until;
-            } else {
-                high = last;
-            }
-            width = Math.min(width, reach.height());
-        }
-        return Height.of(low);
+        List<Height> next = heightsWith(address, from, 1);
+        return next.isEmpty() ? Height.of(Math.max(from.value(), reach.height() + 1)) : next.get(0);
+    }
+
+    @Override
+    public synchronized List<Height> heightsWith(Address address, Height from, int max) {
+        ChainPosition first = new ChainPosition(from, 0);
+        return ask(opened -> opened.linesFrom(address, first, ChainPosition.END, max)).orElse(List.of()).stream()
+                .map(ChainPosition::height)
+                .distinct()
+                .toList();
     }
 
     @Override
     public synchronized Optional<String> reference(Hash payment, Address sender) {
         Optional<ChainPosition> place =
                 ask(opened -> opened.reference(payment, sender)).flatMap(Function.identity());
-        Optional<Block> block = place.flatMap(position -> blockAt(position.height()));
-        if (block.isEmpty()) {
+        Optional<Optional<Location>> read = place.flatMap(this::location);
+        if (read.isEmpty()) {
             return Optional.empty();
         }
-        Optional<PaymentReference> found = block.get().transactions().stream()
-                .skip(place.get().index())
-                .findFirst()
+        Optional<PaymentReference> found = read.get()
+                .map(Location::transaction)
                 .filter(transaction -> transaction.sender().equals(sender))
                 .flatMap(PaymentReference::in)
                 .filter(reference -> reference.payment().equals(payment));
         if (found.isEmpty()) {
-            rebuild("it contained a wrong position of a reference");
+            contradicted(place.orElseThrow(), "it contained a wrong position of a reference");
         }
         return found.map(PaymentReference::text);
     }
@@ -430,10 +459,18 @@ public final class DiskIndex extends Index {
     @Override
     public synchronized HistoryPage page(
             Address address, HistoryFilter filter, int count, ChainPosition before, boolean endsWithBlock) {
+        ChainPosition start = startBelow(before, filter.until());
+        indexed.takeUnreadable(); // the search needs no particular block
+        HistoryPage bare = pageBelow(start, address, filter, count, endsWithBlock);
+        // Afterwards, so that references in other blocks do not make the page read its own ones again.
+        List<HistoryLine> lines = bare.lines().stream().map(this::withReference).toList();
+        return new HistoryPage(height(), lines, bare.next());
+    }
+
+    private HistoryPage pageBelow(
+            ChainPosition before, Address address, HistoryFilter filter, int count, boolean endsWithBlock) {
         List<HistoryLine> selected = new ArrayList<>();
-        Map<Height, Optional<List<HistoryLine>>> read = new HashMap<>();
-        ChainPosition last = startBelow(before, filter.until());
-        unreadable = Optional.empty(); // the search needs no particular block
+        ChainPosition last = before;
         int skipped = 0;
         List<ChainPosition> named;
         do {
@@ -444,20 +481,17 @@ public final class DiskIndex extends Index {
                 if (isFull && !(endsWithBlock && position.height().equals(last.height()))) {
                     return new HistoryPage(height(), selected, Optional.of(last));
                 }
-                Optional<List<HistoryLine>> block =
-                        read.computeIfAbsent(position.height(), height -> linesAt(height, address));
-                Optional<HistoryLine> line = block.flatMap(lines -> lines.stream()
-                        .filter(found -> found.position().equals(position))
-                        .findFirst());
-                if (line.isEmpty() && block.isPresent() && !isLineOfSameKey(position, address)) {
-                    rebuild("it contained a wrong line of an address's history");
+                Optional<List<HistoryLines.Line>> there = linesAt(position);
+                Optional<HistoryLine> line = there.flatMap(lines -> lineOf(address, lines));
+                if (line.isEmpty() && there.isPresent() && !hasKey(there.get(), address)) {
+                    contradicted(position, "it contained a wrong line of an address's history");
                     return new HistoryPage(height(), List.of(), Optional.empty());
                 }
                 if (line.isPresent() && line.get().time().isBefore(filter.since())) {
                     return new HistoryPage(height(), selected, Optional.empty());
                 }
-                if (line.filter(filter::selects).isPresent()) {
-                    selected.add(withReference(line.get()));
+                if (line.isPresent() && filter.selects(line.get())) {
+                    selected.add(line.get());
                 } else {
                     skipped++;
                 }
@@ -470,8 +504,8 @@ public final class DiskIndex extends Index {
     /**
      * The given position, or a lower one if all blocks in between are later than this time.
      *
-     * <p>Block times increase with the height, so a binary search finds it. If it meets a damaged block, the filter
-     * skips the lines one by one instead.
+     * <p>Block times increase with the height, so a binary search finds it. It begins at the top, where each page
+     * but the first ends it. If it meets a damaged block, the filter skips the lines one by one instead.
      */
     private ChainPosition startBelow(ChainPosition before, Instant until) {
         if (until.equals(Instant.MAX)) {
@@ -479,13 +513,12 @@ public final class DiskIndex extends Index {
         }
         long low = 1;
         long high = Math.min(before.height().value(), reach.height()) + 1;
-        while (low < high) {
-            long middle = (low + high) >>> 1;
-            Optional<Block> block = blockAt(Height.of(middle));
-            if (block.isEmpty()) {
+        for (long middle = high - 1; low < high; middle = (low + high) >>> 1) {
+            Optional<BlockHeader> header = header(Height.of(middle));
+            if (header.isEmpty()) {
                 return before;
             }
-            if (Instant.ofEpochMilli(block.get().header().timeMillis()).isAfter(until)) {
+            if (Instant.ofEpochMilli(header.get().timeMillis()).isAfter(until)) {
                 high = middle;
             } else {
                 low = middle + 1;
@@ -497,38 +530,32 @@ public final class DiskIndex extends Index {
 
     @Override
     public synchronized Optional<Height> takeUnreadable() {
-        Optional<Height> found = unreadable;
-        unreadable = Optional.empty();
-        return found;
+        return indexed.takeUnreadable();
     }
 
-    /** Keeps the latest block. Rationale: a payment and its reference are usually in the same one. */
-    private Optional<Block> blockAt(Height height) {
-        Optional<Hash> id = ask(opened -> opened.blockAt(height.value())).flatMap(Function.identity());
-        if (!id.equals(latestRead.map(Block::id))) {
-            latestRead = id.flatMap(blocks::block);
+    private Optional<Hash> idAt(Height height) {
+        return ask(opened -> opened.blockAt(height.value())).flatMap(Function.identity());
+    }
+
+    /** The lines of all addresses at a position; empty if the block cannot be read. */
+    private Optional<List<HistoryLines.Line>> linesAt(ChainPosition position) {
+        return indexed.part(
+                position.height(),
+                block -> HistoryLines.at(block, position.index(), reward, it -> votes.of(it.header(), it.votes())));
+    }
+
+    private static Optional<HistoryLine> lineOf(Address address, List<HistoryLines.Line> lines) {
+        for (HistoryLines.Line line : lines) {
+            if (line.address().equals(address)) {
+                return Optional.of(line.entry());
+            }
         }
-        if (id.isPresent() && latestRead.isEmpty()) {
-            unreadable = Optional.of(height);
-        }
-        return latestRead;
+        return Optional.empty();
     }
 
-    /** The lines of an address in one block; empty if the block cannot be read. */
-    private Optional<List<HistoryLine>> linesAt(Height height, Address address) {
-        return blockAt(height)
-                .map(block -> lines(block).stream()
-                        .filter(line -> line.address().equals(address))
-                        .map(HistoryLines.Line::entry)
-                        .toList());
-    }
-
-    /** Whether the position is in the index for the line of another address with the same key. */
-    private boolean isLineOfSameKey(ChainPosition position, Address address) {
-        return blockAt(position.height()).stream()
-                .flatMap(block -> lines(block).stream())
-                .filter(line -> line.entry().position().equals(position))
-                .anyMatch(line -> IndexTables.key(line.address()) == IndexTables.key(address));
+    /** Whether the index names these lines for another address with the same key. */
+    private static boolean hasKey(List<HistoryLines.Line> lines, Address address) {
+        return lines.stream().anyMatch(line -> IndexTables.key(line.address()) == IndexTables.key(address));
     }
 
     private <T> Optional<T> ask(Function<IndexTables, T> question) {
@@ -613,6 +640,7 @@ public final class DiskIndex extends Index {
         IndexTables opened = tables;
         tables = null;
         steps = null;
+        indexed.forget();
         if (opened == null) {
             return false;
         }
@@ -655,9 +683,5 @@ public final class DiskIndex extends Index {
             }
         }
         isClosed = true;
-    }
-
-    private List<HistoryLines.Line> lines(Block block) {
-        return HistoryLines.of(block, reward, votes.of(block));
     }
 }

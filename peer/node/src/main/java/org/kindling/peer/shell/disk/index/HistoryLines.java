@@ -10,6 +10,7 @@ import java.util.function.BiConsumer;
 import org.kindling.peer.core.chain.entry.Bond;
 import org.kindling.peer.shell.disk.ChainPosition;
 import org.kindling.peer.shell.disk.HistoryLine;
+import org.kindling.protocol.MalformedException;
 import org.kindling.protocol.crypto.Domain;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.file.FileRecord;
@@ -19,6 +20,8 @@ import org.kindling.protocol.internal.Payloads;
 import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Amount;
 import org.kindling.protocol.ledger.Block;
+import org.kindling.protocol.ledger.BlockBytes;
+import org.kindling.protocol.ledger.BlockHeader;
 import org.kindling.protocol.ledger.Inheritance;
 import org.kindling.protocol.ledger.Payload;
 import org.kindling.protocol.ledger.PayloadV2;
@@ -51,35 +54,43 @@ public final class HistoryLines {
     private HistoryLines() {}
 
     /**
+     * The lines at one position of a block; none if it has no such position. The transactions are followed by the
+     * reward for the block, and that by the rewards for its votes.
+     *
      * @param reward units created with every block
      * @param votes rewards for the votes in the block, by receiver
      */
-    static List<Line> of(Block block, Amount reward, Map<Address, Amount> votes) {
-        List<Line> lines = new ArrayList<>();
-        Amount earned = reward;
-        int index = 0;
-        for (Transaction transaction : block.transactions()) {
-            ChainPosition position = new ChainPosition(block.height(), index++);
-            flows(transaction)
-                    .forEach((address, flow) ->
-                            lines.add(line(block, position, Optional.of(transaction), address, flow)));
-            earned = earned.plus(transaction.body().fee());
-        }
-        if (!earned.isZero()) {
-            ChainPosition position = new ChainPosition(block.height(), index);
-            lines.add(
-                    line(block, position, Optional.empty(), block.header().producer(), new Flow(Amount.ZERO, earned)));
-        }
-        int last = block.transactions().size() + 1;
-        for (Map.Entry<Address, Amount> vote : votes.entrySet()) {
-            ChainPosition position = new ChainPosition(block.height(), last++);
-            lines.add(line(block, position, Optional.empty(), vote.getKey(), new Flow(Amount.ZERO, vote.getValue())));
+    static List<Line> at(BlockBytes block, int index, Amount reward, IndexedBlocks.Part<Map<Address, Amount>> votes)
+            throws MalformedException {
+        BlockHeader header = block.header();
+        ChainPosition position = new ChainPosition(header.height(), index);
+        List<Line> lines = new ArrayList<>(2);
+        if (index < header.transactionCount()) {
+            Optional<Transaction> transaction = Optional.of(block.transaction(index));
+            for (Map.Entry<Address, Flow> flow : flows(transaction.get()).entrySet()) {
+                lines.add(line(header, position, transaction, flow.getKey(), flow.getValue()));
+            }
+        } else if (index == header.transactionCount()) {
+            Amount earned = reward.plus(block.fees());
+            if (!earned.isZero()) {
+                lines.add(line(header, position, Optional.empty(), header.producer(), new Flow(Amount.ZERO, earned)));
+            }
+        } else {
+            votes.of(block).entrySet().stream()
+                    .skip(index - header.transactionCount() - 1L)
+                    .findFirst()
+                    .ifPresent(vote -> lines.add(line(
+                            header,
+                            position,
+                            Optional.empty(),
+                            vote.getKey(),
+                            new Flow(Amount.ZERO, vote.getValue()))));
         }
         return lines;
     }
 
     /**
-     * Visits the address and position of each line of {@link #of}, in the same order.
+     * Visits the address and position of each line of {@link #at}, in the order of the block.
      *
      * <p>Rationale: the index stores nothing else, and the amounts cost more than the positions.
      */
@@ -113,8 +124,8 @@ public final class HistoryLines {
     }
 
     private static Line line(
-            Block block, ChainPosition position, Optional<Transaction> transaction, Address address, Flow flow) {
-        return new Line(address, new HistoryLine(position, block.header(), transaction, flow.sent(), flow.received()));
+            BlockHeader header, ChainPosition position, Optional<Transaction> transaction, Address address, Flow flow) {
+        return new Line(address, new HistoryLine(position, header, transaction, flow.sent(), flow.received()));
     }
 
     private static Map<Address, Flow> flows(Transaction transaction) {

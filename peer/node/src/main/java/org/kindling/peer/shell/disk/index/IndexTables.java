@@ -219,6 +219,11 @@ final class IndexTables implements Closeable {
         return lines.find(key(address), before, max);
     }
 
+    /** The same from one position on and before another, oldest first. */
+    List<ChainPosition> linesFrom(Address address, ChainPosition from, ChainPosition before, int max) {
+        return lines.findFrom(key(address), from, before, max);
+    }
+
     /** Different transactions may have the same key; 2^32 attempts find two of them. */
     static long key(Hash transaction) {
         return transaction.bytes().longAt(0);

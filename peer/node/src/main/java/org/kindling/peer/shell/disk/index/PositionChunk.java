@@ -71,6 +71,15 @@ final class PositionChunk {
         }
     }
 
+    /** Adds the positions of a key in a range to a list, oldest first, until it has {@code max}. */
+    void findFrom(long key, long from, long before, int max, List<Long> found) {
+        for (int at = 0; at < size && found.size() < max; at += ENTRY_BYTES) {
+            if (entries.getLong(at) == key && positionAt(at) >= from && positionAt(at) < before) {
+                found.add(positionAt(at));
+            }
+        }
+    }
+
     /**
      * Removes the entries at this position and later ones.
      *

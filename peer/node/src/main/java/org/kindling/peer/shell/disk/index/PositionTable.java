@@ -75,6 +75,26 @@ final class PositionTable {
         return found.stream().map(PositionTable::unpacked).toList();
     }
 
+    /** The positions of a key from one position on and before another, oldest first. */
+    List<ChainPosition> findFrom(long key, ChainPosition from, ChainPosition before, int max) {
+        List<Long> found = new ArrayList<>();
+        int bucket = bucket(key);
+        long start = packed(from);
+        long end = packed(before);
+        if (start <= writtenTo && start < end) {
+            Map.Entry<byte[], byte[]> first = chunkBefore(bucket, start);
+            if (first != null) {
+                PositionChunk.wrap(first.getValue()).findFrom(key, start, end, max, found);
+            }
+            Iterator<byte[]> later = chunks.valueIterator(chunkKey(bucket, start), true, chunkKey(bucket, end), false);
+            while (found.size() < max && later.hasNext()) {
+                PositionChunk.wrap(later.next()).findFrom(key, start, end, max, found);
+            }
+        }
+        buckets[bucket].findFrom(key, start, end, max, found);
+        return found.stream().map(PositionTable::unpacked).toList();
+    }
+
     /** Removes all positions from this height on. */
     void removeFrom(long height) {
         long first = packed(new ChainPosition(new Height(height), 0));

@@ -2,7 +2,9 @@ package org.kindling.peer.shell.disk.index;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.sun.management.ThreadMXBean;
 import java.io.IOException;
+import java.lang.management.ManagementFactory;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -12,12 +14,15 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 import java.util.concurrent.ForkJoinPool;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -25,6 +30,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.kindling.peer.shell.disk.ChainPosition;
 import org.kindling.peer.shell.disk.DiskReport;
+import org.kindling.peer.shell.disk.Excerpt;
 import org.kindling.peer.shell.disk.HistoryFilter;
 import org.kindling.peer.shell.disk.HistoryLine;
 import org.kindling.peer.shell.disk.HistoryPage;
@@ -40,6 +46,7 @@ import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Amount;
 import org.kindling.protocol.ledger.Block;
+import org.kindling.protocol.ledger.BlockHeader;
 import org.kindling.protocol.ledger.Height;
 import org.kindling.protocol.ledger.Payload;
 import org.kindling.protocol.ledger.Payment;
@@ -518,7 +525,7 @@ final class DiskIndexTest {
         Address rich = TestBlocks.person(1);
         Block second = trunk.get(1);
         int foreign = IntStream.range(0, 3)
-                .filter(i -> HistoryLines.of(second, REWARD, Map.of()).stream()
+                .filter(i -> HistoryLinesTest.all(second, REWARD, Map.of()).stream()
                         .noneMatch(line -> line.address().equals(rich)
                                 && line.entry().position().index() == i))
                 .findFirst()
@@ -596,6 +603,101 @@ final class DiskIndexTest {
     }
 
     @Test
+    void aLookupAndAProofNoticeDamageInAnotherTransactionOfTheBlock() throws IOException {
+        try (DiskIndex index = open()) {
+            index.follow(tip, 100);
+            for (Block block : trunk.subList(0, 2)) {
+                try (FileChannel log = FileChannel.open(directory.resolve("blocks.log"), StandardOpenOption.WRITE)) {
+                    log.write(
+                            ByteBuffer.wrap(new byte[] {7}),
+                            blocks.entry(block.id()).orElseThrow().place().end() - 1);
+                }
+            }
+
+            assertThat(index.transaction(trunk.get(0).transactions().get(0).id()))
+                    .isEmpty();
+            assertThat(index.takeUnreadable()).contains(Height.of(1));
+            assertThat(index.inclusion(new ChainPosition(Height.of(2), 0), Height.of(2)))
+                    .isEmpty();
+            assertThat(index.takeUnreadable()).contains(Height.of(2));
+        }
+        assertThat(reports.kinds()).containsExactly(DiskReport.Kind.DAMAGE_SKIPPED, DiskReport.Kind.DAMAGE_SKIPPED);
+    }
+
+    @Test
+    void noProofComesFromABlockWhoseTransactionsHaveAnotherRoot() throws IOException {
+        BlockHeader header = TestBlocks.branch(tip, 9, 1, 0, 3).get(0).header();
+        blocks.append(List.of(new Block(header, trunk.get(0).transactions())));
+        try (DiskIndex index = open()) {
+            index.follow(header.id(), 100);
+
+            assertThat(index.inclusion(new ChainPosition(Height.of(9), 0), Height.of(9)))
+                    .isEmpty();
+            assertThat(index.takeUnreadable()).contains(Height.of(9));
+        }
+        assertThat(reports.kinds()).containsExactly(DiskReport.Kind.DAMAGE_SKIPPED);
+    }
+
+    @Test
+    void anExcerptHasTheTransactionsOfItsAddressesInTheirOrder() throws IOException {
+        Set<Address> addresses = Set.of(TestBlocks.person(0), TestBlocks.person(3));
+        try (DiskIndex index = open()) {
+            index.follow(tip, 100);
+
+            for (Block block : trunk) {
+                assertThat(index.excerpt(block.height(), addresses))
+                        .contains(new Excerpt(
+                                block.header(),
+                                Excerpt.all(block).transactions().stream()
+                                        .filter(at -> !Collections.disjoint(
+                                                HistoryLines.addresses(at.transaction()), addresses))
+                                        .toList()));
+            }
+        }
+    }
+
+    /** Counts allocated bytes: a decoded block takes several times its length, an encoded one is copied once. */
+    @Test
+    void answersAboutOneTransactionDoNotDecodeTheOthersInItsBlock() throws IOException {
+        Address rare = new Address(Bytes.wrap(new byte[Address.SIZE]));
+        List<Block> large = new ArrayList<>();
+        for (int height = 1; height <= 2; height++) {
+            List<Transaction> transactions = new ArrayList<>(
+                    TestBlocks.branch(tip, height, 1, height, 2_000).get(0).transactions());
+            transactions.add(700, TestBlocks.transaction(height, Payload.Transfer.to(rare, Amount.of(1))));
+            large.add(TestBlocks.block(
+                    height == 1 ? TestBlocks.GENESIS : large.get(0).id(), height, 7, transactions));
+        }
+        blocks.append(large);
+        try (DiskIndex index = open()) {
+            index.follow(large.get(1).id(), 100);
+            Map<String, Function<Block, Optional<?>>> questions = Map.of(
+                    "lookup",
+                            block -> index.transaction(
+                                    block.transactions().get(700).id()),
+                    "excerpt", block -> index.excerpt(block.height(), Set.of(rare)),
+                    "history",
+                            block -> index.history(rare, 1, new ChainPosition(block.height(), 701)).stream()
+                                    .findAny(),
+                    "proof", block -> index.inclusion(new ChainPosition(block.height(), 700), block.height()));
+
+            questions.forEach((name, question) -> {
+                assertThat(question.apply(large.get(0))).as(name).isPresent();
+                long before = allocatedBytes();
+                assertThat(question.apply(large.get(1))).as(name).isPresent();
+                assertThat(allocatedBytes() - before)
+                        .as("bytes allocated for a %s", name)
+                        .isLessThan(
+                                (name.equals("proof") ? 5L : 3L) * large.get(1).sizeBytes());
+            });
+        }
+    }
+
+    private static long allocatedBytes() {
+        return ManagementFactory.getPlatformMXBean(ThreadMXBean.class).getCurrentThreadAllocatedBytes();
+    }
+
+    @Test
     void aClockThatIsSetBackDoesNotProlongAPause() throws IOException {
         try (DiskIndex index = open()) {
             Path obstacle = failAtOnce();
@@ -670,7 +772,7 @@ final class DiskIndexTest {
     private static List<HistoryLine> linesByHand(List<Block> chain, Address address) {
         List<HistoryLine> newestFirst = new ArrayList<>();
         for (Block block : chain) {
-            HistoryLines.of(block, REWARD, Map.of()).stream()
+            HistoryLinesTest.all(block, REWARD, Map.of()).stream()
                     .filter(line -> line.address().equals(address))
                     .forEach(line -> newestFirst.add(0, line.entry()));
         }

@@ -14,11 +14,14 @@ import org.kindling.peer.shell.disk.ChainPosition;
 import org.kindling.peer.shell.disk.HistoryLine;
 import org.kindling.peer.shell.disk.TestBlocks;
 import org.kindling.protocol.Bytes;
+import org.kindling.protocol.MalformedException;
 import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Amount;
 import org.kindling.protocol.ledger.Block;
+import org.kindling.protocol.ledger.BlockBytes;
 import org.kindling.protocol.ledger.Height;
+import org.kindling.protocol.ledger.LedgerCodec;
 import org.kindling.protocol.ledger.Payload;
 import org.kindling.protocol.ledger.Payment;
 import org.kindling.protocol.ledger.Transaction;
@@ -93,7 +96,7 @@ final class HistoryLinesTest {
                 List<Tuple> visited = new ArrayList<>();
                 HistoryLines.forEachPosition(block, reward, votes, (address, at) -> visited.add(tuple(address, at)));
 
-                assertThat(HistoryLines.of(block, reward, votes))
+                assertThat(all(block, reward, votes))
                         .extracting(
                                 HistoryLines.Line::address, line -> line.entry().position())
                         .isEqualTo(visited);
@@ -110,7 +113,21 @@ final class HistoryLinesTest {
     }
 
     private static List<HistoryLines.Line> lines(Amount reward, Transaction... transactions) {
-        return HistoryLines.of(block(transactions), reward, Map.of());
+        return all(block(transactions), reward, Map.of());
+    }
+
+    /** The lines at all positions of a block, and at one more. */
+    static List<HistoryLines.Line> all(Block block, Amount reward, Map<Address, Amount> votes) {
+        try {
+            BlockBytes bytes = BlockBytes.of(LedgerCodec.encode(block));
+            List<HistoryLines.Line> lines = new ArrayList<>();
+            for (int index = 0; index <= block.transactions().size() + votes.size() + 1; index++) {
+                lines.addAll(HistoryLines.at(bytes, index, reward, any -> votes));
+            }
+            return lines;
+        } catch (MalformedException e) {
+            throw new AssertionError(e);
+        }
     }
 
     private static HistoryLines.Line line(Address who, int index, Transaction only, long sent, long received) {

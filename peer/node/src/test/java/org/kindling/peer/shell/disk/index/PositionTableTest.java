@@ -85,5 +85,14 @@ final class PositionTableTest {
         assertThat(table.find(key, before, max))
                 .as("key %s before %s", key, before)
                 .isEqualTo(newestFirst);
+        ChainPosition end = max % 2 == 0 ? ChainPosition.END : new ChainPosition(before.height(), max % 8);
+        assertThat(table.findFrom(key, before, end, max))
+                .as("key %s from %s to %s", key, before, end)
+                .isEqualTo(expected.stream()
+                        .filter(entry -> entry.key() == key)
+                        .map(Entry::position)
+                        .filter(position -> position.compareTo(before) >= 0 && position.compareTo(end) < 0)
+                        .limit(max)
+                        .toList());
     }
 }

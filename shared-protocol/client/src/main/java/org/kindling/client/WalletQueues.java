@@ -1,0 +1,608 @@
+package org.kindling.client;
+
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.net.HttpURLConnection;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.WeakHashMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executor;
+import java.util.concurrent.SynchronousQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import org.jspecify.annotations.Nullable;
+import org.kindling.api.chain.NetworkAnswer;
+import org.kindling.api.ledger.SubmitAnswer;
+import org.kindling.client.http.Backoff;
+import org.kindling.client.http.ProblemException;
+import org.kindling.client.http.UnreachableException;
+import org.kindling.client.wallet.Wallet;
+import org.kindling.protocol.Fault;
+import org.kindling.protocol.identity.NetworkId;
+import org.kindling.protocol.internal.Payloads;
+import org.kindling.protocol.ledger.Payload;
+import org.kindling.protocol.ledger.Transaction;
+
+/**
+ * The calls that wait to be signed and sent, in one queue for each wallet; see decision 42.
+ *
+ * <p>A call that finds its queue empty runs on its own thread. Others are sent by a thread of the queue, several
+ * payments at a time. A call is signed again only if the peer has certainly not accepted it. After a lost answer, its
+ * bytes are repeated and the wallet stays locked until there is a verdict.
+ */
+final class WalletQueues {
+    /** Beyond these bounds a further asynchronous call blocks. */
+    private static final int CALLS_MAX = 4_096;
+
+    private static final int QUEUES_MAX = 256;
+
+    /** Payments of one wallet in a request. Their number doubles while all are accepted. */
+    private static final int WINDOW_FIRST = 32;
+
+    private static final int WINDOW_MAX = 256;
+
+    /** How long nonce, fee, keys and expiry are remembered, and also that a peer is of an earlier release. */
+    private static final Duration MEMORY = Duration.ofSeconds(10);
+
+    /** A remembered expiry shortens a validity by at most this part. */
+    private static final int VALIDITY_SHARE = 100;
+
+    private static final Duration FIRST_PAUSE = Duration.ofMillis(25);
+    private static final Duration PAUSE_MAX = Duration.ofMillis(200);
+    private static final long TICK_NANOS = 100_000;
+
+    /** Daemons, so that a program ends although daemons of its own go on paying. */
+    private static final Executor SENDERS = threads(/* areDaemons= */ true);
+
+    /** No daemons, so that a program does not end before its asynchronous calls. */
+    private static final Executor KEEPERS = threads(/* areDaemons= */ false);
+
+    private final PeerClient peer;
+    private final NetworkId network;
+    private final SharedRequests requests;
+    /** Those with calls. Guarded by this, as are their calls. */
+    private final Map<Wallet, WalletQueue> queues = new HashMap<>();
+
+    /** Asynchronous calls without a result, and whether a thread waits for them. Guarded by this. */
+    private int asyncCalls;
+
+    private boolean isKept;
+
+    private final Map<Wallet, Remembered> remembered = Collections.synchronizedMap(new WeakHashMap<>());
+    private volatile long earlierPeerUntilNanos = System.nanoTime();
+
+    /** What a caller wants. */
+    record Order(Payload payload, Optional<String> reference, SigningTerms terms, Duration retryTimeout) {}
+
+    /** @param next signs the next transaction of a wallet */
+    private record Remembered(TransactionSigner next, Duration validFor, long sinceNanos) {
+        boolean serves(SigningTerms terms) {
+            long nanos = System.nanoTime() - sinceNanos;
+            return validFor.equals(terms.validFor())
+                    && nanos < MEMORY.toNanos()
+                    && Duration.ofNanos(nanos * VALIDITY_SHARE).compareTo(validFor) < 0;
+        }
+    }
+
+    /** An order and its result. */
+    private final class Call extends CompletableFuture<Receipt> {
+        final Wallet wallet;
+        final Order order;
+        final boolean isAsync;
+        final long startNanos = System.nanoTime();
+        /** Whether it is being signed or sent. */
+        boolean isTaken;
+
+        volatile boolean isAbandoned;
+
+        @Nullable
+        Receipt receipt;
+
+        @Nullable
+        Throwable failure;
+
+        Call(Wallet wallet, Order order, boolean isAsync) {
+            this.wallet = wallet;
+            this.order = order;
+            this.isAsync = isAsync;
+        }
+
+        boolean hasEnded() {
+            return receipt != null || failure != null;
+        }
+
+        void publish() {
+            if (failure != null) {
+                completeExceptionally(failure);
+            } else {
+                complete(receipt);
+            }
+        }
+
+        /** Succeeds only while nothing is sent. */
+        @Override
+        public boolean cancel(boolean mayInterruptIfRunning) {
+            return withdraw(this) ? super.cancel(mayInterruptIfRunning) : isCancelled();
+        }
+    }
+
+    /** @param isInDoubt whether the peer may have accepted it */
+    private record Signed(Call call, Transaction transaction, boolean isInDoubt) {}
+
+    WalletQueues(PeerClient peer, NetworkId network) {
+        this.peer = peer;
+        this.network = network;
+        this.requests = new SharedRequests(peer);
+    }
+
+    private static Executor threads(boolean areDaemons) {
+        return new ThreadPoolExecutor(
+                0, Integer.MAX_VALUE, 100, TimeUnit.MILLISECONDS, new SynchronousQueue<>(), work -> {
+                    Thread thread = new Thread(work, "kindling-client");
+                    thread.setDaemon(areDaemons);
+                    return thread;
+                });
+    }
+
+    Receipt send(Wallet wallet, Order order) throws IOException {
+        Call call = new Call(wallet, order, /* isAsync= */ false);
+        Optional<WalletQueue> own = add(call);
+        if (own.isPresent()) {
+            // Only its own call, so that an interruption of this thread ends no other.
+            while (!call.isDone()) {
+                own.get().turn(1);
+            }
+            if (own.get().continues()) {
+                SENDERS.execute(own.get()::work);
+            }
+        }
+        return await(call);
+    }
+
+    CompletableFuture<Receipt> sendAsync(Wallet wallet, Order order) {
+        try {
+            Call call;
+            Optional<WalletQueue> own;
+            synchronized (this) {
+                while (isFull(wallet)) {
+                    wait();
+                }
+                if (!isKept) {
+                    KEEPERS.execute(this::keepJvm);
+                    isKept = true;
+                }
+                asyncCalls++;
+                call = new Call(wallet, order, /* isAsync= */ true);
+                own = add(call);
+            }
+            own.ifPresent(queue -> SENDERS.execute(queue::work));
+            return call;
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return CompletableFuture.failedFuture(interrupted());
+        }
+    }
+
+    private synchronized void keepJvm() {
+        try {
+            while (asyncCalls > 0) {
+                wait();
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        } finally {
+            isKept = false;
+        }
+    }
+
+    private synchronized void asyncEnded(int count) {
+        asyncCalls -= count;
+        notifyAll();
+    }
+
+    private boolean isFull(Wallet wallet) {
+        WalletQueue queue = queues.get(wallet);
+        return queue == null ? queues.size() >= QUEUES_MAX : queue.calls.size() >= CALLS_MAX;
+    }
+
+    /** @return its queue, if that is new and needs a thread */
+    private synchronized Optional<WalletQueue> add(Call call) {
+        boolean isNew = !queues.containsKey(call.wallet);
+        WalletQueue queue = queues.computeIfAbsent(call.wallet, WalletQueue::new);
+        queue.calls.add(call);
+        return isNew ? Optional.of(queue) : Optional.empty();
+    }
+
+    private synchronized boolean withdraw(Call call) {
+        WalletQueue queue = queues.get(call.wallet);
+        boolean isWithdrawn = !call.isTaken && queue != null && queue.calls.remove(call);
+        asyncEnded(isWithdrawn && call.isAsync ? 1 : 0);
+        return isWithdrawn;
+    }
+
+    private Receipt await(Call call) throws IOException {
+        boolean isInterrupted = false;
+        try {
+            while (true) {
+                try {
+                    return call.get();
+                } catch (InterruptedException e) {
+                    isInterrupted = true;
+                    call.isAbandoned = true;
+                    if (withdraw(call)) {
+                        throw interrupted();
+                    }
+                }
+            }
+        } catch (ExecutionException e) {
+            Throwable cause = e.getCause();
+            if (cause instanceof IOException failure) {
+                throw failure;
+            }
+            if (cause instanceof Error error) {
+                throw error;
+            }
+            throw cause instanceof RuntimeException failure ? failure : new IllegalStateException(e);
+        } finally {
+            if (isInterrupted) {
+                Thread.currentThread().interrupt();
+            }
+        }
+    }
+
+    private static InterruptedIOException interrupted() {
+        return new InterruptedIOException("interrupted while waiting for the peer; nothing was sent");
+    }
+
+    /** Asks the peer how the next transaction of a wallet is signed. */
+    TransactionSigner ask(Wallet wallet, SigningTerms terms) throws IOException {
+        NetworkAnswer now = peer.network();
+        if (!now.id().equals(network)) {
+            throw new RefusedException(
+                    RefusedException.Reason.OTHER_NETWORK,
+                    "the peer at " + peer.url() + " now belongs to another network; nothing was sent; connect again");
+        }
+        return terms.next(peer, now, wallet);
+    }
+
+    /** Whether a peer has no room now, does not answer, or has got another transaction of the wallet first. */
+    private static boolean isPassing(IOException failure) {
+        return Retries.isTemporary(failure) || TransactionSender.lacksRoom(failure) || isOutOfTurn(failure);
+    }
+
+    private static boolean isOutOfTurn(IOException failure) {
+        return failure instanceof ProblemException problem
+                && (problem.code().equals("not-next")
+                        || problem.is(Fault.NONCE_USED)
+                        || problem.is(Fault.NONCE_GAP)
+                        || problem.is(Fault.CONFLICTING_TRANSACTION));
+    }
+
+    private static boolean lacksRoute(IOException failure) {
+        return failure instanceof ProblemException problem
+                && (problem.status() == HttpURLConnection.HTTP_NOT_FOUND
+                        || problem.status() == HttpURLConnection.HTTP_BAD_METHOD);
+    }
+
+    /** The calls of one wallet, in their order. One thread at a time sends them. */
+    private final class WalletQueue {
+        private final Wallet wallet;
+        private final Deque<Call> calls = new ArrayDeque<>();
+        private List<Call> taken = List.of();
+        private int window = WINDOW_FIRST;
+        /** When the peer last accepted one. */
+        private long progressNanos = System.nanoTime();
+
+        private Backoff backoff = new Backoff(FIRST_PAUSE, PAUSE_MAX);
+        /** Why the first call that has not ended must wait. */
+        private @Nullable IOException obstacle;
+
+        WalletQueue(Wallet wallet) {
+            this.wallet = wallet;
+        }
+
+        void work() {
+            while (continues()) {
+                turn(window);
+            }
+        }
+
+        /** If no call waits, the queue ends. */
+        boolean continues() {
+            synchronized (WalletQueues.this) {
+                if (calls.isEmpty()) {
+                    queues.remove(wallet);
+                    WalletQueues.this.notifyAll();
+                }
+                return !calls.isEmpty();
+            }
+        }
+
+        /** Makes an attempt for the first calls; after a pause, if the last one was in vain. */
+        void turn(int most) {
+            if (obstacle != null) {
+                pause();
+                if (Thread.currentThread().isInterrupted()) {
+                    // An interrupted thread cannot lock a wallet file, which would hide the reason.
+                    take(most);
+                    taken.forEach(call -> call.failure = obstacle);
+                    publish(release());
+                    return;
+                }
+            }
+            obstacle = null;
+            try {
+                wallet.exclusively(() -> {
+                    take(most);
+                    if (!taken.isEmpty()) {
+                        attempt(taken.get(0).order.terms());
+                    }
+                    return true;
+                });
+            } catch (IOException | RuntimeException | Error e) {
+                if (taken.isEmpty()) {
+                    take(most);
+                }
+                if (e instanceof IOException failure && Retries.isTemporary(failure)) {
+                    obstacle = failure;
+                } else {
+                    taken.stream().filter(call -> !call.hasEnded()).forEach(call -> call.failure = e);
+                }
+            }
+            publish(release());
+        }
+
+        private void pause() {
+            try {
+                backoff.pause();
+            } catch (InterruptedIOException stillInterrupted) {
+                // The caller notices it.
+            }
+        }
+
+        /** Takes payments with the same terms, or one call of another kind. */
+        private void take(int most) {
+            List<Call> first = new ArrayList<>();
+            synchronized (WalletQueues.this) {
+                for (Call call : calls) {
+                    if (!first.isEmpty() && (first.size() == most || !canFollow(call.order, first.get(0).order))) {
+                        break;
+                    }
+                    call.isTaken = true;
+                    first.add(call);
+                }
+            }
+            taken = first;
+        }
+
+        private static boolean canFollow(Order order, Order first) {
+            return order.terms().equals(first.terms())
+                    && Payloads.transfer(order.payload()).isPresent()
+                    && Payloads.transfer(first.payload()).isPresent();
+        }
+
+        /** Removes the calls that have ended, also those whose time is over. */
+        private List<Call> release() {
+            List<Call> ended = new ArrayList<>();
+            synchronized (WalletQueues.this) {
+                Iterator<Call> all = calls.iterator();
+                for (int i = 0; all.hasNext() && (i < taken.size() || obstacle != null); i++) {
+                    Call call = all.next();
+                    call.isTaken = false;
+                    if (!call.hasEnded() && call.isAbandoned) {
+                        call.failure = interrupted();
+                    } else if (!call.hasEnded() && obstacle != null && isLate(call)) {
+                        call.failure = obstacle;
+                    }
+                    if (call.hasEnded()) {
+                        all.remove();
+                        ended.add(call);
+                    }
+                }
+                WalletQueues.this.notifyAll();
+            }
+            taken = List.of();
+            return ended;
+        }
+
+        /** Time in a queue that moves does not count. */
+        private boolean isLate(Call call) {
+            long now = System.nanoTime();
+            Duration waited = Duration.ofNanos(Math.min(now - call.startNanos, now - progressNanos));
+            return waited.compareTo(call.order.retryTimeout()) >= 0;
+        }
+
+        /** Rationale for another thread: what depends on a future may pay with this wallet. */
+        private void publish(List<Call> ended) {
+            List<Call> later = new ArrayList<>();
+            for (Call call : ended) {
+                if (call.isAsync) {
+                    later.add(call);
+                } else {
+                    call.publish();
+                }
+            }
+            if (!later.isEmpty()) {
+                KEEPERS.execute(() -> later.forEach(Call::publish));
+                asyncEnded(later.size());
+            }
+        }
+
+        private void attempt(SigningTerms terms) throws IOException {
+            if (Thread.currentThread().isInterrupted()) {
+                throw interrupted();
+            }
+            Remembered known = remembered.remove(wallet);
+            if (known != null && known.serves(terms)) {
+                signAndSubmit(known, /* isFresh= */ false);
+                return;
+            }
+            TransactionSigner next = ask(wallet, terms);
+            long askedMillis = System.currentTimeMillis();
+            Call first = taken.get(0);
+            if (System.nanoTime() - earlierPeerUntilNanos < 0 || needsSecondTransaction(first, next)) {
+                sendAlone(first, next);
+                return;
+            }
+            signAndSubmit(new Remembered(next, terms.validFor(), System.nanoTime()), /* isFresh= */ true);
+            // Another program then signs with another expiry, so its equal payment is not taken for the next one here.
+            while (System.currentTimeMillis() == askedMillis) {
+                LockSupport.parkNanos(TICK_NANOS);
+            }
+        }
+
+        private static boolean needsSecondTransaction(Call call, TransactionSigner next) {
+            return call.order.reference().isPresent() && !next.containsReferences();
+        }
+
+        private void sendAlone(Call call, TransactionSigner next) {
+            Order order = call.order;
+            try {
+                SignedPayload signed = order.terms().sign(next, order.payload(), order.reference());
+                accepted(
+                        call,
+                        TransactionSender.waitingForRoom(peer, order.retryTimeout())
+                                .send(signed));
+            } catch (OutcomeUnknownException e) {
+                unknown(call, e);
+            } catch (IOException e) {
+                call.failure = e;
+                obstacle = isPassing(e) ? e : null;
+            } catch (RuntimeException e) {
+                call.failure = e;
+            }
+        }
+
+        private void accepted(Call call, Receipt receipt) {
+            call.receipt = receipt;
+            progressNanos = System.nanoTime();
+            backoff = new Backoff(FIRST_PAUSE, PAUSE_MAX);
+        }
+
+        private void unknown(Call call, OutcomeUnknownException unknown) {
+            call.failure = unknown;
+            obstacle = new UnreachableException(
+                    "the peer gives no verdict on an earlier transaction of this wallet; this one was not sent",
+                    /* isUnsent= */ true,
+                    unknown.getCause());
+        }
+
+        /** @param isFresh whether the peer was asked just now; otherwise a refusal only makes it be asked */
+        private void signAndSubmit(Remembered known, boolean isFresh) {
+            TransactionSigner next = known.next();
+            List<Signed> signed = new ArrayList<>();
+            int bytes = Transaction.BYTES_MAX;
+            for (Call call : taken) {
+                if (bytes > SharedRequests.PART_BYTES_MAX || needsSecondTransaction(call, next)) {
+                    break;
+                }
+                try {
+                    Transaction transaction = call.order
+                            .terms()
+                            .sign(next, call.order.payload(), call.order.reference())
+                            .transaction();
+                    signed.add(new Signed(call, transaction, /* isInDoubt= */ false));
+                    bytes += transaction.sizeBytes();
+                    next = next.follower(next);
+                } catch (RefusedException | RuntimeException e) {
+                    if (!isFresh) {
+                        return;
+                    }
+                    call.failure = e;
+                }
+            }
+            if (signed.isEmpty()) {
+                return;
+            }
+            resolve(submit(signed, isFresh));
+            int count = (int)
+                    signed.stream().filter(each -> each.call().receipt != null).count();
+            window = count < signed.size() ? Math.max(1, count) : Math.min(WINDOW_MAX, Math.max(window, 2 * count));
+            // With an expiry by height, an equal payment of another program can have the same bytes.
+            if (count == signed.size() && signed.get(0).transaction().body().expiresByTime()) {
+                remembered.put(wallet, new Remembered(next, known.validFor(), known.sinceNanos()));
+            }
+        }
+
+        /** Repeats transactions that the peer may have accepted, until each has a verdict or its time is over. */
+        private void resolve(List<Signed> inDoubt) {
+            List<Signed> open = inDoubt;
+            for (int attempts = 1; !open.isEmpty(); attempts++) {
+                IOException cause = Objects.requireNonNull(obstacle);
+                boolean isHopeless = !isPassing(cause) || Thread.currentThread().isInterrupted();
+                List<Signed> repeated = new ArrayList<>();
+                for (Signed each : open) {
+                    boolean isOver = isHopeless || each.call().isAbandoned || isLate(each.call());
+                    if (isOver && attempts >= TransactionSender.ATTEMPTS_MIN) {
+                        unknown(each.call(), new OutcomeUnknownException(each.transaction(), cause));
+                    } else {
+                        repeated.add(each);
+                    }
+                }
+                if (repeated.isEmpty()) {
+                    return;
+                }
+                if (!isHopeless && !isLate(repeated.get(0).call())) {
+                    pause();
+                }
+                open = submit(repeated, /* isFresh= */ true);
+            }
+        }
+
+        /** @return those that are in doubt */
+        private List<Signed> submit(List<Signed> signed, boolean isFresh) {
+            List<SharedRequests.Outcome> outcomes =
+                    requests.submit(signed.stream().map(Signed::transaction).toList());
+            List<Signed> inDoubt = new ArrayList<>();
+            obstacle = null;
+            boolean isFirst = true;
+            for (int i = 0; i < signed.size(); i++) {
+                Signed each = signed.get(i);
+                try {
+                    SubmitAnswer answer = answer(each, outcomes.get(i));
+                    accepted(each.call(), TransactionSender.receipt(answer, each.transaction()));
+                } catch (IOException e) {
+                    boolean isVerdict = TransactionSender.isVerdict(e) && !TransactionSender.lacksRoom(e);
+                    if (TransactionSender.mayHaveTakenEffect(e) || (each.isInDoubt() && !isVerdict)) {
+                        obstacle = inDoubt.isEmpty() ? e : obstacle;
+                        inDoubt.add(new Signed(each.call(), each.transaction(), /* isInDoubt= */ true));
+                    } else if (each.isInDoubt() || (isFresh && !isPassing(e) && !lacksRoute(e))) {
+                        each.call().failure = e;
+                    } else if (isFirst && isPassing(e) && (!isOutOfTurn(e) || (isFresh && i == 0))) {
+                        obstacle = e;
+                    }
+                    isFirst = false;
+                }
+            }
+            return inDoubt;
+        }
+
+        /** A peer of an earlier release gets one transaction in a request, and is asked for each nonce. */
+        private SubmitAnswer answer(Signed signed, SharedRequests.Outcome outcome) throws IOException {
+            try {
+                return outcome.answer();
+            } catch (IOException e) {
+                if (!lacksRoute(e)) {
+                    throw e;
+                }
+                earlierPeerUntilNanos = System.nanoTime() + MEMORY.toNanos();
+                if (!signed.isInDoubt()) {
+                    throw e;
+                }
+                return TransactionSender.submit(peer, signed.transaction());
+            }
+        }
+    }
+}

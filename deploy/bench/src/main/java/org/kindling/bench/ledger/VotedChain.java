@@ -7,6 +7,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.kindling.peer.boundary.LastSigned;
 import org.kindling.peer.boundary.Limits;
 import org.kindling.peer.boundary.step.Action;
 import org.kindling.peer.boundary.step.Outbox;
@@ -16,6 +17,8 @@ import org.kindling.peer.boundary.storage.StoredEntry;
 import org.kindling.peer.core.chain.Chain;
 import org.kindling.peer.core.chain.body.BlockOutcome;
 import org.kindling.peer.core.chain.body.Unverified;
+import org.kindling.peer.core.chain.state.LedgerState;
+import org.kindling.peer.core.chain.state.LedgerTransition;
 import org.kindling.peer.core.consensus.Templates.Template;
 import org.kindling.peer.core.consensus.finality.BranchFinality;
 import org.kindling.peer.core.consensus.stake.ProposerOrder;
@@ -26,6 +29,7 @@ import org.kindling.peer.core.validation.CheckTransactions;
 import org.kindling.peer.core.validation.CheckTransactions.TransactionsChecked;
 import org.kindling.peer.shell.disk.store.Store;
 import org.kindling.protocol.Check;
+import org.kindling.protocol.InvariantBroken;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.KeyPair;
 import org.kindling.protocol.crypto.PublicKey;
@@ -41,18 +45,22 @@ import org.kindling.protocol.ledger.NetworkSpec;
 import org.kindling.protocol.ledger.Seal;
 import org.kindling.protocol.ledger.Slot;
 import org.kindling.protocol.ledger.Transaction;
+import org.kindling.protocol.ledger.TransactionList;
 import org.kindling.protocol.ledger.Vote;
 import org.kindling.protocol.ledger.Voting;
 
 /**
- * Builds a valid chain by two validators, one block a slot, with the ledger and the files of a running peer but
- * without waiting for the slots.
+ * Builds a valid chain of validators with the ledger and the files of a running peer, but without waiting for the
+ * slots.
  */
 final class VotedChain {
     private static final long SLOT_MILLIS = 1_000;
 
     /** Blocks that are written with one sync. */
     private static final int BATCH = 128;
+
+    /** The block that ends a rest, and two with the votes for it. */
+    static final int BLOCKS_A_REST = 3;
 
     private static final List<KeyPair> VALIDATORS = Stream.of("one", "other")
             .map(name -> KeyPair.fromSeed(
@@ -61,6 +69,7 @@ final class VotedChain {
             .toList();
 
     private final NetworkSpec spec;
+    private final List<KeyPair> validators;
     private final Store store;
     private final Chain chain;
     private final Mempool mempool;
@@ -71,7 +80,13 @@ final class VotedChain {
 
     /** @param store empty */
     VotedChain(NetworkSpec spec, Store store) throws IOException {
+        this(spec, VALIDATORS, store);
+    }
+
+    /** @param validators the founders of the network */
+    VotedChain(NetworkSpec spec, List<KeyPair> validators, Store store) throws IOException {
         this.spec = spec;
+        this.validators = validators;
         this.store = store;
         this.chain = new Chain(spec, Limits.standard(), store.archive(), store.storedState());
         this.mempool = new Mempool(spec, Limits.standard().mempool());
@@ -106,21 +121,42 @@ final class VotedChain {
      */
     void grow(int blocks, boolean isStalled) throws IOException {
         for (int made = 1; made <= blocks; made++) {
-            Slot slot = Slot.of(chain.height().value() + 1);
-            add(next(slot));
-            Vote.Content content = new Vote.Content(
-                    spec.id(),
-                    spec.rulesId(),
-                    chain.votesInBlocks().justified(),
-                    chain.checkpoints().at(slot));
-            votes = VALIDATORS.stream()
-                    .limit(isStalled ? 1 : VALIDATORS.size())
-                    .map(content::sign)
-                    .toList();
+            addAndVote(Slot.of(chain.height().value() + 1), List.of(), isStalled ? 1 : validators.size());
             if (unwritten.size() == BATCH || made == blocks) {
                 write();
             }
         }
+    }
+
+    /**
+     * Ends a rest: adds a block with these transactions, whose signatures are not checked, and those that make it final.
+     */
+    void wake(Slot slot, List<Transaction> transactions) throws IOException {
+        for (int i = 0; i < BLOCKS_A_REST; i++) {
+            addAndVote(slot.plus(i), i == 0 ? transactions : List.of(), validators.size());
+        }
+        if (unwritten.size() >= BATCH) {
+            write();
+        }
+    }
+
+    private void addAndVote(Slot slot, List<Transaction> transactions, int voters) {
+        add(next(slot, transactions));
+        Vote.Content content = new Vote.Content(
+                spec.id(),
+                spec.rulesId(),
+                chain.votesInBlocks().justified(),
+                chain.checkpoints().at(slot));
+        votes = validators.stream().limit(voters).map(content::sign).toList();
+    }
+
+    /** Writes all blocks, and what lets a peer with this directory go on as one of the validators. */
+    void handOver() throws IOException {
+        write();
+        certify();
+        Vote.Content last = votes.get(0).content();
+        store.persist(List.of(new StoredEntry.ValidatorSigned(
+                new LastSigned(last.source().slot(), last.target().slot(), /* hasTwin= */ false))));
     }
 
     /** Puts a transaction into the next block. */
@@ -149,15 +185,54 @@ final class VotedChain {
         return chain.height().value() - chain.votesInBlocks().finalised().slot().value();
     }
 
-    private Block next(Slot slot) {
+    private Block next(Slot slot, List<Transaction> given) {
         BranchFinality before = chain.votesInBlocks();
         PublicKey proposer = ProposerOrder.draw(
                         before.proposers(), before.finalised().block(), slot, 1)
                 .get(0);
-        KeyPair key = VALIDATORS.get(VALIDATORS.get(0).publicKey().equals(proposer) ? 0 : 1);
+        KeyPair key = validators.stream()
+                .filter(validator -> validator.publicKey().equals(proposer))
+                .findFirst()
+                .orElseThrow();
         Template template = templates.next(Address.of(proposer), spec.beginOf(slot));
-        Seal seal = new Seal.Signed(proposer, key.sign(BlockHeader.proposal(template.fields())));
-        return new Block(new BlockHeader(template.fields().with(seal)), template.transactions(), template.votes());
+        List<Transaction> transactions = given.isEmpty() ? template.transactions() : TransactionList.of(given);
+        BlockHeader.Fields fields = given.isEmpty() ? template.fields() : filled(template, transactions);
+        Seal seal = new Seal.Signed(proposer, key.sign(BlockHeader.proposal(fields)));
+        return new Block(new BlockHeader(fields.with(seal)), transactions, template.votes());
+    }
+
+    /** The header of the template with these transactions. Rationale: a mempool would verify each signature. */
+    private BlockHeader.Fields filled(Template template, List<Transaction> transactions) {
+        BlockHeader.Fields empty = template.fields();
+        LedgerTransition transition = new LedgerTransition(spec);
+        LedgerState after = transition
+                .apply(
+                        chain.ledgerState(),
+                        new LedgerTransition.Content(
+                                empty.height(),
+                                empty.parent(),
+                                empty.timeMillis(),
+                                empty.producer(),
+                                transactions,
+                                template.votes(),
+                                empty.version()))
+                .fold(state -> state, fault -> {
+                    throw new InvariantBroken("a generated block is invalid: " + fault);
+                });
+        BlockHeader.Fields fields = new BlockHeader.Fields(
+                empty.version(),
+                empty.height(),
+                empty.parent(),
+                empty.timeMillis(),
+                Block.transactionRoot(transactions),
+                transactions.size(),
+                after.accounts().root(),
+                empty.historyRoot(),
+                empty.producer(),
+                empty.seal(),
+                transition.ballot(template.votes(), after));
+        chain.making(fields, after);
+        return fields;
     }
 
     private void add(Block block) {

@@ -33,6 +33,7 @@ import picocli.CommandLine.Option;
             BenchPledgeCommands.Partnered.class,
             BenchTrafficCommand.class,
             BenchFilesCommand.class,
+            BenchClubCommand.class,
             BenchPeerCommands.Propagation.class,
             BenchPeerCommands.Storage.class,
             BenchPeerCommands.Startup.class,

@@ -54,3 +54,33 @@ test('after a handover, only the successor and the keys that she promotes can ex
   assert.ok(await excludes(EVE, promotion(EVE, 0, FOUNDER)));
   assert.ok(await excludes(FOUNDER, promotion(FOUNDER, 1, EVE)));
 });
+
+test('a list that reuses members proves only administrators and what is reported as changed', async context => {
+  const network = new Network(context);
+  const {ledger} = network;
+  ledger.charter.rules.membership = {admins: [FOUNDER.publicKey], needed: 1};
+  ledger.version = 3;
+  const keys = [FOUNDER, ...Array.from({length: 30}, (_, i) => key(10 + i))].map(each => each.publicKey);
+  keys.forEach((each, i) => ledger.entries.set(hex(entries.role(each)), i ? 1 : ADMIN));
+  network.produce();
+  network.members = keys.map((each, i) => {
+    const named = {name: `Member ${i}`, namedIn: hex(each)};
+    return {key: hex(each), role: i ? 'member' : 'admin', changes: 0, balance: 0, ...named};
+  });
+  const client = network.client();
+  const known = (await listMembers(client)).map(member => ({...member, name: 'Known', namedIn: member.key}));
+  const provenWith = async reuse => {
+    const asked = [];
+    network.faultOf = url => void asked.push(url.searchParams.get('accounts'));
+    assert.equal((await listMembers(client, known, {reuse})).length, keys.length);
+    return keys.flatMap((each, i) => (asked.join().includes(client.addressText(entries.role(each))) ? [i] : []));
+  };
+  network.members[1].balance = 5;
+  network.members[2].debt = 5;
+  network.members[3].namedIn = hex(EVE.publicKey);
+  network.members[4].changes = 1;
+
+  assert.deepEqual(await provenWith('names'), [0, 3, 4]);
+  assert.deepEqual(await provenWith('unchanged'), [0, 1, 2, 3, 4]);
+  assert.equal((await provenWith(undefined)).length, keys.length);
+});

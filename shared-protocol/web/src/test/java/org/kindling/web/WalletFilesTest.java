@@ -70,7 +70,7 @@ class WalletFilesTest {
 
         assertThat(first).contains("wallet/home.js").doesNotContain("wallet/till.js", "kindling/partners.js");
         assertThat(bytesSent(first.stream().map(all::get).toList())).isLessThan(240_000);
-        assertThat(bytesSent(WalletFiles.all())).isLessThan(280_000);
+        assertThat(bytesSent(WalletFiles.all())).isLessThan(282_000);
     }
 
     private static Stream<String> named(WalletFiles.Entry file, Pattern pattern) {

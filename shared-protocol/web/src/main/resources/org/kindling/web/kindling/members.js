@@ -114,15 +114,17 @@ export function nameIn(body, key) {
  * The final members, by name. A peer can leave one out, but cannot give one a false or a former name.
  * @param {Client} client
  * @param {Member[]} [known] an earlier result, whose names need no second proof
- * @param {{former?: boolean}} [options] `former` adds the removed members with a name or money, with the role `none`
+ * @param {{former?: boolean, reuse?: 'names' | 'unchanged'}} [options] `former` adds the removed members with a name
+ *     or money, with the role `none`. `reuse` keeps a known plain member without a new proof while the peer reports
+ *     the same name, and with `unchanged` the same money; a peer can then hide a change
  * @returns {Promise<Member[]>}
  */
-export async function listMembers(client, known = [], {former = false} = {}) {
+export async function listMembers(client, known = [], {former = false, reuse} = {}) {
   if (!client.charter.rules.membership) return [];
   const hasBooks = hasFeature(await client.version(), 'books');
   /**
    * @type {{key: string, role: string, changes: number, name?: string, namedIn?: string, balance?: number,
-   *     machine?: true}[]}
+   *     debt?: number, machine?: true}[]}
    */
   const answer = (await client.ask(peer => peer.json(`/v1/members${hasBooks ? '?with=books' : ''}`))).members;
   const treasury = hex((await treasuryOf(client)) ?? []);
@@ -132,9 +134,20 @@ export async function listMembers(client, known = [], {former = false} = {}) {
   /** @param {Uint8Array} key */
   const money = key => [addressOf(key), ...(hasBooks ? [entries.debt(addressOf(key)), entries.limit(key)] : [])];
   const entriesPerMember = hasBooks ? 5 : 3;
-  const listed = [...new Map(wanted.map(each => [each.key, each])).values()];
+  const earlier = new Map(known.map(member => [member.key, member]));
   /** @type {Member[]} */
   const members = [];
+  const listed = [...new Map(wanted.map(each => [each.key, each])).values()].filter(each => {
+    const old = earlier.get(each.key);
+    const isPlain = each.role === 'member' && !each.changes && each.key !== treasury;
+    if (!reuse || !isPlain || !old?.name || old.role !== ROLES.member || old.isTreasury) return true;
+    const isSame =
+      old.namedIn === each.namedIn &&
+      Boolean(old.isPrivate) === (hasBooks && each.balance === undefined) &&
+      (reuse === 'names' || (old.balance === (each.balance ?? 0) && (old.debt ?? 0) === (each.debt ?? 0)));
+    if (isSame) members.push(old);
+    return !isSame;
+  });
   const roles = new Map(answer.map(each => [each.key, {role: ROLES.none, sequence: each.changes}]));
   while (listed.length) {
     const part = listed.splice(0, Math.floor(ACCOUNTS_MAX / entriesPerMember)).map(each => ({

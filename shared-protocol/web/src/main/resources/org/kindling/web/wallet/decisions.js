@@ -18,11 +18,11 @@ import {ROLE_WORDS} from './deeds.js';
 import {button, confirmation, facts, open, p} from './dom.js';
 import {checkbox} from './fields.js';
 import {t} from './language.js';
+import {successionModule} from './modules.js';
 import {goHome} from './navigation.js';
 import {sendOrPassOn} from './pay.js';
 import {demand, sentenceOf} from './refusals.js';
 import {shared} from './sharing.js';
-import {signersScreen} from './succession.js';
 
 /** @import {Fields} from '../kindling/schema.js' */
 /** @typedef {import('./wallet.js').Wallet} Wallet */
@@ -155,7 +155,9 @@ export async function decisionScreen(wallet, wanted, earlier = []) {
         [t('theirBalance'), isRemoval && units >= 0 && t('balanceStays')]
       ]),
       warning && p(warning, 'bad'),
-      warning && wallet.signsForTreasury && button(t('signatures'), async () => open(await signersScreen(wallet))),
+      warning &&
+        wallet.signsForTreasury &&
+        button(t('signatures'), async () => open(await (await successionModule()).signersScreen(wallet))),
       units > 0 && wallet.treasury && p(t('payOutFirst')),
       hasOrders && p(t('ordersStop')),
       units < 0 && p(t('debtStays'), 'quiet'),

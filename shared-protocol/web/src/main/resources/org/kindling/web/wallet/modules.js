@@ -11,5 +11,6 @@ export const chequesModule = () => import('./cheques.js').catch(notLoaded);
 export const cosignModule = () => import('./cosign.js').catch(notLoaded);
 export const partnersModule = () => import('./partners.js').catch(notLoaded);
 export const statementModule = () => import('./statement.js').catch(notLoaded);
+export const successionModule = () => import('./succession.js').catch(notLoaded);
 export const tillModule = () => import('./till.js').catch(notLoaded);
 export const treasurerModule = () => import('./treasurer.js').catch(notLoaded);

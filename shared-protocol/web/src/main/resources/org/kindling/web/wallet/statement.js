@@ -1,5 +1,5 @@
 // The statement of a year, drawn from the figures of a peer. Its files are saved, and never opened in this origin.
-import {payloads} from '../kindling/index.js';
+import {KindlingError, payloads} from '../kindling/index.js';
 import {pause} from '../kindling/waiting.js';
 import {chart} from './chart.js';
 import {KIND_WORDS} from './deeds.js';
@@ -26,7 +26,7 @@ import {download} from './sharing.js';
  * @property {number} opening
  * @property {number} closing
  * @property {Row[]} rows
- * @property {Sum[]} sums
+ * @property {(Sum & {rows: number})[]} sums
  * @property {import('./chart.js').Month[]} months
  * @property {{account: Party, opening: number, closing: number}[]} [members]
  */
@@ -34,6 +34,11 @@ import {download} from './sharing.js';
 const READING_ATTEMPTS = 30;
 const READING_PAUSE_MILLIS = 1_000;
 const FILE_MILLIS = 120_000;
+const PAGE_ROWS = 1_000;
+/** A longer statement is printed without its rows. */
+const PRINTED_ROWS_MAX = 20_000;
+/** For more, `files.list` would read the list of all files. */
+const SUBJECTS_AT_ONCE = 256;
 
 /** @param {Sum} sum */
 function kindText({kind, category}) {
@@ -57,18 +62,32 @@ async function patiently(wallet, call) {
   }
 }
 
+/** @type {(wallet: Wallet, path: string, skip: number) => Promise<Statement>} */
+const page = (wallet, path, skip) =>
+  patiently(wallet, peer =>
+    peer.json(`${path}&skip=${skip}&count=${PAGE_ROWS}`).catch(async error => {
+      if (!(error instanceof KindlingError) || error.status !== 400) throw error;
+      // An earlier release has no pages.
+      const whole = await peer.json(path);
+      return {...whole, rows: whole.rows.slice(skip)};
+    })
+  );
+
+/** @param {(Node | string)[]} cells */
+const tableRow = cells => h('tr', {}, ...cells.map(cell => h('td', {}, cell)));
+
 /** @type {(head: string[], rows: (Node | string)[][]) => HTMLElement} */
 const table = (head, rows) =>
   h(
     'table',
     {},
     h('thead', {}, h('tr', {}, ...head.map(cell => h('th', {}, cell)))),
-    h('tbody', {}, ...rows.map(row => h('tr', {}, ...row.map(cell => h('td', {}, cell)))))
+    h('tbody', {}, ...rows.map(tableRow))
   );
 
 /** @type {(wallet: Wallet, isClub: boolean) => Promise<Screen>} */
 export async function statementScreen(wallet, isClub) {
-  await wallet.loadMembers();
+  await wallet.loadMembers(true);
   const [first, last] = [wallet.client.charter.rules.genesisTimeMillis, Date.now()].map(millis =>
     new Date(millis).getFullYear()
   );
@@ -82,9 +101,9 @@ export async function statementScreen(wallet, isClub) {
 async function yearScreen(wallet, isClub, year) {
   const period = {since: `${year}-01-01`, zone: Intl.DateTimeFormat().resolvedOptions().timeZone};
   const query = new URLSearchParams({...period, until: `${year}-12-31`, ...(!isClub && {account: wallet.address})});
-  /** @type {Statement} */
-  const statement = await patiently(wallet, peer => peer.json(`/v1/statement?${query}`));
-  const {scope, since, until, asOf, opening, closing, rows, sums, months, members = []} = statement;
+  const path = `/v1/statement?${query}`;
+  const {scope, since, until, asOf, opening, closing, rows, sums, months, members = []} = await page(wallet, path, 0);
+  const count = sums.reduce((all, sum) => all + sum.rows, 0);
   const club = wallet.client.charter.rules.name;
   /** A member by the proven name; only the peer names a tab or another ledger. @param {Party | undefined} party */
   const who = party => {
@@ -108,25 +127,47 @@ async function yearScreen(wallet, isClub, year) {
     });
   /** @param {Row} row */
   const subjectsOf = ({id, request, receipts}) => (receipts?.length ? [id, ...(request ? [request] : [])] : []);
-  const withoutFiles = await wallet.attachments.load(rows.flatMap(subjectsOf)).then(
-    () => '',
-    error => `${t('filesMissing')} ${sentence(error)}`
-  );
-  const lines = rows.map(row => {
+  /** @param {Row} row */
+  const line = row => {
     const other = row.from?.address === wallet.address ? row.to : row.from;
     const parties = isClub ? t('fromTo', {from: who(row.from), to: who(row.to)}) : who(other);
     const note = [day(row.date), kindText(row), row.reference].filter(Boolean).join(' · ');
     const links = fileLinks(wallet, subjectsOf(row));
-    return [h('div', {}, parties, p(note, 'quiet'), ...links), change(row), number(row.balance)];
-  });
+    return tableRow([h('div', {}, parties, p(note, 'quiet'), ...links), change(row), number(row.balance)]);
+  };
+  const lines = table([t('details'), t('amount'), t('balance')], []);
+  const withoutFiles = h('div', {});
+  let shown = 0;
+  /** @param {Row[]} next */
+  const show = async next => {
+    const added = next.slice(0, count - shown);
+    try {
+      for (const rest = added.flatMap(subjectsOf); rest.length; ) {
+        await wallet.attachments.load(rest.splice(0, SUBJECTS_AT_ONCE));
+      }
+    } catch (error) {
+      fill(withoutFiles, p(`${t('filesMissing')} ${sentence(error)}`, 'bad'));
+    }
+    lines.lastElementChild?.append(...added.map(line));
+    shown += added.length;
+    more.hidden = shown === count || !added.length;
+  };
+  /** One page after the other, also if two buttons ask at once. */
+  let loading = Promise.resolve();
+  const showMore = () =>
+    (loading = loading.catch(() => undefined).then(async () => show((await page(wallet, path, shown)).rows)));
+  const more = button(t('more'), showMore);
+  await show(rows);
   const balances = members.map(each => [who(each.account), number(each.opening), number(each.closing)]);
   const parts = [
-    folded(t('bookings', {count: rows.length}), table([t('details'), t('amount'), t('balance')], lines)),
+    folded(t('bookings', {count}), lines, more),
     ...(members.length ? [folded(t('members'), table([t('name'), t('opening'), t('closing')], balances))] : [])
   ];
   parts[0].open = !isClub;
-  const printAll = () => {
+  const printAll = async () => {
+    while (!more.hidden && count <= PRINTED_ROWS_MAX) await showMore();
     parts.forEach(part => (part.open = true));
+    parts[0].open = more.hidden;
     print();
   };
   return {
@@ -156,7 +197,7 @@ async function yearScreen(wallet, isClub, year) {
         sums.map(sum => [kindText(sum), change(sum)])
       ),
       ...parts,
-      withoutFiles && p(withoutFiles, 'bad'),
+      withoutFiles,
       p(t(isClub ? 'clubStatementHow' : 'reported'), 'quiet'),
       isClub && folded(t('fingerprint'), p(wallet.fingerprint, 'code'))
     ]

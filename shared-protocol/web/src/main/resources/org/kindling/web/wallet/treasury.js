@@ -7,7 +7,7 @@ import {KIND_WORDS, purposeRows} from './deeds.js';
 import {button, fill, folded, form, h, open, p} from './dom.js';
 import {actingFor, amountPart, memberPart, nameOf, purposePart, reviewScreen} from './fields.js';
 import {t, typedAmount} from './language.js';
-import {partnersModule, statementModule, treasurerModule} from './modules.js';
+import {partnersModule, statementModule, successionModule, treasurerModule} from './modules.js';
 import {sendOrPassOn} from './pay.js';
 import {filePart, fileRow} from './picker.js';
 import {demand} from './refusals.js';
@@ -15,7 +15,6 @@ import {repetition, requestsOf} from './repeats.js';
 import {isAlive, requestLine, requestsScreen, waitingButton} from './requests.js';
 import {limitScreen, privacyScreen} from './settings.js';
 import {message, page} from './sharing.js';
-import {handOverScreen, signersScreen} from './succession.js';
 
 /** @typedef {import('./wallet.js').Wallet} Wallet */
 /** @typedef {import('./dom.js').Screen} Screen */
@@ -81,8 +80,8 @@ export function treasuryScreen(wallet) {
       h('h2', {}, t('settings')),
       isAdmin && to(t('creditLimit'), () => limitScreen(wallet)),
       isAdmin && isPrivate && to(t('privateDebts'), () => privacyScreen(wallet)),
-      signs && to(t('signatures'), () => signersScreen(wallet)),
-      signs && to(t('handOver'), () => handOverScreen(wallet))
+      signs && to(t('signatures'), async () => (await successionModule()).signersScreen(wallet)),
+      signs && to(t('handOver'), async () => (await successionModule()).handOverScreen(wallet))
     );
   };
   return {title: t('treasury'), onChange, content: [card, choices]};

@@ -52,6 +52,7 @@ const BUSY_MILLIS = 1_500;
 const RETRY_MILLIS = 3_000;
 const QUIET_MILLIS = 30_000;
 const MEMBERS_MILLIS = 600_000;
+const RECENT_MILLIS = 60_000;
 const NEEDS_LINK = ['expired', 'untrusted', 'unproven-administrator'];
 /** With one ticket, several tabs add one join. */
 const JOIN_TICKET = 'join';
@@ -67,7 +68,9 @@ export class Wallet {
   reported = [];
   /** Proven history that is not stored. @type {storage.Stored['history']} */
   #earlier = [];
+  /** When all members were last proven since the page opened. */
   #membersMillis = 0;
+  #membersDueMillis = Date.now() + MEMBERS_MILLIS;
   /** The newest line of the history when the names were loaded. @type {string | undefined} */
   #namedUpTo;
   #stop = new AbortController();
@@ -295,12 +298,17 @@ export class Wallet {
     this.#wake();
   }
 
-  async loadMembers() {
-    const members = await listMembers(this.client, this.stored.members, {former: true});
+  /** @param {boolean} [isForLabels] whether earlier proofs may serve, because nothing is decided by them */
+  async loadMembers(isForLabels) {
+    const known = this.stored.members;
+    const now = Date.now();
+    const isReused = known.length && now < (isForLabels ? this.#membersDueMillis : this.#membersMillis + RECENT_MILLIS);
+    const reuse = !isReused ? undefined : this.#membersMillis ? 'unchanged' : 'names';
+    const members = await listMembers(this.client, known, {former: true, reuse});
     // The client has learnt roles, which a closed tab must not forget.
     const client = this.client.save();
     await this.store(stored => ({members, ...(client.trust.slot >= stored.client.trust.slot && {client})}));
-    this.#membersMillis = Date.now();
+    if (!reuse) [this.#membersMillis, this.#membersDueMillis] = [now, now + MEMBERS_MILLIS];
   }
 
   async loadOlder() {
@@ -386,6 +394,7 @@ export class Wallet {
       await this.outbox.flush(async transaction => {
         // Otherwise the request would wait again for a moment.
         if (transaction.body.answer ?? transaction.body.cosign) await this.#loadBooks();
+        if (transaction.body.configure) this.#membersMillis = this.#membersDueMillis = 0;
         if (transaction.body.inscription) this.attachments.expire();
         await this.uploads.onFinal(transaction);
         await this.#keep([transaction]);
@@ -398,8 +407,8 @@ export class Wallet {
     if (this.has('books')) await this.#loadBooks();
     await this.#keep(await this.#page(undefined));
     const newest = this.history[0]?.id;
-    if (newest !== this.#namedUpTo || Date.now() > this.#membersMillis + MEMBERS_MILLIS) {
-      await this.loadMembers();
+    if (newest !== this.#namedUpTo || Date.now() > this.#membersDueMillis) {
+      await this.loadMembers(true);
       this.#namedUpTo = newest;
     }
     if (this.client.charter.rules.voting === undefined) await this.#dropReverted();

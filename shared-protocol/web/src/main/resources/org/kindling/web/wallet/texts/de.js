@@ -630,7 +630,7 @@ export default {
     'Beträge in Klammern flossen zwischen Mitgliedern. Die Zahlen kommen vom Computer des Vereins; die ' +
     'Kassenprüfung vergleicht CSV und Nachweis mit „kindling verify“.',
   statementTooLarge:
-    'Dieses Jahr hat zu viele Buchungen für ein Handy. Nimm „kindling statement“ für einen Teil davon.',
+    'Dieses Jahr hat zu viele Buchungen für ein Handy. Nimm „kindling statement“ am Computer.',
 
   // Failures of the books
   badDate: 'Diese Daten sind nicht möglich. Das Ende darf nicht vor der ersten Zahlung liegen.',

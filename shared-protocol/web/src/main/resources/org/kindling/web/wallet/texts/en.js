@@ -608,7 +608,7 @@ export default {
   clubStatementHow:
     'Amounts in brackets went between members. These figures come from the club’s computer; an auditor checks the ' +
     'CSV against the proof with “kindling verify”.',
-  statementTooLarge: 'This year has too many bookings for a phone. Use “kindling statement” for a part of it.',
+  statementTooLarge: 'This year has too many bookings for a phone. Use “kindling statement” on a computer.',
 
   // Failures of the books
   badDate: 'These dates are not possible. The end must not be before the first payment.',

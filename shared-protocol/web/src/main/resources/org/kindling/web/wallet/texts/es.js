@@ -616,7 +616,7 @@ export default {
   clubStatementHow:
     'Los importes entre paréntesis se movieron entre miembros. Las cifras vienen del ordenador del club; un auditor ' +
     'coteja el CSV con la prueba mediante «kindling verify».',
-  statementTooLarge: 'Este año tiene demasiados apuntes para un teléfono. Usa «kindling statement» para una parte.',
+  statementTooLarge: 'Este año tiene demasiados apuntes para un teléfono. Usa «kindling statement» en un ordenador.',
 
   // Failures of the books
   badDate: 'Estas fechas no son posibles. El final no puede ser anterior al primer pago.',

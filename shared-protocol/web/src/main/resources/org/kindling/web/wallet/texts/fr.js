@@ -628,7 +628,7 @@ export default {
     'Les montants entre parenthèses ont circulé entre membres. Ces chiffres viennent de l’ordinateur du club ; un ' +
     'vérificateur compare le CSV à la preuve avec « kindling verify ».',
   statementTooLarge:
-    'Cette année a trop d’écritures pour un téléphone. Utilisez « kindling statement » pour une partie.',
+    'Cette année a trop d’écritures pour un téléphone. Utilisez « kindling statement » sur un ordinateur.',
 
   // Failures of the books
   badDate: 'Ces dates sont impossibles. La fin ne doit pas précéder le premier paiement.',

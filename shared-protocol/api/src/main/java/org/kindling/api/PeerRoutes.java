@@ -171,7 +171,7 @@ public final class PeerRoutes {
             change(Method.POST, "/v1/rent-cheques", RentRequest.class, RentAnswer.class);
 
     public static final ApiRoute<Void, StatementAnswer> STATEMENT =
-            get("/v1/statement", StatementAnswer.class, "account", "since", "until", "zone");
+            get("/v1/statement", StatementAnswer.class, "account", "since", "until", "zone", "skip", "count");
 
     /** In UTF-16 with tabs, which spreadsheets of every locale split into columns. */
     public static final ApiRoute<Void, byte[]> STATEMENT_CSV = get(

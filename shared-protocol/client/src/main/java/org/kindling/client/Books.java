@@ -1,6 +1,7 @@
 package org.kindling.client;
 
 import java.io.IOException;
+import java.net.HttpURLConnection;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -14,7 +15,9 @@ import org.kindling.api.books.RequestsAnswer;
 import org.kindling.api.books.SettingAnswer;
 import org.kindling.api.books.StatementAnswer;
 import org.kindling.api.books.StatementQuery;
+import org.kindling.api.json.Answer;
 import org.kindling.api.ledger.AccountAnswer;
+import org.kindling.client.http.ProblemException;
 import org.kindling.client.wallet.Wallet;
 import org.kindling.protocol.Check;
 import org.kindling.protocol.MalformedException;
@@ -36,6 +39,7 @@ import org.kindling.protocol.ledger.Schedule;
 public final class Books {
     private static final SecureRandom RANDOM = new SecureRandom();
     private static final int PAGE = 500;
+    private static final int STATEMENT_PAGE = 10_000;
 
     private final KindlingClient client;
     private final Duration retryTimeout;
@@ -128,7 +132,49 @@ public final class Books {
 
     /** The final transactions of an account or of the whole club in a period; under every version of the rules. */
     public StatementAnswer statement(StatementQuery query) throws IOException {
-        return read(target(PeerRoutes.STATEMENT, query));
+        return new Retries(retryTimeout)
+                .read(() -> statement(client.peer(), query))
+                .value();
+    }
+
+    /** The same from any peer; a long one is read in pages. */
+    public static Answer<StatementAnswer> statement(PeerClient peer, StatementQuery query) throws IOException {
+        ApiRoute.Target<Void, StatementAnswer> whole = target(PeerRoutes.STATEMENT, query);
+        try {
+            return peer.answer(whole);
+        } catch (ProblemException refusal) {
+            if (!refusal.code().equals("statement-too-large")) {
+                throw refusal;
+            }
+            try {
+                return Answer.of(pages(peer, whole.with("count", STATEMENT_PAGE)));
+            } catch (ProblemException e) {
+                // An earlier release has no pages.
+                throw e.status() == HttpURLConnection.HTTP_BAD_REQUEST ? refusal : e;
+            }
+        }
+    }
+
+    /** Rows may be added meanwhile, so all else comes from the last page. */
+    private static StatementAnswer pages(PeerClient peer, ApiRoute.Target<Void, StatementAnswer> first)
+            throws IOException {
+        List<StatementAnswer.Row> rows = new ArrayList<>();
+        StatementAnswer page;
+        do {
+            page = peer.call(first.with("skip", rows.size()));
+            rows.addAll(page.rows());
+        } while (!page.rows().isEmpty() && rows.size() < page.rowCount());
+        long balance = page.opening();
+        boolean addsUp = rows.size() == page.rowCount();
+        for (StatementAnswer.Row row : rows) {
+            balance += row.change();
+            addsUp &= balance == row.balance();
+        }
+        if (!addsUp || balance != page.closing()) {
+            throw new IOException(
+                    "the statement has changed while it was read; try again, or end its period yesterday");
+        }
+        return page.with(rows);
     }
 
     /** One of the routes of statements with these parameters, for {@link PeerClient#call} or its {@code download}. */

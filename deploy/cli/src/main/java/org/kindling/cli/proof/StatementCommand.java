@@ -168,7 +168,7 @@ public final class StatementCommand implements Runnable {
             write(query, out);
             return;
         }
-        Answer<StatementAnswer> answer = peer.answer(Books.target(PeerRoutes.STATEMENT, query));
+        Answer<StatementAnswer> answer = read(query);
         if (printer.isJson()) {
             IgnoredOption.warn(spec, "--format", "--json is given");
             printer.json(answer);
@@ -180,6 +180,10 @@ public final class StatementCommand implements Runnable {
         if (!printer.isJson() && format() == Format.CSV) {
             printer.message("for Excel, write the file with --file FILE.csv");
         }
+    }
+
+    private Answer<StatementAnswer> read(StatementQuery query) {
+        return peer.query(client -> Books.statement(client, query));
     }
 
     private StatementQuery period() {
@@ -233,7 +237,7 @@ public final class StatementCommand implements Runnable {
         try (Draft draft = Draft.beside(file)) {
             statement = proof.isPresent()
                     ? proven(query, draft.of(proof.get()), fingerprint.orElseThrow())
-                    : peer.answer(Books.target(PeerRoutes.STATEMENT, query)).value();
+                    : read(query).value();
             Files.write(draft.of(file), content(statement));
             overwrite.publish(draft);
         } catch (IOException e) {

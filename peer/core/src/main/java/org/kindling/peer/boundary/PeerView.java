@@ -10,6 +10,7 @@ import java.util.stream.Stream;
 import org.kindling.peer.boundary.file.FileStatus;
 import org.kindling.peer.boundary.nat.LinkOrigin;
 import org.kindling.peer.boundary.nat.Reachability;
+import org.kindling.peer.boundary.storage.StateImage;
 import org.kindling.protocol.Fault;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.PublicKey;
@@ -256,6 +257,11 @@ public interface PeerView {
      * @return a proof without charter, steps and transactions; empty while there is no certificate or no such state
      */
     default Optional<LedgerProof> prove(List<Address> accounts) {
+        return Optional.empty();
+    }
+
+    /** The state after a recent block; it is immutable, and may be kept. Empty in other implementations. */
+    default Optional<StateImage> stateAfter(Hash block) {
         return Optional.empty();
     }
 

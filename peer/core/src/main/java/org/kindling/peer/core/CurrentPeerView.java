@@ -20,9 +20,11 @@ import org.kindling.peer.boundary.RuleStatus;
 import org.kindling.peer.boundary.Voter;
 import org.kindling.peer.boundary.file.FileStatus;
 import org.kindling.peer.boundary.nat.Reachability;
+import org.kindling.peer.boundary.storage.StateImage;
 import org.kindling.peer.core.chain.entry.Bond;
 import org.kindling.peer.core.chain.entry.StateView;
 import org.kindling.peer.core.chain.payload.MemberRules;
+import org.kindling.peer.core.chain.state.LedgerState;
 import org.kindling.peer.core.chain.state.Quota;
 import org.kindling.peer.core.consensus.finality.BranchFinality;
 import org.kindling.peer.core.file.FileHandler;
@@ -227,6 +229,11 @@ final class CurrentPeerView implements PeerView {
                                 .toList())
                         .map(paths ->
                                 new LedgerProof(Optional.empty(), List.of(), finality, header, paths, List.of())));
+    }
+
+    @Override
+    public Optional<StateImage> stateAfter(Hash block) {
+        return components.chain.stateAfter(block).map(LedgerState::accounts);
     }
 
     @Override

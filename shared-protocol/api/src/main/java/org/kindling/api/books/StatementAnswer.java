@@ -136,6 +136,18 @@ public record StatementAnswer(
 
     public record Member(Party account, long opening, long received, long paid, long closing) {}
 
+    /** The number of rows of the whole statement, of which {@link #rows} may be a page. */
+    public int rowCount() {
+        return sums.stream().mapToInt(Sum::rows).sum();
+    }
+
+    /** The same statement with other rows. */
+    public StatementAnswer with(List<Row> others) {
+        return new StatementAnswer(
+                network, scope, account, treasury, symbol, decimals, since, until, zone, asOf, opening, closing, others,
+                sums, months, members);
+    }
+
     public Unit unit() {
         return new Unit(symbol, decimals);
     }

@@ -6,6 +6,7 @@ import java.util.Map;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.internal.Payloads;
 import org.kindling.protocol.ledger.Block;
+import org.kindling.protocol.ledger.BlockHeader;
 import org.kindling.protocol.ledger.Request;
 import org.kindling.protocol.ledger.Transaction;
 
@@ -21,13 +22,13 @@ public final class RequestRegister {
     public record Entry(Hash id, Request request, Hash transaction, long timeMillis) {}
 
     public void add(Block block) {
-        for (Transaction transaction : block.transactions()) {
-            for (Request request : Payloads.requests(transaction.body())) {
-                entries.computeIfAbsent(
-                        request.id(),
-                        id -> new Entry(
-                                id, request, transaction.id(), block.header().timeMillis()));
-            }
+        block.transactions().forEach(transaction -> add(transaction, block.header()));
+    }
+
+    /** Adds the next transaction, of the block with this header. */
+    public void add(Transaction transaction, BlockHeader header) {
+        for (Request request : Payloads.requests(transaction.body())) {
+            entries.computeIfAbsent(request.id(), id -> new Entry(id, request, transaction.id(), header.timeMillis()));
         }
     }
 

@@ -2,11 +2,13 @@ package org.kindling.peer.shell.books;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.kindling.peer.core.books.RequestRegister;
+import org.kindling.peer.shell.disk.Excerpt;
 import org.kindling.peer.shell.disk.Index;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.internal.EntryKind;
-import org.kindling.protocol.ledger.Block;
+import org.kindling.protocol.ledger.BlockHeader;
 import org.kindling.protocol.ledger.Height;
 
 /** The requests of the indexed chain. Each block is read once, unless the chain changes its branch. Thread-safe. */
@@ -27,10 +29,11 @@ public final class IndexedRequests {
             height = Height.GENESIS;
         }
         Height before = height;
-        for (Optional<Block> next = after(index); next.isPresent(); next = after(index)) {
-            register.add(next.get());
-            height = next.get().height();
-            block = next.get().id();
+        for (Optional<Excerpt> next = after(index); next.isPresent(); next = after(index)) {
+            BlockHeader header = next.get().header();
+            next.get().transactions().forEach(each -> register.add(each.transaction(), header));
+            height = header.height();
+            block = header.id();
         }
         if (!height.equals(before)) {
             entries = register.entries();
@@ -38,8 +41,8 @@ public final class IndexedRequests {
         return entries;
     }
 
-    private Optional<Block> after(Index index) {
+    private Optional<Excerpt> after(Index index) {
         Height next = index.nextWith(EntryKind.REQUESTS.at(), height.next());
-        return next.isAbove(index.height()) ? Optional.empty() : index.block(next);
+        return next.isAbove(index.height()) ? Optional.empty() : index.excerpt(next, Set.of(EntryKind.REQUESTS.at()));
     }
 }

@@ -1,13 +1,15 @@
 package org.kindling.peer.shell.file;
 
 import java.util.Optional;
+import java.util.Set;
 import org.kindling.peer.boundary.file.FileEvent;
 import org.kindling.peer.core.file.FileRegister;
+import org.kindling.peer.shell.disk.Excerpt;
 import org.kindling.peer.shell.disk.Index;
 import org.kindling.peer.shell.disk.index.HistoryLines;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.internal.EntryKind;
-import org.kindling.protocol.ledger.Block;
+import org.kindling.protocol.ledger.BlockHeader;
 import org.kindling.protocol.ledger.Height;
 import org.kindling.protocol.ledger.NetworkSpec;
 
@@ -40,13 +42,16 @@ public final class IndexedFiles {
             height = Height.GENESIS;
         }
         for (Height next = after(index); !next.isAbove(index.height()); next = after(index)) {
-            Optional<Block> read = index.block(next);
+            Optional<Excerpt> read = index.excerpt(next, Set.of(HistoryLines.FILES, EntryKind.REGISTRY.at()));
             if (read.isEmpty()) {
                 return Optional.empty();
             }
-            register.add(read.get());
+            BlockHeader header = read.get().header();
+            read.get()
+                    .transactions()
+                    .forEach(each -> register.add(each.transaction().body(), header));
             height = next;
-            block = read.get().id();
+            block = header.id();
         }
         return index.lastBlock().map(last -> new FileEvent.Listed(register.files(), index.height(), last));
     }

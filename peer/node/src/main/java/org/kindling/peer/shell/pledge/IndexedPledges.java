@@ -1,12 +1,14 @@
 package org.kindling.peer.shell.pledge;
 
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import org.kindling.peer.core.chain.register.PledgeRegister;
+import org.kindling.peer.shell.disk.Excerpt;
 import org.kindling.peer.shell.disk.Index;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.internal.EntryKind;
-import org.kindling.protocol.ledger.Block;
+import org.kindling.protocol.ledger.BlockHeader;
 import org.kindling.protocol.ledger.Height;
 
 /** The pledges of the indexed chain. Each block is read once, unless the chain changes its branch. Thread-safe. */
@@ -29,10 +31,11 @@ public final class IndexedPledges {
             height = Height.GENESIS;
             block = Hash.ZERO;
         }
-        for (Optional<Block> next = after(index); next.isPresent(); next = after(index)) {
-            register.add(next.get());
-            height = next.get().height();
-            block = next.get().id();
+        for (Optional<Excerpt> next = after(index); next.isPresent(); next = after(index)) {
+            BlockHeader header = next.get().header();
+            next.get().transactions().forEach(each -> register.add(each.transaction(), header));
+            height = header.height();
+            block = header.id();
         }
         return query.apply(register);
     }
@@ -42,8 +45,8 @@ public final class IndexedPledges {
         return block;
     }
 
-    private Optional<Block> after(Index index) {
+    private Optional<Excerpt> after(Index index) {
         Height next = index.nextWith(EntryKind.PLEDGES.at(), height.next());
-        return next.isAbove(index.height()) ? Optional.empty() : index.block(next);
+        return next.isAbove(index.height()) ? Optional.empty() : index.excerpt(next, Set.of(EntryKind.PLEDGES.at()));
     }
 }

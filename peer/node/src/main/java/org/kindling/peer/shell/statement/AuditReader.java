@@ -118,7 +118,7 @@ public final class AuditReader {
         Optional<BlockHeader> start =
                 type == AuditWriter.START ? Optional.of(LedgerReader.header(next(type))) : Optional.empty();
         for (Inclusion naming : given) {
-            keeper.addEarlier(naming);
+            keeper.remember(naming.body(), naming.header(), naming.index());
             namings.add(EntryKind.mark(naming.body().id()));
         }
         chain(charter.rules(), keeper, start, last);
@@ -135,7 +135,10 @@ public final class AuditReader {
         return new Audit(
                 charter,
                 keeper.daybook(
-                        balances(charter.rules(), state), state.treasury().map(Address::of), last.timeMillis()),
+                        Bookkeeper.balancesIn(charter.rules(), state, proven.keySet())
+                                .orElseThrow(() -> new ProofRefused(Reason.INCOMPLETE)),
+                        state.treasury().map(Address::of),
+                        last.timeMillis()),
                 start.map(BlockHeader::timeMillis).orElse(Long.MIN_VALUE),
                 Set.copyOf(proven.keySet()),
                 state.supply() > 0);
@@ -196,27 +199,6 @@ public final class AuditReader {
             previous = Optional.of(header);
         }
         require(previous.map(last::equals).orElse(last.height().isGenesis()), Reason.FORGED);
-    }
-
-    /** Balances and debts are added up apart, so that two accounts that are left out cannot cancel. */
-    private Map<Address, Long> balances(NetworkSpec spec, StateView state) throws ProofRefused {
-        Map<Address, Long> balances = new HashMap<>();
-        long owned = 0;
-        long owed = 0;
-        for (Address account : proven.keySet()) {
-            long balance = state.account(account).balance().units();
-            balances.put(account, balance - state.debt(account));
-            owned += balance;
-            owed += state.debt(account);
-        }
-        require(
-                owed == state.debts()
-                        && (state.supply() == 0
-                                || owned - owed
-                                        == state.supply()
-                                                - spec.voting().stake().units()),
-                Reason.INCOMPLETE);
-        return balances;
     }
 
     /** The content of the present frame; {@link #type} is then that of the following one, or -1. */

@@ -4,6 +4,7 @@ import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -14,6 +15,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.kindling.api.books.StatementAnswer.Kind;
+import org.kindling.peer.core.chain.entry.Bond;
+import org.kindling.peer.core.chain.entry.StateView;
 import org.kindling.peer.core.chain.state.GivenNames;
 import org.kindling.peer.core.chain.state.Issuance;
 import org.kindling.peer.core.chain.state.VoteRewards;
@@ -34,7 +37,6 @@ import org.kindling.protocol.ledger.Request;
 import org.kindling.protocol.ledger.Schedule;
 import org.kindling.protocol.ledger.Transaction;
 import org.kindling.protocol.ledger.TransactionBody;
-import org.kindling.protocol.proof.Inclusion;
 
 /**
  * Turns blocks, oldest first, into postings and names. Blocks without transactions and rewards may be left out.
@@ -42,7 +44,7 @@ import org.kindling.protocol.proof.Inclusion;
  * <p>What a fork inherits is no posting, so it belongs to the opening balance of every period.
  */
 public final class Bookkeeper {
-    /** The most postings and names; each takes about 300 bytes of memory. */
+    /** The most postings and names in memory; each takes about 300 bytes of memory. */
     public static final int POSTINGS_MAX = 250_000;
 
     /** The rewards of an account within this time are one posting. Every day in every zone begins at a multiple. */
@@ -52,6 +54,8 @@ public final class Bookkeeper {
     private final Issuance issuance;
     private final VoteRewards voteRewards;
     private final long cutMillis;
+    private final Selection selection;
+    private final int postingsMax;
     private final List<Posting> postings = new ArrayList<>();
     private final Map<Address, Long> balances = new HashMap<>();
     private final GivenNames names = new GivenNames();
@@ -61,6 +65,12 @@ public final class Bookkeeper {
     private final ReceiptLog receipts = new ReceiptLog();
     private long renewalMillis = Long.MIN_VALUE;
 
+    /** What the postings after the selection have added to the balances. */
+    private final Map<Address, Long> later = new HashMap<>();
+
+    /** Lets all postings of an account share one object. */
+    private final Map<Address, Optional<Address>> parties = new HashMap<>();
+
     /** The position of the latest reward of each account. */
     private final Map<Address, Integer> rewards = new HashMap<>();
 
@@ -69,7 +79,17 @@ public final class Bookkeeper {
 
     /** @param cutMillis a statement may end at this time within a day, so no posting spans it */
     public Bookkeeper(NetworkSpec spec, long cutMillis) {
+        this(spec, cutMillis, Selection.ALL, POSTINGS_MAX);
+    }
+
+    Bookkeeper(NetworkSpec spec, Selection selection, int postingsMax) {
+        this(spec, Long.MAX_VALUE, selection, postingsMax);
+    }
+
+    private Bookkeeper(NetworkSpec spec, long cutMillis, Selection selection, int postingsMax) {
         this.spec = spec;
+        this.selection = selection;
+        this.postingsMax = postingsMax;
         this.issuance = new Issuance(spec);
         this.voteRewards = new VoteRewards(spec);
         this.cutMillis = cutMillis;
@@ -90,17 +110,8 @@ public final class Bookkeeper {
         BlockHeader header = block.header();
         int index = 0;
         for (Transaction transaction : block.transactions()) {
+            remember(transaction.body(), header, index++);
             add(transaction, header);
-            receipts.add(new ReceiptLog.Entry(transaction.body(), header, index));
-            for (Address pledge : PledgeNames.opened(transaction.body())) {
-                openings.put(pledge, new ChainPosition(header.height(), index));
-            }
-            if (givesNames(transaction.body())) {
-                namings.add(new ChainPosition(header.height(), index));
-            } else if (PayloadKind.of(transaction) == PayloadKind.RENEW_SECRET) {
-                renewalMillis = header.timeMillis();
-            }
-            index++;
         }
         Map<Address, Amount> earned = new TreeMap<>(voteRewards.of(block));
         earned.merge(header.producer(), issuance.rewardAt(header.height()), Amount::plus);
@@ -110,16 +121,33 @@ public final class Bookkeeper {
                 addReward(header, part++, reward.getKey(), reward.getValue().units());
             }
         }
-        if (postings.size() + namings.size() + names.keys().size() > POSTINGS_MAX) {
-            throw new TooLarge("the ledger has more than " + POSTINGS_MAX + " payments, which is too many for"
-                    + " statements; 'kindling wallet history ACCOUNT --csv' lists those of one account");
+        if (postings.size() + namings.size() + names.keys().size() > postingsMax) {
+            throw tooLarge(postingsMax);
+        }
+    }
+
+    static TooLarge tooLarge(int postingsMax) {
+        return new TooLarge("the period has more than " + postingsMax + " payments; choose a shorter one, or one"
+                + " account. The period of a proof lasts until now");
+    }
+
+    /** Notes the names, pledges and receipts of a transaction, also of one before the first block; oldest first. */
+    void remember(TransactionBody body, BlockHeader header, int index) {
+        names.add(body);
+        pledges.add(body);
+        receipts.add(new ReceiptLog.Entry(body, header, index));
+        for (Address pledge : PledgeNames.opened(body)) {
+            openings.put(pledge, new ChainPosition(header.height(), index));
+        }
+        if (givesNames(body)) {
+            namings.add(new ChainPosition(header.height(), index));
+        } else if (PayloadKind.of(body.payload()) == PayloadKind.RENEW_SECRET) {
+            renewalMillis = header.timeMillis();
         }
     }
 
     private void add(Transaction transaction, BlockHeader header) {
         TransactionBody body = transaction.body();
-        names.add(body);
-        pledges.add(body);
         PaymentReference.in(transaction).ifPresent(reference -> explain(transaction.sender(), reference));
         if (PayloadKind.of(transaction) == PayloadKind.INHERIT) {
             for (Movement inherited : Movement.of(body)) {
@@ -142,7 +170,8 @@ public final class Bookkeeper {
                     movement.amount(),
                     note(body, movement.purpose(), recipients, i));
         }
-        if (Payloads.isTransfer(transaction)
+        if (postings.size() > parts.first
+                && Payloads.isTransfer(transaction)
                 && PaymentReference.within(transaction).isEmpty()) {
             unexplained.put(
                     transaction.id(),
@@ -168,6 +197,7 @@ public final class Bookkeeper {
         private final Transaction transaction;
         private final long timeMillis;
         private final int first;
+        private int count;
 
         Parts(Transaction transaction, long timeMillis, int first) {
             this.transaction = transaction;
@@ -177,18 +207,24 @@ public final class Bookkeeper {
 
         void post(Kind kind, @Nullable Address from, @Nullable Address to, Amount amount, Posting.Note note) {
             Posting posting = new Posting(
-                    timeMillis,
-                    transaction.id(),
-                    postings.size() - first,
-                    kind,
-                    Optional.ofNullable(from),
-                    Optional.ofNullable(to),
-                    amount.units(),
-                    note);
-            postings.add(posting);
-            posting.from().ifPresent(payer -> add(payer, -amount.units()));
-            posting.to().ifPresent(payee -> add(payee, amount.units()));
+                    timeMillis, transaction.id(), count++, kind, party(from), party(to), amount.units(), note);
+            if (book(posting)) {
+                postings.add(posting);
+            }
         }
+    }
+
+    private Optional<Address> party(@Nullable Address account) {
+        return account == null ? Optional.empty() : parties.computeIfAbsent(account, Optional::of);
+    }
+
+    /** Changes the balances, and tells whether the posting is one to keep. */
+    private boolean book(Posting posting) {
+        posting.addTo(balances, 1);
+        if (posting.timeMillis() >= selection.endMillis()) {
+            posting.addTo(later, 1);
+        }
+        return selection.keeps(posting);
     }
 
     private static Posting.Note note(TransactionBody body, Purpose purpose, int recipients, int index) {
@@ -230,8 +266,12 @@ public final class Bookkeeper {
     }
 
     private void addReward(BlockHeader header, int part, Address account, long units) {
-        add(account, units);
         long now = header.timeMillis();
+        Posting reward = new Posting(
+                now, header.id(), part, Kind.REWARD, Optional.empty(), party(account), units, Posting.Note.NONE);
+        if (!book(reward)) {
+            return;
+        }
         Integer latest = rewards.get(account);
         if (latest != null) {
             Posting earlier = postings.get(latest);
@@ -242,8 +282,7 @@ public final class Bookkeeper {
             }
         }
         rewards.put(account, postings.size());
-        postings.add(new Posting(
-                now, header.id(), part, Kind.REWARD, Optional.empty(), Optional.of(account), units, Posting.Note.NONE));
+        postings.add(reward);
     }
 
     /** The names so far. */
@@ -257,11 +296,43 @@ public final class Bookkeeper {
         return !given.keys().isEmpty();
     }
 
-    /** Adds a transaction from before the first block; oldest first. */
-    void addEarlier(Inclusion proven) {
-        names.add(proven.body());
-        pledges.add(proven.body());
-        receipts.add(new ReceiptLog.Entry(proven.body(), proven.header(), proven.index()));
+    /**
+     * Takes the balances from the state after the last block, for books that do not begin at genesis.
+     *
+     * @param entries addresses of the state, among which all accounts must be
+     * @return false if one is missing
+     */
+    boolean settle(StateView state, Set<Address> entries) {
+        Set<Address> accounts = new HashSet<>(balances.keySet());
+        names.keys().forEach(key -> accounts.add(Address.of(key)));
+        entries.stream()
+                .filter(entry -> !state.account(entry).balance().isZero() || state.debt(entry) > 0)
+                .forEach(accounts::add);
+        spec.voting().founders().forEach(founder -> accounts.remove(Bond.founding(founder.validator())));
+        Optional<Map<Address, Long>> found = balancesIn(spec, state, accounts);
+        found.ifPresent(balances::putAll);
+        return found.isPresent();
+    }
+
+    /**
+     * The balance less the debt of each account; empty if the totals of the state show that one is left out. Balances
+     * and debts are added up apart, so that two such accounts cannot cancel.
+     */
+    static Optional<Map<Address, Long>> balancesIn(NetworkSpec spec, StateView state, Set<Address> accounts) {
+        Map<Address, Long> found = new HashMap<>();
+        long owned = 0;
+        long owed = 0;
+        for (Address account : accounts) {
+            long balance = state.account(account).balance().units();
+            found.put(account, balance - state.debt(account));
+            owned += balance;
+            owed += state.debt(account);
+        }
+        boolean isComplete = owed == state.debts()
+                && (state.supply() == 0
+                        || owned - owed
+                                == state.supply() - spec.voting().stake().units());
+        return isComplete ? Optional.of(found) : Optional.empty();
     }
 
     /** Where the transactions are that gave names, or decide the receipts of rows from this time on; oldest first. */
@@ -300,13 +371,13 @@ public final class Bookkeeper {
         return renewalMillis;
     }
 
-    /** Each account that was paid or has paid, with its balance less its debt if the blocks began at genesis. */
+    /** Each known account, with its balance less its debt if the blocks began at genesis or were settled. */
     public Map<Address, Long> balances() {
         return Map.copyOf(balances);
     }
 
     /**
-     * What statements are made from; later blocks do not change it.
+     * What statements within the selection are made from; later blocks do not change it.
      *
      * @param closing the balance less the debt of each account, after the last block
      * @param timeMillis up to which all blocks were added
@@ -315,11 +386,13 @@ public final class Bookkeeper {
     public Daybook daybook(Map<Address, Long> closing, Optional<Address> treasury, long timeMillis) {
         Map<Address, String> shown = new HashMap<>();
         names.keys().forEach(key -> shown.put(Address.of(key), names.shown(key)));
+        Map<Address, Long> atEnd = new HashMap<>(closing);
+        later.forEach((account, change) -> atEnd.merge(account, -change, Math::addExact));
         return new Daybook(
                 spec,
                 treasury,
                 new Daybook.Names(shown, pledges.copy()),
-                closing,
+                atEnd,
                 List.copyOf(postings),
                 receipts.entries(),
                 timeMillis);

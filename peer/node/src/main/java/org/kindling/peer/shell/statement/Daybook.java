@@ -7,7 +7,6 @@ import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -34,7 +33,7 @@ import org.kindling.protocol.ledger.NetworkSpec;
  */
 @SuppressWarnings("OptionalUsedAsFieldOrParameterType")
 public final class Daybook {
-    /** The most rows of a statement. */
+    /** The most rows and the most members in one answer. */
     public static final int ROWS_MAX = 20_000;
 
     /** The most receipts that a row names. */
@@ -77,11 +76,18 @@ public final class Daybook {
     }
 
     /**
+     * With all rows.
+     *
      * @param asOfMillis at most {@link #timeMillis}; later postings are left out
      * @throws IllegalArgumentException if the account is no address of this network
-     * @throws TooLarge above {@link #ROWS_MAX}
+     * @throws TooLarge if it has more than {@link #ROWS_MAX} members
      */
     public StatementAnswer statement(StatementQuery query, long asOfMillis) {
+        return statement(query, asOfMillis, 0, Integer.MAX_VALUE);
+    }
+
+    /** The same with at most so many rows, after the skipped ones. All else is that of the whole statement. */
+    public StatementAnswer statement(StatementQuery query, long asOfMillis, int skip, int count) {
         Optional<Address> account = query.account().map(this::parsed);
         Scope scope = account.isEmpty() ? Scope.CLUB : account.equals(treasury) ? Scope.TREASURY : Scope.ACCOUNT;
         Predicate<Address> isCounted = scope == Scope.ACCOUNT ? account.orElseThrow()::equals : this::isOfMember;
@@ -97,19 +103,21 @@ public final class Daybook {
                 query.zone());
         Map<Address, Long> before = balancesBefore(begin);
         before.keySet().removeIf(isCounted.negate());
-        if (listed.size() > ROWS_MAX || scope == Scope.CLUB && before.size() > ROWS_MAX) {
-            throw new TooLarge(
-                    "the statement has more than " + ROWS_MAX + " rows; choose a shorter period, or one account");
+        if (scope == Scope.CLUB && before.size() > ROWS_MAX) {
+            throw new TooLarge("the statement has more than " + ROWS_MAX + " accounts; choose one of them");
         }
         long opening = before.values().stream().reduce(0L, Math::addExact);
         Map<Hash, List<ListedFile>> attached = ReceiptLog.receipts(spec, records, asOfMillis);
         Optional<Address> reader = account.filter(any -> scope == Scope.ACCOUNT);
         List<Row> rows = new ArrayList<>();
         long balance = opening;
-        for (Posting posting : listed) {
-            balance += posting.change(isCounted);
-            rows.add(row(
-                    posting, query.zone(), posting.change(isCounted), balance, receipts(posting, attached, reader)));
+        for (int at = 0; at < listed.size(); at++) {
+            Posting posting = listed.get(at);
+            long change = posting.change(isCounted);
+            balance += change;
+            if (at >= skip && rows.size() < count) {
+                rows.add(row(posting, query.zone(), change, balance, receipts(posting, attached, reader)));
+            }
         }
         return new StatementAnswer(
                 spec.name(),
@@ -125,8 +133,8 @@ public final class Daybook {
                 opening,
                 balance,
                 rows,
-                sums(rows),
-                months(query, opening, rows),
+                sums(listed, isCounted),
+                months(query, opening, listed, isCounted),
                 scope == Scope.CLUB ? members(before, listed) : List.of());
     }
 
@@ -143,8 +151,7 @@ public final class Daybook {
         Map<Address, Long> before = new HashMap<>(balances);
         for (Posting posting : postings) {
             if (posting.timeMillis() >= millis) {
-                posting.from().ifPresent(payer -> before.merge(payer, posting.amount(), Math::addExact));
-                posting.to().ifPresent(payee -> before.merge(payee, -posting.amount(), Math::addExact));
+                posting.addTo(before, -1);
             }
         }
         return before;
@@ -152,14 +159,19 @@ public final class Daybook {
 
     /** Adds the rewards of an account on one day to the first of them. */
     private static List<Posting> daily(List<Posting> all, ZoneId zone) {
-        Map<Object, Posting> merged = new LinkedHashMap<>();
+        List<Posting> merged = new ArrayList<>(all.size());
+        Map<List<?>, Integer> firsts = new HashMap<>();
         for (Posting posting : all) {
-            merged.merge(
-                    posting.kind() == Kind.REWARD ? List.of(posting.to(), day(posting, zone)) : posting,
-                    posting,
-                    (first, later) -> first.plus(later.amount()));
+            Integer first = posting.kind() == Kind.REWARD
+                    ? firsts.putIfAbsent(List.of(posting.to(), day(posting, zone)), merged.size())
+                    : null;
+            if (first == null) {
+                merged.add(posting);
+            } else {
+                merged.set(first, merged.get(first).plus(posting.amount()));
+            }
         }
-        return List.copyOf(merged.values());
+        return merged;
     }
 
     private static LocalDate day(Posting posting, ZoneId zone) {
@@ -210,13 +222,18 @@ public final class Daybook {
                 receipts);
     }
 
-    private static List<StatementAnswer.Sum> sums(List<Row> rows) {
-        Map<Row, StatementAnswer.Sum> sums = new TreeMap<>(Comparator.comparing(Row::kind)
-                .thenComparing(row -> row.category().orElse("")));
-        for (Row row : rows) {
+    private static List<StatementAnswer.Sum> sums(List<Posting> listed, Predicate<Address> isCounted) {
+        Map<Posting, StatementAnswer.Sum> sums = new TreeMap<>(Comparator.comparing(Posting::kind)
+                .thenComparing(posting -> posting.note().category()));
+        for (Posting posting : listed) {
             sums.merge(
-                    row,
-                    new StatementAnswer.Sum(row.kind(), row.category(), 1, row.amount(), row.change()),
+                    posting,
+                    new StatementAnswer.Sum(
+                            posting.kind(),
+                            stated(posting.note().category()),
+                            1,
+                            posting.amount(),
+                            posting.change(isCounted)),
                     (sum, more) -> new StatementAnswer.Sum(
                             sum.kind(),
                             sum.category(),
@@ -227,19 +244,22 @@ public final class Daybook {
         return List.copyOf(sums.values());
     }
 
-    private static List<StatementAnswer.Month> months(StatementQuery query, long opening, List<Row> rows) {
-        Map<YearMonth, List<Row>> byMonth =
-                rows.stream().collect(Collectors.groupingBy(row -> YearMonth.from(LocalDate.parse(row.date()))));
+    private static List<StatementAnswer.Month> months(
+            StatementQuery query, long opening, List<Posting> listed, Predicate<Address> isCounted) {
+        Map<YearMonth, List<Long>> byMonth = listed.stream()
+                .collect(Collectors.groupingBy(
+                        posting -> YearMonth.from(day(posting, query.zone())),
+                        Collectors.mapping(posting -> posting.change(isCounted), Collectors.toList())));
         List<StatementAnswer.Month> months = new ArrayList<>();
         long balance = opening;
         for (YearMonth month = YearMonth.from(query.since());
                 !month.isAfter(YearMonth.from(query.until()));
                 month = month.plusMonths(1)) {
-            List<Row> own = byMonth.getOrDefault(month, List.of());
+            List<Long> own = byMonth.getOrDefault(month, List.of());
             long increase =
-                    own.stream().mapToLong(row -> Math.max(0, row.change())).reduce(0, Math::addExact);
+                    own.stream().mapToLong(change -> Math.max(0, change)).reduce(0, Math::addExact);
             long decrease =
-                    own.stream().mapToLong(row -> Math.max(0, -row.change())).reduce(0, Math::addExact);
+                    own.stream().mapToLong(change -> Math.max(0, -change)).reduce(0, Math::addExact);
             balance += increase - decrease;
             months.add(new StatementAnswer.Month(month.toString(), increase, decrease, balance));
         }

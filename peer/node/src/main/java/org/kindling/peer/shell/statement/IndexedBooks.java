@@ -1,169 +1,139 @@
 package org.kindling.peer.shell.statement;
 
-import java.util.Comparator;
-import java.util.HashSet;
-import java.util.List;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.Optional;
-import java.util.PriorityQueue;
-import java.util.Queue;
-import java.util.Set;
+import java.util.stream.Stream;
+import org.kindling.peer.boundary.storage.StateImage;
+import org.kindling.peer.core.chain.trie.StateTrie;
 import org.kindling.peer.shell.disk.Index;
-import org.kindling.peer.shell.disk.index.HistoryLines;
-import org.kindling.protocol.internal.EntryKind;
-import org.kindling.protocol.internal.PayloadKind;
-import org.kindling.protocol.internal.Payloads;
-import org.kindling.protocol.ledger.Address;
-import org.kindling.protocol.ledger.Block;
 import org.kindling.protocol.ledger.BlockHeader;
 import org.kindling.protocol.ledger.Height;
 import org.kindling.protocol.ledger.NetworkSpec;
-import org.kindling.protocol.ledger.Transaction;
 
 /**
- * Feeds a {@link Bookkeeper} with the indexed chain, in short turns. Each block is read once. Used on the disk thread.
+ * The books of the indexed chain for the period that was last asked for. Used on the disk thread.
  *
- * <p>Without rewards it reads only the blocks in the histories of the accounts that it knows. Rationale: an account
- * that can pay was paid before, or is a member with credit.
+ * <p>It keeps more than that period while memory allows, so that the next statement needs only the new blocks.
  */
 public final class IndexedBooks {
-    private static final long TURN_NANOS = 10_000_000;
+    /** An unfinished reading is given up for another period only if it was not asked for in this time. */
+    private static final long PATIENCE_NANOS = 5_000_000_000L;
 
-    /** Lines of an address that are looked up at once. Rationale: one takes as long as a hundred. */
-    private static final int LINES_AHEAD = 64;
-
-    /**
-     * The history of this address has no unread line below this height.
-     *
-     * @param later the heights of its next lines, as far as they are known
-     */
-    private record Due(long height, Address address, List<Height> later) {}
+    private static final int REFUSALS_MAX = 16;
 
     private final NetworkSpec spec;
-    private final Set<Address> followed = new HashSet<>();
-    private final Queue<Due> agenda = new PriorityQueue<>(Comparator.comparingLong(Due::height));
-    private Bookkeeper keeper;
-    private Optional<TooLarge> refusal = Optional.empty();
+    private final int postingsMax;
+    private final Deque<Selection> tooLarge = new ArrayDeque<>();
+    private boolean mayUseState = true;
+    private Reading reading;
+    private long reservedUntilNanos = System.nanoTime();
+    private long blocksRead;
 
-    /** The height of the last block that was read. */
-    private long read;
+    /**
+     * @param last a block in the index
+     * @param state after that block, if the peer has it
+     */
+    public record Wanted(Selection selection, BlockHeader last, Optional<StateImage> state) {}
 
-    /** The highest block up to which a turn has looked. */
-    private Optional<BlockHeader> horizon = Optional.empty();
-
-    public IndexedBooks(NetworkSpec spec) {
+    /** @param postingsMax how many are kept in memory */
+    public IndexedBooks(NetworkSpec spec, int postingsMax) {
         this.spec = spec;
-        this.keeper = begin();
+        this.postingsMax = postingsMax;
+        this.reading = none();
     }
 
-    private Bookkeeper begin() {
-        Bookkeeper fresh = new Bookkeeper(spec, Long.MAX_VALUE);
-        read = 0;
-        horizon = Optional.empty();
-        followed.clear();
-        agenda.clear();
-        follow(EntryKind.REGISTRY.at());
-        follow(HistoryLines.FILES);
-        spec.allocations().forEach(first -> follow(first.owner()));
-        spec.membership().admins().forEach(key -> follow(Address.of(key)));
-        spec.voting().founders().forEach(founder -> follow(Address.of(founder.validator())));
-        spec.inheritance().ifPresent(parts -> follow(Address.of(parts.executor().publicKey())));
-        return fresh;
+    private Reading none() {
+        return Reading.fromGenesis(spec, Selection.since(Long.MAX_VALUE), postingsMax);
     }
 
-    private void follow(Address address) {
-        if (followed.add(address)) {
-            agenda.add(new Due(read + 1, address, List.of()));
-        }
+    /** Whether this selection has to wait. Rationale: two that replace each other's reading would never end. */
+    public boolean isReadingOtherThan(Selection selection) {
+        return !reading.selection().covers(selection) && System.nanoTime() - reservedUntilNanos < 0;
     }
 
     /**
      * Reads for about ten milliseconds.
      *
-     * @param wanted a block in the index
      * @return the block up to which the books are complete, which may be a later one; empty if it needs more turns
+     * @throws TooLarge if the selection has too many postings
      */
-    public Optional<BlockHeader> advance(Index index, BlockHeader wanted) {
-        if (refusal.isPresent()) {
-            throw refusal.get();
+    public Optional<BlockHeader> advance(Index index, Wanted wanted) {
+        if (!reading.selection().covers(wanted.selection()) || !reading.isOn(index)) {
+            reading = begin(index, wanted);
         }
-        if (horizon.filter(seen -> !index.contains(seen.height(), seen.id())).isPresent()) {
-            keeper = begin();
-        }
-        BlockHeader last =
-                horizon.filter(seen -> seen.height().isAbove(wanted.height())).orElse(wanted);
-        horizon = Optional.of(last);
-        long end = last.height().value();
-        long started = System.nanoTime();
-        try {
-            boolean isReadable = true;
-            while (isReadable && agenda.element().height() <= end && System.nanoTime() - started < TURN_NANOS) {
-                isReadable = step(index, end);
+        Reading current = reading;
+        long before = current.blocksRead();
+        Reading.Outcome outcome = current.advance(index, wanted.last());
+        blocksRead += current.blocksRead() - before;
+        reservedUntilNanos = System.nanoTime() + (outcome == Reading.Outcome.UNFINISHED ? PATIENCE_NANOS : 0);
+        if (outcome == Reading.Outcome.TOO_LARGE) {
+            if (tooLarge.size() == REFUSALS_MAX) {
+                tooLarge.remove();
             }
-        } catch (TooLarge e) {
-            refusal = Optional.of(e);
-            keeper = begin();
-            throw e;
+            tooLarge.add(current.selection().before(current.timeMillis() + 1));
+            reading = none();
+        } else if (outcome == Reading.Outcome.UNBALANCED) {
+            mayUseState = false;
+            reading = none();
+        } else if (!current.isOn(index)) {
+            // An index that has found damage is empty, and has not named all blocks.
+            reading = none();
         }
-        // An index that has found damage is empty, and has not named all blocks.
-        if (!index.contains(last.height(), last.id())) {
-            keeper = begin();
-        }
-        return horizon.filter(any -> agenda.element().height() > end);
+        return outcome == Reading.Outcome.COMPLETE ? reading.horizon() : Optional.empty();
     }
 
-    /** False if the next block cannot be read, which the index then reports. */
-    private boolean step(Index index, long end) {
-        long height = agenda.element().height();
-        if (height > read) {
-            Optional<Block> block = index.block(Height.of(height));
-            if (block.isEmpty()) {
-                return false;
-            }
-            keeper.add(block.get());
-            read = height;
-            if (!Bookkeeper.paysRewards(spec)) {
-                followAll(block.get());
-            }
-        }
-        Due done = agenda.remove();
-        if (!Bookkeeper.paysRewards(spec)) {
-            agenda.add(after(done, index, end));
-        } else if (agenda.isEmpty()) {
-            agenda.add(new Due(read + 1, done.address(), List.of()));
-        }
-        return true;
+    /** The widest selection that is not known to be too large. */
+    private Reading begin(Index index, Wanted wanted) {
+        Selection needed = wanted.selection();
+        Optional<StateTrie> state =
+                wanted.state().map(StateTrie::of).filter(known -> mayUseState && known.supply() > 0);
+        Selection since = Selection.since(needed.beginMillis());
+        Selection chosen = Stream.of(state.isPresent() ? since : Selection.ALL, since, needed.ofAllAccounts(), needed)
+                .filter(candidate -> tooLarge.stream().noneMatch(candidate::covers))
+                .findFirst()
+                .orElseThrow(() -> Bookkeeper.tooLarge(postingsMax));
+        return state.map(known -> Reading.fromState(
+                        spec,
+                        chosen,
+                        postingsMax,
+                        new Reading.Anchor(
+                                lastBefore(
+                                        index,
+                                        chosen.beginMillis(),
+                                        wanted.last().height()),
+                                wanted.last(),
+                                known)))
+                .orElseGet(() -> Reading.fromGenesis(spec, chosen, postingsMax));
     }
 
-    /** Heights above the end are not kept, because their blocks may be replaced unnoticed. */
-    private Due after(Due done, Index index, long end) {
-        List<Height> heights = done.later().isEmpty()
-                ? index.heightsWith(done.address(), Height.of(read + 1), LINES_AHEAD).stream()
-                        .filter(height -> height.value() <= end)
-                        .toList()
-                : done.later();
-        return heights.isEmpty()
-                ? new Due(end + 1, done.address(), List.of())
-                : new Due(heights.get(0).value(), done.address(), heights.subList(1, heights.size()));
-    }
-
-    private void followAll(Block block) {
-        for (Transaction transaction : block.transactions()) {
-            HistoryLines.addresses(transaction).forEach(this::follow);
-            Payloads.decision(transaction)
-                    .ifPresent(change -> follow(Address.of(change.content().member())));
-            if (PayloadKind.of(transaction) == PayloadKind.INHERIT) {
-                keeper.names().keys().forEach(key -> follow(Address.of(key)));
+    /** The last block before a time, up to this height; an earlier one if the index reports a damaged block. */
+    public static Height lastBefore(Index index, long millis, Height last) {
+        long low = 0;
+        for (long high = last.value(); low < high; ) {
+            long middle = (low + high + 1) / 2;
+            if (index.header(Height.of(middle))
+                    .filter(header -> header.timeMillis() < millis)
+                    .isPresent()) {
+                low = middle;
+            } else {
+                high = middle - 1;
             }
-            follow(block.header().producer());
         }
+        return Height.of(low);
     }
 
     /** The height of the last block that was read. */
     public Height height() {
-        return Height.of(read);
+        return reading.height();
+    }
+
+    /** How many whole blocks it has decoded. */
+    public long blocksRead() {
+        return blocksRead;
     }
 
     public Bookkeeper keeper() {
-        return keeper;
+        return reading.keeper();
     }
 }

@@ -2,6 +2,7 @@ package org.kindling.peer.shell.statement;
 
 import java.time.LocalDate;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -48,6 +49,12 @@ record Posting(
     long change(Predicate<Address> accounts) {
         return (to.filter(accounts).isPresent() ? amount : 0)
                 - (from.filter(accounts).isPresent() ? amount : 0);
+    }
+
+    /** @param sign 1 to apply it to these balances, -1 to take it back */
+    void addTo(Map<Address, Long> balances, int sign) {
+        from.ifPresent(payer -> balances.merge(payer, -sign * amount, Math::addExact));
+        to.ifPresent(payee -> balances.merge(payee, sign * amount, Math::addExact));
     }
 
     Stream<Address> accounts() {

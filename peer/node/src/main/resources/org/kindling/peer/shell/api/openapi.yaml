@@ -663,6 +663,8 @@ paths:
         - {$ref: "#/components/parameters/StatementSince"}
         - {$ref: "#/components/parameters/StatementUntil"}
         - {$ref: "#/components/parameters/StatementZone"}
+        - {name: skip, in: query, description: "rows to leave out at the beginning", schema: {type: integer, minimum: 0, default: 0}}
+        - {name: count, in: query, description: "the most rows; all else is that of the whole statement, and the rows of its sums add up to the number of all. Without it, a statement with more than the maximum is refused", schema: {type: integer, minimum: 1, maximum: 20000}}
       responses:
         "200": {description: "The statement", content: {application/json: {schema: {$ref: "#/components/schemas/Statement"}}}}
         "400": {$ref: "#/components/responses/Problem"}

@@ -92,12 +92,14 @@ public final class PledgeRegister {
 
     /** Blocks without a line at {@link EntryKind#PLEDGES} can be left out. */
     public void add(Block block) {
-        for (Transaction transaction : block.transactions()) {
-            Payload payload = transaction.body().payload();
-            Payloads.pledgeAct(payload).ifPresent(act -> act.fold(new Reader(transaction.id(), block.header(), false)));
-            Payloads.inheritedPledges(payload)
-                    .forEach(act -> act.fold(new Reader(transaction.id(), block.header(), true)));
-        }
+        block.transactions().forEach(transaction -> add(transaction, block.header()));
+    }
+
+    /** Adds the next transaction, of the block with this header. */
+    public void add(Transaction transaction, BlockHeader header) {
+        Payload payload = transaction.body().payload();
+        Payloads.pledgeAct(payload).ifPresent(act -> act.fold(new Reader(transaction.id(), header, false)));
+        Payloads.inheritedPledges(payload).forEach(act -> act.fold(new Reader(transaction.id(), header, true)));
     }
 
     /** Oldest first, also the closed ones. */

@@ -104,6 +104,12 @@ public final class Parameters {
         return Boolean.parseBoolean(text);
     }
 
+    /** How many rows to leave out at the beginning; 0 if the request does not say. */
+    public static int skip(RoutingContext context) {
+        return (int) Math.min(
+                Integer.MAX_VALUE, number(context, "skip", "a number of rows").orElse(0L));
+    }
+
     /** @param allowed what the parameter can be, for the error message */
     private static Optional<Long> number(RoutingContext context, String name, String allowed) {
         String text = context.queryParams().get(name);

@@ -22,6 +22,8 @@ import org.kindling.peer.shell.api.request.RequestRejected;
 import org.kindling.peer.shell.disk.ChainPosition;
 import org.kindling.peer.shell.disk.Index;
 import org.kindling.peer.shell.statement.AuditWriter;
+import org.kindling.peer.shell.statement.IndexedBooks;
+import org.kindling.peer.shell.statement.Selection;
 import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Block;
 import org.kindling.protocol.ledger.BlockHeader;
@@ -94,7 +96,7 @@ final class AuditRoute {
     }
 
     private Future<Needs> needs(BlockHeader last, long beginMillis, List<Address> also) {
-        return books.upTo(last, (keeper, reached) -> {
+        return books.upTo(last, Selection.since(beginMillis), (keeper, reached) -> {
             Set<Address> accounts = new HashSet<>(keeper.accounts(beginMillis));
             accounts.addAll(also);
             return new Needs(
@@ -187,15 +189,9 @@ final class AuditRoute {
         }
 
         private void begin(Index index) {
-            long low = 0;
-            for (long high = end; low < high; ) {
-                long middle = (low + high + 1) / 2;
-                if (header(index, middle).timeMillis() < beginMillis) {
-                    low = middle;
-                } else {
-                    high = middle - 1;
-                }
-            }
+            long low = IndexedBooks.lastBefore(
+                            index, beginMillis, state.header().height())
+                    .value();
             if (end - low > AuditWriter.BLOCKS_MAX) {
                 throw AuditWriter.tooLarge(AuditWriter.BLOCKS_MAX + " blocks, from the first day until now");
             }

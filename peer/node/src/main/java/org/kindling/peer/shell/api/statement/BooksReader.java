@@ -7,8 +7,10 @@ import java.util.function.BiFunction;
 import org.kindling.peer.boundary.PeerView;
 import org.kindling.peer.shell.PeerAccess;
 import org.kindling.peer.shell.api.request.IndexAnswer;
+import org.kindling.peer.shell.disk.Index;
 import org.kindling.peer.shell.statement.Bookkeeper;
 import org.kindling.peer.shell.statement.IndexedBooks;
+import org.kindling.peer.shell.statement.Selection;
 import org.kindling.protocol.ledger.BlockHeader;
 import org.kindling.protocol.ledger.Height;
 
@@ -21,11 +23,11 @@ final class BooksReader {
     private final IndexedBooks books;
 
     /** @param height up to which the chain is indexed, or else read */
-    private record Turn<T>(Optional<T> result, boolean isIndexed, Height height) {}
+    private record Turn<T>(Optional<T> result, boolean mayGoOn, Height height) {}
 
     BooksReader(PeerAccess peer) {
         this.peer = peer;
-        this.books = new IndexedBooks(peer.spec());
+        this.books = new IndexedBooks(peer.spec(), Bookkeeper.POSTINGS_MAX);
     }
 
     /** The head in a network without validators. */
@@ -39,30 +41,38 @@ final class BooksReader {
     }
 
     /** @param reader runs on the disk thread, with this block or a later one */
-    <T> Future<T> upTo(BlockHeader last, BiFunction<Bookkeeper, BlockHeader, T> reader) {
+    <T> Future<T> upTo(BlockHeader last, Selection selection, BiFunction<Bookkeeper, BlockHeader, T> reader) {
         Promise<T> done = Promise.promise();
-        turn(last, reader, System.nanoTime(), done);
+        peer.ask(view -> new IndexedBooks.Wanted(selection, last, view.stateAfter(last.id())))
+                .onFailure(done::fail)
+                .onSuccess(wanted -> turn(wanted, reader, System.nanoTime(), done));
         return done.future();
     }
 
+    private <T> Turn<T> read(Index index, IndexedBooks.Wanted wanted, BiFunction<Bookkeeper, BlockHeader, T> reader) {
+        if (!index.contains(wanted.last().height(), wanted.last().id())) {
+            return new Turn<>(Optional.empty(), false, index.height());
+        }
+        if (books.isReadingOtherThan(wanted.selection())) {
+            return new Turn<>(Optional.empty(), false, books.height());
+        }
+        Optional<T> result = books.advance(index, wanted).map(reached -> reader.apply(books.keeper(), reached));
+        return new Turn<>(result, true, books.height());
+    }
+
     private <T> void turn(
-            BlockHeader last, BiFunction<Bookkeeper, BlockHeader, T> reader, long startNanos, Promise<T> done) {
-        IndexAnswer.<Turn<T>>of(
-                        peer,
-                        index -> index.contains(last.height(), last.id())
-                                ? new Turn<>(
-                                        books.advance(index, last)
-                                                .map(reached -> reader.apply(books.keeper(), reached)),
-                                        true,
-                                        books.height())
-                                : new Turn<>(Optional.empty(), false, index.height()))
+            IndexedBooks.Wanted wanted,
+            BiFunction<Bookkeeper, BlockHeader, T> reader,
+            long startNanos,
+            Promise<T> done) {
+        IndexAnswer.of(peer, index -> read(index, wanted, reader))
                 .map(IndexAnswer::value)
                 .onFailure(done::fail)
                 .onSuccess(turn -> {
                     if (turn.result().isPresent()) {
                         done.complete(turn.result().get());
-                    } else if (turn.isIndexed() && System.nanoTime() - startNanos < READING_NANOS) {
-                        turn(last, reader, startNanos, done);
+                    } else if (turn.mayGoOn() && System.nanoTime() - startNanos < READING_NANOS) {
+                        turn(wanted, reader, startNanos, done);
                     } else {
                         peer.ask(view -> IndexAnswer.incomplete(view, turn.height()))
                                 .onComplete(done::fail, done::fail);

@@ -18,6 +18,8 @@ import org.kindling.peer.core.chain.entry.StateView;
 import org.kindling.peer.shell.PeerAccess;
 import org.kindling.peer.shell.api.request.ApiError;
 import org.kindling.peer.shell.api.request.Parameters;
+import org.kindling.peer.shell.statement.Daybook;
+import org.kindling.peer.shell.statement.Selection;
 import org.kindling.peer.shell.statement.TooLarge;
 import org.kindling.peer.shell.statement.format.StatementCsv;
 import org.kindling.peer.shell.statement.format.StatementJournal;
@@ -40,7 +42,10 @@ public final class StatementRoutes {
     }
 
     public Future<StatementAnswer> statement(RoutingContext context) {
-        return answer(context, statement -> statement);
+        int skip = Parameters.skip(context);
+        return context.queryParams().contains("count")
+                ? answer(context, skip, Parameters.count(context, Daybook.ROWS_MAX), statement -> statement)
+                : answer(context, skip, Daybook.ROWS_MAX, statement -> whole(statement, skip));
     }
 
     public Future<byte[]> csv(RoutingContext context) {
@@ -72,7 +77,21 @@ public final class StatementRoutes {
     }
 
     private <A> Future<A> answer(RoutingContext context, Function<StatementAnswer, A> form) {
+        return answer(context, 0, Daybook.ROWS_MAX, statement -> form.apply(whole(statement, 0)));
+    }
+
+    /** Rationale: a client that names no count would take a part of the rows for all. */
+    private static StatementAnswer whole(StatementAnswer statement, int skip) {
+        if (statement.rowCount() - skip > statement.rows().size()) {
+            throw new TooLarge("the statement has more than " + Daybook.ROWS_MAX + " rows, which are too many for one"
+                    + " answer; 'kindling statement' of this release reads it in pages");
+        }
+        return statement;
+    }
+
+    private <A> Future<A> answer(RoutingContext context, int skip, int count, Function<StatementAnswer, A> form) {
         StatementQuery query = query(context);
+        Optional<Address> account = account(context);
         if (running == AT_ONCE_MAX) {
             throw ApiError.BUSY.rejection("this peer makes " + AT_ONCE_MAX + " statements already; try again");
         }
@@ -81,10 +100,15 @@ public final class StatementRoutes {
                 .compose(treasury -> books.lastFinal()
                         .compose(last -> books.upTo(
                                 last,
+                                new Selection(
+                                        query.beginMillis(),
+                                        query.endMillis(),
+                                        // The statement of the treasury is about all other accounts.
+                                        account.equals(treasury) ? Optional.empty() : account),
                                 (keeper, reached) ->
                                         keeper.daybook(keeper.balances(), treasury, reached.timeMillis()))))
                 .compose(daybook -> context.vertx()
-                        .executeBlocking(() -> form.apply(daybook.statement(query, daybook.timeMillis()))))
+                        .executeBlocking(() -> form.apply(daybook.statement(query, daybook.timeMillis(), skip, count))))
                 .recover(StatementRoutes::explained)
                 .onComplete(any -> running--);
     }
@@ -99,11 +123,14 @@ public final class StatementRoutes {
                         : failure);
     }
 
+    private Optional<Address> account(RoutingContext context) {
+        return Parameters.addresses(context, "account", peer.spec().addressPrefix(), 1).stream()
+                .findFirst();
+    }
+
     private StatementQuery query(RoutingContext context) {
         NetworkSpec spec = peer.spec();
-        Optional<String> account = Parameters.addresses(context, "account", spec.addressPrefix(), 1).stream()
-                .findFirst()
-                .map(address -> address.text(spec.addressPrefix()));
+        Optional<String> account = account(context).map(address -> address.text(spec.addressPrefix()));
         ZoneId zone = parsed(context, "zone", ZoneId::of, "a time zone such as Europe/Berlin")
                 .orElse(ZoneId.of("UTC"));
         Optional<LocalDate> since = parsed(context, "since", LocalDate::parse, "a date such as 2026-01-01");

@@ -26,10 +26,10 @@ import org.kindling.protocol.Printable;
  * differently from a spreadsheet or a browser.
  */
 public final class StatementFile {
-    /** Enough for the most rows in UTF-16. */
-    public static final int BYTES_MAX = 64 << 20;
+    /** Enough for the most rows in UTF-16, with 1,000 characters each. */
+    public static final int BYTES_MAX = 512 << 20;
 
-    private static final int LINES_MAX = 500_000;
+    private static final int LINES_MAX = 2_000_000;
     private static final int QUOTED_CHARACTERS_MAX = 200;
 
     private final String text;

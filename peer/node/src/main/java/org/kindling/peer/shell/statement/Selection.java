@@ -1,0 +1,40 @@
+package org.kindling.peer.shell.statement;
+
+import java.util.Optional;
+import org.kindling.protocol.ledger.Address;
+
+/**
+ * Which postings a {@link Bookkeeper} keeps in memory.
+ *
+ * @param endMillis the first moment after them
+ * @param account only those in which it pays or is paid
+ */
+@SuppressWarnings("OptionalUsedAsFieldOrParameterType")
+public record Selection(long beginMillis, long endMillis, Optional<Address> account) {
+    static final Selection ALL = since(Long.MIN_VALUE);
+
+    /** Those of all accounts from this time on. */
+    public static Selection since(long beginMillis) {
+        return new Selection(beginMillis, Long.MAX_VALUE, Optional.empty());
+    }
+
+    boolean keeps(Posting posting) {
+        return posting.timeMillis() >= beginMillis
+                && posting.timeMillis() < endMillis
+                && (account.isEmpty() || account.equals(posting.from()) || account.equals(posting.to()));
+    }
+
+    boolean covers(Selection other) {
+        return beginMillis <= other.beginMillis
+                && endMillis >= other.endMillis
+                && (account.isEmpty() || account.equals(other.account));
+    }
+
+    Selection ofAllAccounts() {
+        return new Selection(beginMillis, endMillis, Optional.empty());
+    }
+
+    Selection before(long millis) {
+        return new Selection(beginMillis, Math.min(endMillis, millis), account);
+    }
+}

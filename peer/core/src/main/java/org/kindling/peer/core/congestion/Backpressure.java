@@ -49,6 +49,7 @@ public final class Backpressure {
 
     /** Learns from the delay of a block of the best chain. */
     public void adopted(Block block, boolean isOwn, long nowMillis) {
+        congestion.limitTo(chain.state().blockBytesMax());
         if (isOfFirstProposer(block)) {
             congestion.applied(
                     new CongestionControl.Arrival(nowMillis - block.header().timeMillis(), block.sizeBytes(), isOwn),
@@ -65,8 +66,8 @@ public final class Backpressure {
         return congestion.nextBlockBytesMax(mempool.bytes(), unlessAlone(gossip.unsentBytes()));
     }
 
-    public long fallbackWaitMillis() {
-        return congestion.fallbackWaitMillis(mempool.bytes(), unlessAlone(gossip.unsentBytes()));
+    public long fallbackWaitMillis(int rank) {
+        return congestion.fallbackWaitMillis(rank, mempool.bytes(), unlessAlone(gossip.unsentBytes()));
     }
 
     /** Whether one more submission is taken now. */

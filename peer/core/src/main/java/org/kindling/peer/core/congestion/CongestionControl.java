@@ -40,6 +40,7 @@ final class CongestionControl {
     private final long slotMillis;
     private final FallbackWait fallbackWait;
     private double blockBytes = BYTES_AT_START;
+    private int chosenBytes = Block.BYTES_MAX;
     private double growth = FAST_GROWTH;
     private long pausedUntilMillis;
     private boolean wasLate;
@@ -116,6 +117,12 @@ final class CongestionControl {
         return hasRoom(0, unsentMillis) && claimedBytes < BLOCKS_WAITING_MAX * blockBytes;
     }
 
+    /** Follows the largest block that the network has chosen, which is never below the size at the start. */
+    void limitTo(int bytes) {
+        chosenBytes = bytes;
+        blockBytes = Math.min(blockBytes, bytes);
+    }
+
     void applied(Arrival block, Backlog backlog, long nowMillis) {
         if (block.delayMillis() > SLOTS_MAX * slotMillis) {
             return;
@@ -132,7 +139,7 @@ final class CongestionControl {
             // The delay of an own block does not include the way to other peers.
             boolean isEarly = !block.isOwn() && delayMillis <= slotMillis / 4;
             double proven = block.bytes() * (isEarly ? FAST_GROWTH : growth);
-            blockBytes = Math.min(Block.BYTES_MAX, Math.max(blockBytes, proven));
+            blockBytes = Math.min(chosenBytes, Math.max(blockBytes, proven));
         }
         wasLate = isLate;
     }
@@ -148,18 +155,19 @@ final class CongestionControl {
     /**
      * How long after the beginning of its turn a fallback proposer waits for the block of an earlier one; without
      * load 0, unless slots are short.
-     * Rationale: if all made blocks because one is late, that would add to the load and leave several branches.
+     * Rationale: if all made blocks because one is late, that would add to the load and leave several branches. So each
+     * earlier rank gets the time that a block takes.
      * Small blocks do not shorten the wait, because they say nothing about the next large one.
      *
      * @param waitingBytes size of all waiting transactions
      * @param unsentBytes size of those that the links could not take yet; then the wait is the longest
      */
-    long fallbackWaitMillis(long waitingBytes, long unsentBytes) {
+    long fallbackWaitMillis(int rank, long waitingBytes, long unsentBytes) {
         if (unsentBytes > 0) {
-            return fallbackWait.maxMillis;
+            return rank * fallbackWait.maxMillis;
         }
         long least = Math.max(0, FALLBACK_MILLIS_MIN - slotMillis / ProposerSlot.RANKS);
-        return Math.max(least, waitingBytes < LOAD_BYTES ? 0 : fallbackWait.millis());
+        return Math.max(least, waitingBytes < LOAD_BYTES ? 0 : rank * fallbackWait.millis());
     }
 
     /** Upper bound for the size of the transactions in an own block. */

@@ -142,26 +142,51 @@ final class CongestionControlTest {
             control.applied(new Arrival(1, 0, false), NONE, now);
         }
 
-        assertThat(control.fallbackWaitMillis(LOADED, 0)).isGreaterThanOrEqualTo(IN_TIME);
-        assertThat(control.fallbackWaitMillis(500, 0)).isEqualTo(WAIT_WITHOUT_LOAD);
+        assertThat(control.fallbackWaitMillis(1, LOADED, 0)).isGreaterThanOrEqualTo(IN_TIME);
+        assertThat(control.fallbackWaitMillis(1, 500, 0)).isEqualTo(WAIT_WITHOUT_LOAD);
     }
 
     @Test
     void aStandInWaitsLongerThanBlocksUsuallyTake() {
-        assertThat(control.fallbackWaitMillis(LOADED, 0)).isEqualTo(WAIT_WITHOUT_LOAD);
+        assertThat(control.fallbackWaitMillis(1, LOADED, 0)).isEqualTo(WAIT_WITHOUT_LOAD);
 
         for (int i = 0; i < 20; i++) {
             control.applied(new Arrival(i % 2 == 0 ? 100 : 140, LOADED, false), NONE, now);
         }
-        assertThat(control.fallbackWaitMillis(LOADED, 0)).isBetween(140L, 250L);
+        assertThat(control.fallbackWaitMillis(1, LOADED, 0)).isBetween(140L, 250L);
 
         full(20, 5 * SLOT);
-        assertThat(control.fallbackWaitMillis(LOADED, 0)).isEqualTo(SLOT / 2);
+        assertThat(control.fallbackWaitMillis(1, LOADED, 0)).isEqualTo(SLOT / 2);
+    }
+
+    @Test
+    void whileBlocksAreLateOnlyOneStandInHasItsTurnWithinTheSlot() {
+        full(20, LATE);
+
+        assertThat(control.fallbackWaitMillis(1, LOADED, 0)).isLessThanOrEqualTo(SLOT / 2);
+        assertThat(control.fallbackWaitMillis(2, LOADED, 0)).isGreaterThanOrEqualTo(SLOT);
+        assertThat(control.fallbackWaitMillis(2, LOADED, 30_000)).isGreaterThanOrEqualTo(SLOT);
+        assertThat(control.fallbackWaitMillis(15, 500, 0)).as("without load").isEqualTo(WAIT_WITHOUT_LOAD);
+    }
+
+    @Test
+    void twoBlocksOfTheSizeThatTheNetworkHasChosenMayWait() {
+        int chosen = 200 * 1024;
+        full(10, IN_TIME);
+
+        control.limitTo(chosen);
+        full(10, IN_TIME);
+
+        assertThat(control.hasRoom(2L * chosen - 1, 0)).isTrue();
+        assertThat(control.hasRoom(2L * chosen, 0)).isFalse();
+        control.limitTo(Block.BYTES_MAX);
+        full(10, IN_TIME);
+        assertThat(control.blockBytesMax()).isEqualTo(Block.BYTES_MAX);
     }
 
     @Test
     void withTheDefaultSlotAStandInDoesNotWaitWithoutLoad() {
-        assertThat(new CongestionControl(2_000).fallbackWaitMillis(500, 0)).isZero();
+        assertThat(new CongestionControl(2_000).fallbackWaitMillis(1, 500, 0)).isZero();
     }
 
     @Test
@@ -174,7 +199,7 @@ final class CongestionControlTest {
     void aBlockLeavesOutUnsentTransactionsAndAStandInWaitsLongest() {
         assertThat(control.nextBlockBytesMax(LOADED, 30_000)).isEqualTo(LOADED - 30_000);
         assertThat(control.nextBlockBytesMax(LOADED, 2 * LOADED)).isZero();
-        assertThat(control.fallbackWaitMillis(LOADED, 30_000)).isEqualTo(SLOT / 2);
+        assertThat(control.fallbackWaitMillis(1, LOADED, 30_000)).isEqualTo(SLOT / 2);
     }
 
     @Test
@@ -187,7 +212,7 @@ final class CongestionControlTest {
         }
 
         assertThat(control.blockBytesMax()).isEqualTo(before);
-        assertThat(control.fallbackWaitMillis(LOADED, 0)).isEqualTo(WAIT_WITHOUT_LOAD);
+        assertThat(control.fallbackWaitMillis(1, LOADED, 0)).isEqualTo(WAIT_WITHOUT_LOAD);
     }
 
     @Test
@@ -197,7 +222,7 @@ final class CongestionControlTest {
         full(50, 100 * SLOT);
 
         assertThat(control.blockBytesMax()).isEqualTo(before);
-        assertThat(control.fallbackWaitMillis(LOADED, 0)).isEqualTo(WAIT_WITHOUT_LOAD);
+        assertThat(control.fallbackWaitMillis(1, LOADED, 0)).isEqualTo(WAIT_WITHOUT_LOAD);
     }
 
     @Test

@@ -1,7 +1,7 @@
 package org.kindling.peer.core.consensus.stake;
 
 import java.util.Optional;
-import java.util.function.LongSupplier;
+import java.util.function.IntToLongFunction;
 import java.util.function.Supplier;
 import org.kindling.peer.boundary.step.Outbox;
 import org.kindling.peer.core.consensus.Producer;
@@ -26,7 +26,7 @@ public final class Proposer implements Producer {
     private final NetworkSpec spec;
     private final Templates templates;
     private final Supplier<BranchFinality> headFinality;
-    private final LongSupplier fallbackWaitMillis;
+    private final IntToLongFunction fallbackWaitMillis;
     private final Supplier<Slot> firstSlot;
     private final KeyPair validator;
     private final Address rewardTo;
@@ -42,7 +42,7 @@ public final class Proposer implements Producer {
 
     /**
      * @param headFinality finality as of the head
-     * @param fallbackWaitMillis how long a fallback proposer waits after the beginning of its turn
+     * @param fallbackWaitMillis how long the fallback proposer of a rank waits after the beginning of its turn
      * @param firstSlot the first slot in which the network needs a block
      * @param nowMillis time of the start; the slot of that time is skipped. Rationale: this validator may have made its
      *     block before the restart
@@ -51,7 +51,7 @@ public final class Proposer implements Producer {
             NetworkSpec spec,
             Templates templates,
             Supplier<BranchFinality> headFinality,
-            LongSupplier fallbackWaitMillis,
+            IntToLongFunction fallbackWaitMillis,
             Supplier<Slot> firstSlot,
             KeyPair validator,
             Address rewardTo,
@@ -102,7 +102,7 @@ public final class Proposer implements Producer {
             return nextSlot;
         }
         long begin = new ProposerSlot(slot, rank).beginMillis(spec);
-        return rank == 0 ? begin : Math.min(nextSlot, begin + fallbackWaitMillis.getAsLong());
+        return rank == 0 ? begin : Math.min(nextSlot, begin + fallbackWaitMillis.applyAsLong(rank));
     }
 
     @Override

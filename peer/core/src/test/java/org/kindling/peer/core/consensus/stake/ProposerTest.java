@@ -102,13 +102,13 @@ final class ProposerTest {
 
     @Test
     void onlyStandInsWaitAndNoneMissesItsOwnSlot() {
-        waitMillis = SLOT_MILLIS / 2;
+        waitMillis = SLOT_MILLIS / 10;
         for (int slot = 1; slot <= 20; slot++) {
             long begin = SPEC.beginOf(Slot.of(slot));
             for (KeyPair key : KEYS) {
                 int rank = order(slot).indexOf(key.publicKey());
                 Proposer proposer = proposer(key);
-                long due = begin + (rank == 0 ? 0 : rank * 100L + waitMillis);
+                long due = begin + rank * (100L + waitMillis);
 
                 if (rank > 0) {
                     assertThat(proposer.wake(due - 1, new Outbox())).isEmpty();
@@ -150,7 +150,7 @@ final class ProposerTest {
                 SPEC,
                 chain,
                 () -> chain.votes,
-                () -> waitMillis,
+                rank -> rank * waitMillis,
                 () -> Slot.GENESIS,
                 key,
                 Address.of(key.publicKey()),

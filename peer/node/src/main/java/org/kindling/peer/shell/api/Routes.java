@@ -45,7 +45,6 @@ import org.kindling.peer.shell.api.route.CertificateRoute;
 import org.kindling.peer.shell.api.route.EventStream;
 import org.kindling.peer.shell.api.route.FinalityTimes;
 import org.kindling.peer.shell.api.route.MemberRoutes;
-import org.kindling.peer.shell.api.route.NextSubmissions;
 import org.kindling.peer.shell.api.route.ProposalRoute;
 import org.kindling.peer.shell.api.route.ReadHandlers;
 import org.kindling.peer.shell.api.route.Readiness;
@@ -104,9 +103,9 @@ final class Routes {
             router.route().handler(this::admitMember);
         }
         router.route().failureHandler(ApiHttp::ignoreClosed);
-        // First, because /v1/txs/{id} also matches its path.
-        route(PeerRoutes.SUBMIT_NEXT, gate::admitChange)
-                .handler(context -> NextSubmissions.submit(peer, context, Visibility.ALL));
+        // First, because /v1/txs/{id} also matches a path, and because the router tries one route after the other.
+        submissions(PeerRoutes.SUBMIT, new SubmissionRoutes(peer));
+        submissions(PeerRoutes.SUBMIT_NEXT, SubmissionRoutes.ofNextOnly(peer));
         paths.answerOthers();
         reads(new ReadHandlers(peer, finalityTimes));
         members(new MemberRoutes(peer));
@@ -118,9 +117,6 @@ final class Routes {
         capsules(new CapsuleMint());
         WriteHandlers changes = new WriteHandlers(peer);
         changes(changes, new BanRoutes(peer));
-        SubmissionRoutes submissions = new SubmissionRoutes(peer);
-        // The status page submits no transactions, because it has no keys; pages of allowed origins may have.
-        route(PeerRoutes.SUBMIT, gate::admitChange).handler(context -> submissions.submit(context, Visibility.ALL));
         probes();
         route(PeerRoutes.EVENTS).handler(events::open);
         route(PeerRoutes.FINAL_EVENTS)
@@ -177,6 +173,11 @@ final class Routes {
         finalityTimes.close();
         readiness.close();
         metrics.close();
+    }
+
+    /** The status page submits no transactions, because it has no keys; pages of allowed origins may have. */
+    private void submissions(ApiRoute<?, ?> route, SubmissionRoutes submissions) {
+        route(route, gate::admitChange).handler(context -> submissions.submit(context, Visibility.ALL));
     }
 
     private void reads(ReadHandlers reads) {

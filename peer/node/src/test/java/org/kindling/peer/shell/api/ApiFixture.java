@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.concurrent.TimeUnit.SECONDS;
 
 import io.vertx.core.Future;
+import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
 import java.net.URI;
 import java.nio.file.Path;
@@ -19,6 +20,7 @@ import org.kindling.peer.shell.Facilities;
 import org.kindling.peer.shell.PeerAccess;
 import org.kindling.peer.shell.PeerNode;
 import org.kindling.peer.shell.PeerOptions;
+import org.kindling.peer.shell.ShellLimits;
 import org.kindling.peer.shell.ValidatorNetworkFixture;
 import org.kindling.protocol.Bytes;
 import org.kindling.protocol.crypto.Hash;
@@ -83,6 +85,25 @@ public final class ApiFixture implements AutoCloseable {
 
     public static ApiFixture mining(Path directory) throws Exception {
         return new ApiFixture(PeerOptions.in(directory).mining());
+    }
+
+    /** Busy whenever so many submissions are undecided. */
+    public static ApiFixture taking(int submissions, Path directory) throws Exception {
+        ShellLimits usual = ShellLimits.standard();
+        return new ApiFixture(PeerOptions.in(directory)
+                .within(new ShellLimits(
+                        usual.net(),
+                        usual.gossipWaitingMax(),
+                        usual.heardWaitingMax(),
+                        usual.eventsAtOnce(),
+                        submissions,
+                        usual.questionsMax(),
+                        usual.nodMillis(),
+                        usual.leaveMillis())));
+    }
+
+    public Vertx vertx() {
+        return facilities.vertx();
     }
 
     public static ApiFixture idle(Path directory) throws Exception {

@@ -47,11 +47,25 @@ public final class SubmissionRoutes {
      */
     private static final Set<Fault> AFTER_INCLUSION = EnumSet.of(Fault.NONCE_USED, Fault.TRANSACTION_EXPIRED);
 
+    /** How long the transactions of a request wait for room in a busy network. */
+    private static final long ROOM_WAIT_NANOS = 2_000_000_000L;
+
     private final PeerAccess peer;
+    private final boolean isNextOnly;
     private final TransactionLookup lookup;
 
     public SubmissionRoutes(PeerAccess peer) {
+        this(peer, /* isNextOnly= */ false);
+    }
+
+    /** Takes only the transactions that continue the nonces of their senders. */
+    public static SubmissionRoutes ofNextOnly(PeerAccess peer) {
+        return new SubmissionRoutes(peer, /* isNextOnly= */ true);
+    }
+
+    private SubmissionRoutes(PeerAccess peer, boolean isNextOnly) {
         this.peer = peer;
+        this.isNextOnly = isNextOnly;
         this.lookup = new TransactionLookup(peer, IndexAnswer.NEWEST_BLOCKS_MAX);
     }
 
@@ -115,8 +129,17 @@ public final class SubmissionRoutes {
     /** The answers in the same order. Never fails. */
     private Future<List<Answer>> submit(RoutingContext context, List<@Nullable Object> items, Visibility visibility) {
         LookupTurns lookups = new LookupTurns(lookup, context.response());
-        List<Submission> all =
-                items.stream().map(item -> submitOne(item, lookups, visibility)).toList();
+        long startNanos = System.nanoTime();
+        Intake intake = new Intake(
+                context.vertx(),
+                peer,
+                isNextOnly,
+                () -> System.nanoTime() - startNanos < ROOM_WAIT_NANOS
+                        && !context.response().closed());
+        List<Submission> all = items.stream()
+                .map(item -> submitOne(item, intake, lookups, visibility))
+                .toList();
+        intake.start();
         // Future.timeout would run on a thread of its own, because a join has no context.
         Promise<Void> ended = Promise.promise();
         long timer = context.vertx().setTimer(SETTLING_MILLIS, late -> ended.tryComplete());
@@ -127,7 +150,7 @@ public final class SubmissionRoutes {
         });
     }
 
-    private Submission submitOne(@Nullable Object item, LookupTurns lookups, Visibility visibility) {
+    private Submission submitOne(@Nullable Object item, Intake intake, LookupTurns lookups, Visibility visibility) {
         try {
             Transaction transaction = transaction(item);
             if (!visibility.letsSubmit(transaction)) {
@@ -135,7 +158,7 @@ public final class SubmissionRoutes {
             }
             return new Submission(
                     transaction.id(),
-                    peer.submit(transaction)
+                    intake.add(transaction)
                             .compose(verdict -> unlessInABlock(transaction, verdict, lookups))
                             .compose(verdict -> explained(transaction, verdict)));
         } catch (RequestRejected rejected) {

@@ -39,7 +39,6 @@ import org.kindling.peer.shell.api.request.Visibility;
 import org.kindling.peer.shell.api.route.BooksRoutes;
 import org.kindling.peer.shell.api.route.FinalityTimes;
 import org.kindling.peer.shell.api.route.MemberRoutes;
-import org.kindling.peer.shell.api.route.NextSubmissions;
 import org.kindling.peer.shell.api.route.ReadHandlers;
 import org.kindling.peer.shell.api.route.SubmissionRoutes;
 import org.kindling.peer.shell.api.statement.StatementRoutes;
@@ -95,7 +94,7 @@ final class PublicRoutes {
         router.route("/v1/*").handler(this::admitMember);
         // First, because /v1/txs/{id} also matches its path.
         forMembers(PeerRoutes.SUBMIT_NEXT, FROM_MEMORY)
-                .handler(context -> NextSubmissions.submit(peer, context, visibility(context)));
+                .handler(context -> SubmissionRoutes.ofNextOnly(peer).submit(context, visibility(context)));
         paths.answerOthers();
         reads(new ReadHandlers(peer, finalityTimes));
         members(new MemberRoutes(peer));

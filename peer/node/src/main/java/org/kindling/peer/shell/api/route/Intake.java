@@ -1,0 +1,127 @@
+package org.kindling.peer.shell.api.route;
+
+import io.vertx.core.AsyncResult;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.Vertx;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.BooleanSupplier;
+import org.kindling.peer.boundary.Verdict;
+import org.kindling.peer.shell.PeerAccess;
+import org.kindling.peer.shell.api.request.ApiError;
+import org.kindling.peer.shell.api.request.RequestRejected;
+import org.kindling.protocol.Fault;
+import org.kindling.protocol.ledger.Transaction;
+
+/**
+ * Hands the transactions of one request to the peer. Runs on the event loop of the request.
+ *
+ * <p>Those that meet a busy network wait here for room, and only the first of them asks for it. Rationale: a client
+ * would send them all again, and each time the peer would read, judge and refuse every one.
+ */
+final class Intake {
+    private static final long PAUSE_MILLIS = 50;
+
+    private static final Verdict BUSY = new Verdict.Rejected(Fault.TOO_FAST);
+
+    private final Vertx vertx;
+    private final PeerAccess peer;
+    private final boolean isNextOnly;
+    private final BooleanSupplier mayWait;
+    private final List<Item> items = new ArrayList<>();
+
+    private record Item(Transaction transaction, Promise<Verdict> verdict) {
+        boolean isOpen() {
+            return !verdict.future().isComplete();
+        }
+
+        void settle(AsyncResult<Verdict> result) {
+            if (!BUSY.equals(result.result())) {
+                verdict.handle(result);
+            }
+        }
+    }
+
+    /**
+     * @param isNextOnly whether only transactions that continue the nonces of their senders are submitted
+     * @param mayWait once it is false, nothing more is submitted
+     */
+    Intake(Vertx vertx, PeerAccess peer, boolean isNextOnly, BooleanSupplier mayWait) {
+        this.vertx = vertx;
+        this.peer = peer;
+        this.isNextOnly = isNextOnly;
+        this.mayWait = mayWait;
+    }
+
+    /** The verdict comes after {@link #start}. */
+    Future<Verdict> add(Transaction transaction) {
+        Item item = new Item(transaction, Promise.promise());
+        items.add(item);
+        return item.verdict().future();
+    }
+
+    void start() {
+        submit(items).onComplete(judged -> waitForRoom());
+    }
+
+    private void waitForRoom() {
+        items.removeIf(item -> !item.isOpen());
+        if (!items.isEmpty()) {
+            vertx.setTimer(PAUSE_MILLIS, over -> unlessLate(this::probe));
+        }
+    }
+
+    private void probe() {
+        Item first = items.get(0);
+        submit(List.of(first)).onComplete(judged -> {
+            if (first.isOpen()) {
+                waitForRoom();
+            } else {
+                items.remove(0);
+                unlessLate(this::start);
+            }
+        });
+    }
+
+    private void unlessLate(Runnable attempt) {
+        if (mayWait.getAsBoolean()) {
+            attempt.run();
+        } else {
+            items.forEach(item -> item.verdict().complete(BUSY));
+        }
+    }
+
+    /** Completes when each has its verdict, or has found no room. */
+    private Future<?> submit(List<Item> some) {
+        if (!isNextOnly) {
+            return submitAll(some);
+        }
+        List<Transaction> transactions = some.stream().map(Item::transaction).toList();
+        return peer.ask(view -> view.areNext(transactions))
+                .onFailure(failure -> some.forEach(item -> item.verdict().fail(failure)))
+                .compose(areNext -> submitAll(next(some, areNext)));
+    }
+
+    private static List<Item> next(List<Item> some, List<Boolean> areNext) {
+        List<Item> next = new ArrayList<>();
+        RequestRejected notNext = null;
+        for (int i = 0; i < some.size(); i++) {
+            if (areNext.get(i)) {
+                next.add(some.get(i));
+            } else {
+                notNext = notNext == null ? ApiError.NOT_NEXT.rejection() : notNext;
+                some.get(i).verdict().fail(notNext);
+            }
+        }
+        return next;
+    }
+
+    private Future<?> submitAll(List<Item> some) {
+        List<Future<Verdict>> verdicts = new ArrayList<>(some.size());
+        for (Item item : some) {
+            verdicts.add(peer.submit(item.transaction()).andThen(item::settle));
+        }
+        return verdicts.size() == 1 ? verdicts.get(0) : Future.join(verdicts);
+    }
+}

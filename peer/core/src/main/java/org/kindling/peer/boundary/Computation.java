@@ -24,4 +24,9 @@ public interface Computation {
     default boolean isOfChain() {
         return false;
     }
+
+    /** Whether it takes about as long as handing it to another thread and back. */
+    default boolean isBrief() {
+        return false;
+    }
 }

@@ -5,6 +5,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.kindling.peer.boundary.Fact;
@@ -21,6 +22,7 @@ import org.kindling.peer.shell.tracker.SignallingClient;
 import org.kindling.peer.shell.tracker.StandInTracker;
 import org.kindling.peer.shell.tracker.TrackerFailure;
 import org.kindling.protocol.announce.TrackerUrl;
+import org.kindling.protocol.crypto.SignatureRule;
 
 /** Executes the actions of a core with sockets, disk, worker threads, trackers and seeds. Runs on one event loop. */
 final class ActionExecutor implements Action.Cases {
@@ -31,12 +33,14 @@ final class ActionExecutor implements Action.Cases {
     private final StandInTracker standIn;
     private final DiskWriter disk;
     private final FileService files;
+    private final BooleanSupplier isIdle;
     private final Consumer<Event> events;
     private final Consumer<Fact> facts;
     private final Consumer<Throwable> bugs;
     private final Set<Future<?>> trackerRequests = new LinkedHashSet<>();
 
     /**
+     * @param isIdle whether no event waits for the core; a brief computation then runs on its thread
      * @param events takes result events, from any thread
      * @param bugs receives what a computation threw, on any thread
      */
@@ -48,6 +52,7 @@ final class ActionExecutor implements Action.Cases {
             StandInTracker standIn,
             DiskWriter disk,
             FileService files,
+            BooleanSupplier isIdle,
             Consumer<Event> events,
             Consumer<Fact> facts,
             Consumer<Throwable> bugs) {
@@ -58,6 +63,7 @@ final class ActionExecutor implements Action.Cases {
         this.standIn = standIn;
         this.disk = disk;
         this.files = files;
+        this.isIdle = isIdle;
         this.events = events;
         this.facts = facts;
         this.bugs = bugs;
@@ -171,6 +177,11 @@ final class ActionExecutor implements Action.Cases {
 
     @Override
     public void compute(Action.Compute action) {
+        if (action.computation().isBrief() && isIdle.getAsBoolean()) {
+            events.accept(
+                    new Event.Computed(action.token(), action.computation().run(SignatureRule.best())));
+            return;
+        }
         facilities.workers().compute(action.computation(), (outcome, bug) -> {
             if (outcome != null) {
                 events.accept(new Event.Computed(action.token(), outcome));

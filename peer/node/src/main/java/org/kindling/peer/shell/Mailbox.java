@@ -163,6 +163,11 @@ final class Mailbox {
         size = 0;
     }
 
+    /** Whether no event waits behind the one that is being processed. On the event loop. */
+    boolean isEmpty() {
+        return waiting.size() == 0;
+    }
+
     /** Any thread. */
     int size() {
         return size;

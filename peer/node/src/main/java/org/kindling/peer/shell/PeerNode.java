@@ -165,6 +165,7 @@ public final class PeerNode implements PeerAccess {
                 standIn,
                 disk,
                 files,
+                this::isIdle,
                 this::post,
                 this::handle,
                 this::workThrew);
@@ -518,6 +519,10 @@ public final class PeerNode implements PeerAccess {
         } else {
             natWarning.check(loop.view()).ifPresent(line -> LOG.warn("{} {}", node.shortHex(), line));
         }
+    }
+
+    private boolean isIdle() {
+        return loop.mailbox().isEmpty();
     }
 
     void post(Event event) {

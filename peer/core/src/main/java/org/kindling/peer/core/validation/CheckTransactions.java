@@ -9,6 +9,9 @@ import org.kindling.protocol.ledger.Transaction;
 
 /** Checks the signatures of a batch of transactions; yields {@link TransactionsChecked}. */
 public record CheckTransactions(List<Transaction> transactions) implements Computation {
+    /** A payment with a reference fits, and no more than a few signatures. */
+    private static final int BRIEF_BYTES_MAX = 512;
+
     public CheckTransactions {
         transactions = List.copyOf(transactions);
     }
@@ -26,6 +29,11 @@ public record CheckTransactions(List<Transaction> transactions) implements Compu
             }
         }
         return new TransactionsChecked(verified, forged);
+    }
+
+    @Override
+    public boolean isBrief() {
+        return transactions.size() == 1 && transactions.get(0).sizeBytes() <= BRIEF_BYTES_MAX;
     }
 
     /** The batch itself: equal transactions have equal signatures. */

@@ -2,6 +2,7 @@ package org.kindling.bench.network;
 
 import java.util.function.Consumer;
 import java.util.function.Function;
+import org.kindling.localnet.DistinctMessages;
 import org.kindling.localnet.LocalNetwork;
 import org.kindling.localnet.LocalNetworkBuilder;
 import org.kindling.localnet.process.Stopper;
@@ -15,8 +16,9 @@ final class BenchNetwork {
             LocalNetworkBuilder settings, Consumer<String> progress, Function<LocalNetwork, T> measurement) {
         try (LocalNetwork network = settings.name("bench").processes(true).build()) {
             Stopper stopper = new Stopper();
-            network.start(progress, stopper);
-            network.awaitAnswers(progress, stopper);
+            Consumer<String> changes = new DistinctMessages(progress);
+            network.start(changes, stopper);
+            network.awaitAnswers(changes, stopper);
             return measurement.apply(network);
         }
     }

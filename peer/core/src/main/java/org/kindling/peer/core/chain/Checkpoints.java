@@ -84,6 +84,9 @@ public final class Checkpoints {
 
     private List<Hash> blocksAt(Slot slot, BlockNode branch) {
         boolean isLater = spec.slotAt(branch.header().timeMillis()).isAfter(slot);
-        return isLater ? applied.newestBefore(spec.beginOf(slot.plus(1)), branch) : List.of(branch.id());
+        // During a sync, a header can be very far above the applied blocks.
+        ChainIndex nearest =
+                branch.height() > applied.tip().height() && tree.best().contains(branch) ? tree.best() : applied;
+        return isLater ? nearest.newestBefore(spec.beginOf(slot.plus(1)), branch) : List.of(branch.id());
     }
 }

@@ -24,8 +24,15 @@ final class ExpectedResponses {
         }
     }
 
+    /** The expectations of one kind, oldest first. */
+    private static final class Open {
+        private final ArrayDeque<Expectation> expectations = new ArrayDeque<>();
+        /** Their sum. Rationale: during a sync there are thousands, as no request is answered with "not found". */
+        private int messages;
+    }
+
     private final Limits limits;
-    private final Map<ResponseKind, ArrayDeque<Expectation>> open = new EnumMap<>(ResponseKind.class);
+    private final Map<ResponseKind, Open> byKind = new EnumMap<>(ResponseKind.class);
 
     ExpectedResponses(Limits limits) {
         this.limits = limits;
@@ -33,36 +40,36 @@ final class ExpectedResponses {
 
     void sent(Message message, long nowMillis) {
         for (MessageTraffic.Expected expected : MessageTraffic.of(message).expected()) {
-            ArrayDeque<Expectation> expectations = open(expected.kind(), nowMillis);
-            int pending = expectations.stream()
-                    .mapToInt(expectation -> expectation.messages)
-                    .sum();
-            int added = Math.min(expected.messages(), limits.links().answersOwedMax() - pending);
+            Open open = open(expected.kind(), nowMillis);
+            int added = Math.min(expected.messages(), limits.links().answersOwedMax() - open.messages);
             if (added > 0) {
-                expectations.add(new Expectation(nowMillis + expected.kind().timeoutMillis(limits), added));
+                open.expectations.add(
+                        new Expectation(nowMillis + expected.kind().timeoutMillis(limits), added));
+                open.messages += added;
             }
         }
     }
 
     /** @return whether a response of this kind was expected; if so, it is counted */
     boolean accept(ResponseKind kind, long nowMillis) {
-        ArrayDeque<Expectation> expectations = open(kind, nowMillis);
-        Expectation oldest = expectations.peek();
+        Open open = open(kind, nowMillis);
+        Expectation oldest = open.expectations.peek();
         if (oldest == null) {
             return false;
         }
         oldest.messages--;
+        open.messages--;
         if (oldest.messages == 0) {
-            expectations.remove();
+            open.expectations.remove();
         }
         return true;
     }
 
-    private ArrayDeque<Expectation> open(ResponseKind kind, long nowMillis) {
-        ArrayDeque<Expectation> expectations = open.computeIfAbsent(kind, any -> new ArrayDeque<>());
-        while (!expectations.isEmpty() && expectations.peek().expiresAtMillis <= nowMillis) {
-            expectations.remove();
+    private Open open(ResponseKind kind, long nowMillis) {
+        Open open = byKind.computeIfAbsent(kind, any -> new Open());
+        while (!open.expectations.isEmpty() && open.expectations.peek().expiresAtMillis <= nowMillis) {
+            open.messages -= open.expectations.remove().messages;
         }
-        return expectations;
+        return open;
     }
 }

@@ -40,6 +40,7 @@ public final class Books {
     private static final SecureRandom RANDOM = new SecureRandom();
     private static final int PAGE = 500;
     private static final int STATEMENT_PAGE = 10_000;
+    private static final Duration BUSY_MAX = Duration.ofMinutes(1);
 
     private final KindlingClient client;
     private final Duration retryTimeout;
@@ -141,7 +142,7 @@ public final class Books {
     public static Answer<StatementAnswer> statement(PeerClient peer, StatementQuery query) throws IOException {
         ApiRoute.Target<Void, StatementAnswer> whole = target(PeerRoutes.STATEMENT, query);
         try {
-            return peer.answer(whole);
+            return unlessBusy(() -> peer.answer(whole));
         } catch (ProblemException refusal) {
             if (!refusal.code().equals("statement-too-large")) {
                 throw refusal;
@@ -155,13 +156,27 @@ public final class Books {
         }
     }
 
+    /** A peer that has spent the time of one request on reading blocks answers the next one from memory. */
+    private static <T> T unlessBusy(Retries.Read<T> read) throws IOException {
+        Retries retries = new Retries(BUSY_MAX);
+        while (true) {
+            try {
+                return read.run();
+            } catch (ProblemException e) {
+                if (!e.code().equals("busy") || !retries.pause()) {
+                    throw e;
+                }
+            }
+        }
+    }
+
     /** Rows may be added meanwhile, so all else comes from the last page. */
     private static StatementAnswer pages(PeerClient peer, ApiRoute.Target<Void, StatementAnswer> first)
             throws IOException {
         List<StatementAnswer.Row> rows = new ArrayList<>();
         StatementAnswer page;
         do {
-            page = peer.call(first.with("skip", rows.size()));
+            page = unlessBusy(() -> peer.call(first.with("skip", rows.size())));
             rows.addAll(page.rows());
         } while (!page.rows().isEmpty() && rows.size() < page.rowCount());
         long balance = page.opening();

@@ -65,15 +65,11 @@ final class Club {
             make(kept);
         }
         this.spec = NetworkDirectory.readSpec(kept).orElseThrow();
-        progress.accept("starting the club of " + size.payments() + " payments, which may have to build its index");
-        try (ClubPeer peer = ClubPeer.start(kept.resolve(PEER), "--network", kept.toString())) {
-            peer.awaitAll(size.files());
-        }
         copy(kept, work);
         WalletFile.create(StakeNetwork.keyFile(work, 1), ClubChain.VALIDATOR);
     }
 
-    /** The spec is written last, so an interrupted club is made again. */
+    /** The spec is written after the blocks, so an interrupted club is made again. */
     private void make(Path kept) throws IOException {
         progress.accept("making a club of " + size.members() + " members and " + size.payments() + " payments");
         deleteTree(kept.resolve(PEER));
@@ -81,6 +77,10 @@ final class Club {
                 new ClubChain(size, plan.treasurer().key(), plan.member().key(), System.currentTimeMillis());
         chain.writeTo(kept.resolve(PEER), progress);
         NetworkDirectory.writeSpecIfAbsent(kept, chain.spec());
+        progress.accept("building its index");
+        try (ClubPeer peer = ClubPeer.start(kept.resolve(PEER), "--network", kept.toString())) {
+            peer.awaitAll(size.files());
+        }
     }
 
     private static void copy(Path from, Path to) throws IOException {

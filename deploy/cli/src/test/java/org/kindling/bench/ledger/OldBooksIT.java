@@ -37,6 +37,7 @@ import org.kindling.peer.shell.disk.store.PeerFiles;
 import org.kindling.peer.shell.disk.store.Store;
 import org.kindling.peer.shell.statement.AuditReader;
 import org.kindling.peer.shell.statement.Bookkeeper;
+import org.kindling.peer.shell.statement.Daybook;
 import org.kindling.peer.shell.statement.IndexedBooks;
 import org.kindling.peer.shell.statement.Selection;
 import org.kindling.peer.shell.statement.TooLarge;
@@ -133,6 +134,11 @@ final class OldBooksIT {
                 .hasSize(1);
         assertThat(page).isEqualTo(statement.with(statement.rows().subList(2, 4)));
         assertThat(page.rowCount()).isEqualTo(statement.rows().size());
+
+        Daybook daybook =
+                whole.daybook(whole.balances(), Optional.empty(), day(DAYS).endMillis());
+        assertThatThrownBy(() -> daybook.statement(day(5), daybook.timeMillis(), new Daybook.Page(0, 2, true)))
+                .hasMessageContaining("more than 2 rows");
 
         ByteArrayOutputStream proof = new ByteArrayOutputStream();
         client.download(Books.target(PeerRoutes.STATEMENT_PROOF, day(5)), proof);

@@ -56,7 +56,7 @@ async function patiently(wallet, call) {
       return await wallet.client.ask(call);
     } catch (error) {
       if (hasCode(error, 'statement-too-large')) throw new Refusal(t('statementTooLarge'));
-      if (!hasCode(error, 'indexing') || attempt === READING_ATTEMPTS) throw error;
+      if (!hasCode(error, 'indexing', 'busy') || attempt === READING_ATTEMPTS) throw error;
       await pause(READING_PAUSE_MILLIS);
     }
   }

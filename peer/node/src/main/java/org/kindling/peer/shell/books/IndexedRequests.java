@@ -1,7 +1,6 @@
 package org.kindling.peer.shell.books;
 
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import org.kindling.peer.core.books.RequestRegister;
 import org.kindling.peer.shell.disk.Excerpt;
@@ -29,11 +28,13 @@ public final class IndexedRequests {
             height = Height.GENESIS;
         }
         Height before = height;
-        for (Optional<Excerpt> next = after(index); next.isPresent(); next = after(index)) {
-            BlockHeader header = next.get().header();
-            next.get().transactions().forEach(each -> register.add(each.transaction(), header));
-            height = header.height();
-            block = header.id();
+        for (List<Excerpt> next = after(index); !next.isEmpty(); next = after(index)) {
+            for (Excerpt excerpt : next) {
+                BlockHeader header = excerpt.header();
+                excerpt.transactions().forEach(each -> register.add(each.transaction(), header));
+                height = header.height();
+                block = header.id();
+            }
         }
         if (!height.equals(before)) {
             entries = register.entries();
@@ -41,8 +42,7 @@ public final class IndexedRequests {
         return entries;
     }
 
-    private Optional<Excerpt> after(Index index) {
-        Height next = index.nextWith(EntryKind.REQUESTS.at(), height.next());
-        return next.isAbove(index.height()) ? Optional.empty() : index.excerpt(next, Set.of(EntryKind.REQUESTS.at()));
+    private List<Excerpt> after(Index index) {
+        return index.excerpts(height.next(), Set.of(EntryKind.REQUESTS.at()));
     }
 }

@@ -1,6 +1,7 @@
 package org.kindling.peer.shell.disk;
 
 import java.io.Closeable;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -103,6 +104,20 @@ public abstract class Index implements Closeable {
      */
     public Optional<Excerpt> excerpt(Height height, Set<Address> addresses) {
         return block(height).map(Excerpt::all);
+    }
+
+    /**
+     * The excerpts of the next few blocks, from this height on, that may have a line in the history of one of these
+     * addresses. They end before a block that cannot be read.
+     */
+    public List<Excerpt> excerpts(Height from, Set<Address> addresses) {
+        return addresses.stream()
+                .map(address -> nextWith(address, from))
+                .min(Comparator.naturalOrder())
+                .filter(next -> !next.isAbove(height()))
+                .flatMap(next -> excerpt(next, addresses))
+                .stream()
+                .toList();
     }
 
     /** Proves the transaction at a position to a client that has the header at a later height, or at the same. */

@@ -98,6 +98,10 @@ public final class FileService {
     }
 
     private void looked(Optional<Look> look) {
+        if (look.isPresent() && files.isBehind()) {
+            lookAfter(1);
+            return;
+        }
         Optional<FileEvent.Listed> listed = look.flatMap(Look::listed);
         listed.ifPresent(this::tell);
         hasFiles |= listed.isPresent();

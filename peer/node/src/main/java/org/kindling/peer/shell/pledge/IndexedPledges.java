@@ -1,6 +1,6 @@
 package org.kindling.peer.shell.pledge;
 
-import java.util.Optional;
+import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
 import org.kindling.peer.core.chain.register.PledgeRegister;
@@ -31,11 +31,13 @@ public final class IndexedPledges {
             height = Height.GENESIS;
             block = Hash.ZERO;
         }
-        for (Optional<Excerpt> next = after(index); next.isPresent(); next = after(index)) {
-            BlockHeader header = next.get().header();
-            next.get().transactions().forEach(each -> register.add(each.transaction(), header));
-            height = header.height();
-            block = header.id();
+        for (List<Excerpt> next = after(index); !next.isEmpty(); next = after(index)) {
+            for (Excerpt excerpt : next) {
+                BlockHeader header = excerpt.header();
+                excerpt.transactions().forEach(each -> register.add(each.transaction(), header));
+                height = header.height();
+                block = header.id();
+            }
         }
         return query.apply(register);
     }
@@ -45,8 +47,7 @@ public final class IndexedPledges {
         return block;
     }
 
-    private Optional<Excerpt> after(Index index) {
-        Height next = index.nextWith(EntryKind.PLEDGES.at(), height.next());
-        return next.isAbove(index.height()) ? Optional.empty() : index.excerpt(next, Set.of(EntryKind.PLEDGES.at()));
+    private List<Excerpt> after(Index index) {
+        return index.excerpts(height.next(), Set.of(EntryKind.PLEDGES.at()));
     }
 }

@@ -394,7 +394,7 @@ public final class Bookkeeper {
                 new Daybook.Names(shown, pledges.copy()),
                 atEnd,
                 List.copyOf(postings),
-                receipts.entries(),
+                receipts.receipts(spec),
                 timeMillis);
     }
 }

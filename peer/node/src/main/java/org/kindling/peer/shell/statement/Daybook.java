@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.kindling.api.books.StatementAnswer;
@@ -47,8 +48,18 @@ public final class Daybook {
     private final PledgeNames pledges;
     private final Map<Address, Long> balances;
     private final List<Posting> postings;
-    private final List<ReceiptLog.Entry> records;
+    private final ReceiptLog.Receipts records;
     private final long timeMillis;
+
+    /** Rationale: the text of an address has a checksum, and every row has two of them. */
+    private final Map<Address, Party> parties = new ConcurrentHashMap<>();
+
+    /**
+     * At most so many rows, after the skipped ones.
+     *
+     * @param isLast whether further rows make the statement {@link TooLarge}
+     */
+    public record Page(int skip, int count, boolean isLast) {}
 
     record Names(Map<Address, String> members, PledgeNames pledges) {}
 
@@ -58,7 +69,7 @@ public final class Daybook {
             Names names,
             Map<Address, Long> balances,
             List<Posting> postings,
-            List<ReceiptLog.Entry> records,
+            ReceiptLog.Receipts records,
             long timeMillis) {
         this.spec = spec;
         this.treasury = treasury;
@@ -83,11 +94,11 @@ public final class Daybook {
      * @throws TooLarge if it has more than {@link #ROWS_MAX} members
      */
     public StatementAnswer statement(StatementQuery query, long asOfMillis) {
-        return statement(query, asOfMillis, 0, Integer.MAX_VALUE);
+        return statement(query, asOfMillis, new Page(0, Integer.MAX_VALUE, /* isLast= */ true));
     }
 
-    /** The same with at most so many rows, after the skipped ones. All else is that of the whole statement. */
-    public StatementAnswer statement(StatementQuery query, long asOfMillis, int skip, int count) {
+    /** The same with some of the rows. All else is that of the whole statement. */
+    public StatementAnswer statement(StatementQuery query, long asOfMillis, Page page) {
         Optional<Address> account = query.account().map(this::parsed);
         Scope scope = account.isEmpty() ? Scope.CLUB : account.equals(treasury) ? Scope.TREASURY : Scope.ACCOUNT;
         Predicate<Address> isCounted = scope == Scope.ACCOUNT ? account.orElseThrow()::equals : this::isOfMember;
@@ -101,13 +112,17 @@ public final class Daybook {
                                 : scope == Scope.CLUB || posting.accounts().anyMatch(isCounted))
                         .toList(),
                 query.zone());
+        if (page.isLast() && listed.size() - page.skip() > page.count()) {
+            throw new TooLarge("the statement has more than " + page.count() + " rows, which are too many for one"
+                    + " answer; 'kindling statement' of this release reads it in pages");
+        }
         Map<Address, Long> before = balancesBefore(begin);
         before.keySet().removeIf(isCounted.negate());
         if (scope == Scope.CLUB && before.size() > ROWS_MAX) {
             throw new TooLarge("the statement has more than " + ROWS_MAX + " accounts; choose one of them");
         }
         long opening = before.values().stream().reduce(0L, Math::addExact);
-        Map<Hash, List<ListedFile>> attached = ReceiptLog.receipts(spec, records, asOfMillis);
+        Map<Hash, List<ListedFile>> attached = records.at(asOfMillis);
         Optional<Address> reader = account.filter(any -> scope == Scope.ACCOUNT);
         List<Row> rows = new ArrayList<>();
         long balance = opening;
@@ -115,7 +130,7 @@ public final class Daybook {
             Posting posting = listed.get(at);
             long change = posting.change(isCounted);
             balance += change;
-            if (at >= skip && rows.size() < count) {
+            if (at >= page.skip() && rows.size() < page.count()) {
                 rows.add(row(posting, query.zone(), change, balance, receipts(posting, attached, reader)));
             }
         }
@@ -298,6 +313,10 @@ public final class Daybook {
     }
 
     private Party party(Address account) {
+        return parties.computeIfAbsent(account, this::named);
+    }
+
+    private Party named(Address account) {
         Optional<String> ledger = pledges.ledger(account);
         Optional<String> ofPledge = pledges.tab(account)
                 .map(tab -> "Tab of " + member(Address.of(tab.payer())).label() + " at "

@@ -38,8 +38,8 @@ final class Reading {
     /** Lines of an address that are looked up at once. Rationale: one takes as long as a hundred. */
     private static final int LINES_AHEAD = 64;
 
-    private static final List<Address> REGISTERS =
-            List.of(EntryKind.REGISTRY.at(), HistoryLines.FILES, EntryKind.PLEDGES.at());
+    private static final Set<Address> REGISTERS =
+            Set.of(EntryKind.REGISTRY.at(), HistoryLines.FILES, EntryKind.PLEDGES.at());
 
     enum Outcome {
         COMPLETE,
@@ -65,7 +65,7 @@ final class Reading {
     private final NetworkSpec spec;
     private final Selection selection;
     private final Bookkeeper keeper;
-    private final Set<Address> followed = new HashSet<>(REGISTERS);
+    private final Set<Address> followed = new HashSet<>();
     private final Queue<Due> agenda = new PriorityQueue<>(Comparator.comparingLong(Due::height));
 
     /** Entries of the anchor's state that are followed up to it only because they may be accounts that have paid. */
@@ -91,7 +91,7 @@ final class Reading {
         this.selection = selection;
         this.keeper = new Bookkeeper(spec, selection, postingsMax);
         this.start = start;
-        REGISTERS.forEach(register -> agenda.add(new Due(1, register, List.of())));
+        REGISTERS.forEach(this::follow);
         spec.allocations().forEach(first -> follow(first.owner()));
         spec.membership().admins().forEach(key -> follow(Address.of(key)));
         spec.voting().founders().forEach(founder -> follow(Address.of(founder.validator())));
@@ -140,8 +140,9 @@ final class Reading {
         long end = last.height().value();
         long started = System.nanoTime();
         try {
-            while (agenda.element().height() <= end) {
-                if (System.nanoTime() - started >= TURN_NANOS || !step(index, end)) {
+            while (read + 1 < start || agenda.element().height() <= end) {
+                if (System.nanoTime() - started >= TURN_NANOS
+                        || !(read + 1 < start ? stepBefore(index) : step(index, end))) {
                     return Outcome.UNFINISHED;
                 }
             }
@@ -158,6 +159,7 @@ final class Reading {
         anchor = null;
         boolean isBalanced = keeper.settle(state, followed);
         keeper.balances().keySet().forEach(this::follow);
+        // With rewards the agenda has one entry, for the next block.
         if (!Bookkeeper.paysRewards(spec)) {
             agenda.removeIf(due -> guessed.contains(due.address()));
         }
@@ -169,31 +171,40 @@ final class Reading {
     /** False if the next block cannot be read, which the index then reports. */
     private boolean step(Index index, long end) {
         long height = agenda.element().height();
-        if (height > read && !(height < start ? addExcerpt(index, height) : addBlock(index, height))) {
+        if (height > read && !addBlock(index, height)) {
             return false;
         }
         Due done = agenda.remove();
-        if (height < start || !Bookkeeper.paysRewards(spec)) {
+        if (!Bookkeeper.paysRewards(spec)) {
             agenda.add(after(done, index, end));
-        } else if (agenda.isEmpty() || agenda.element().height() > read + 1) {
+        } else if (agenda.isEmpty()) {
             agenda.add(new Due(read + 1, done.address(), List.of()));
         }
         return true;
     }
 
-    private boolean addExcerpt(Index index, long height) {
-        Optional<Excerpt> excerpt = index.excerpt(Height.of(height), Set.copyOf(REGISTERS));
-        excerpt.ifPresent(some -> {
-            read = height;
-            for (Location each : some.transactions()) {
-                keeper.remember(
-                        each.transaction().body(),
-                        some.header(),
-                        each.position().index());
-                followAll(each.transaction());
+    /** The same for the blocks before the period. */
+    private boolean stepBefore(Index index) {
+        Height from = Height.of(read + 1);
+        if (REGISTERS.stream()
+                .allMatch(register -> index.nextWith(register, from).value() >= start)) {
+            read = start - 1;
+            return true;
+        }
+        List<Excerpt> next = index.excerpts(from, REGISTERS);
+        for (Excerpt excerpt : next) {
+            read = Math.min(start - 1, excerpt.header().height().value());
+            if (excerpt.header().height().value() < start) {
+                for (Location each : excerpt.transactions()) {
+                    keeper.remember(
+                            each.transaction().body(),
+                            excerpt.header(),
+                            each.position().index());
+                    followAll(each.transaction());
+                }
             }
-        });
-        return excerpt.isPresent();
+        }
+        return !next.isEmpty();
     }
 
     private boolean addBlock(Index index, long height) {

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import org.kindling.peer.boundary.file.ListedFile;
 import org.kindling.peer.core.file.FileRegister;
 import org.kindling.peer.shell.disk.ChainPosition;
@@ -28,6 +29,7 @@ final class ReceiptLog {
 
     private final List<Entry> entries = new ArrayList<>();
     private long bytes;
+    private @Nullable Receipts latest;
 
     /** @param index of the transaction in its block */
     record Entry(TransactionBody body, BlockHeader header, int index) {}
@@ -44,6 +46,7 @@ final class ReceiptLog {
     void add(Entry entry) {
         if (bytes < BYTES_MAX && concerns(entry.body())) {
             entries.add(entry);
+            latest = null;
             bytes += ENTRY_BYTES
                     + (entry.body().payload() instanceof Payload.Inscription record
                             ? record.content().size()
@@ -51,19 +54,41 @@ final class ReceiptLog {
         }
     }
 
-    List<Entry> entries() {
-        return List.copyOf(entries);
+    /** The same object until an entry is added. */
+    Receipts receipts(NetworkSpec spec) {
+        if (latest == null) {
+            latest = new Receipts(spec, List.copyOf(entries));
+        }
+        return latest;
     }
 
-    /** The receipts that are not removed at this time, by the id of their payment or request. */
-    static Map<Hash, List<ListedFile>> receipts(NetworkSpec spec, List<Entry> entries, long timeMillis) {
-        FileRegister register = new FileRegister(spec);
-        entries.stream()
-                .filter(entry -> entry.header().timeMillis() <= timeMillis)
-                .forEach(entry -> register.add(entry.body(), entry.header()));
-        return register.files().stream()
-                .filter(file -> file.removal().isEmpty())
-                .collect(Collectors.groupingBy(file -> file.attachedTo().orElseThrow()));
+    /** Replays the entries once for all statements that end after them. Thread-safe. */
+    static final class Receipts {
+        private final NetworkSpec spec;
+        private final List<Entry> entries;
+        private int replayed;
+        private Map<Hash, List<ListedFile>> found = Map.of();
+
+        private Receipts(NetworkSpec spec, List<Entry> entries) {
+            this.spec = spec;
+            this.entries = entries;
+        }
+
+        /** Those that are not removed at this time, by the id of their payment or request. */
+        synchronized Map<Hash, List<ListedFile>> at(long timeMillis) {
+            List<Entry> due = entries.stream()
+                    .filter(entry -> entry.header().timeMillis() <= timeMillis)
+                    .toList();
+            if (due.size() != replayed) {
+                FileRegister register = new FileRegister(spec);
+                due.forEach(entry -> register.add(entry.body(), entry.header()));
+                found = register.files().stream()
+                        .filter(file -> file.removal().isEmpty())
+                        .collect(Collectors.groupingBy(file -> file.attachedTo().orElseThrow()));
+                replayed = due.size();
+            }
+            return found;
+        }
     }
 
     /** Where the transactions are that a verifier needs for the receipts of these payments and requests. */

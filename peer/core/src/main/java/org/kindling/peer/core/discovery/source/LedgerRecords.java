@@ -54,6 +54,10 @@ public final class LedgerRecords implements PeerSource {
     private List<PeerRecord> found = new ArrayList<>();
     private @Nullable Hash scanStart;
     private @Nullable Hash cursor;
+
+    /** A whole search from this block down has found nothing, so later ones end there. */
+    private @Nullable Hash emptyFrom;
+
     private int blocksRead;
     private int recordsFound;
     /** Distinct records since the latest pause. */
@@ -135,7 +139,11 @@ public final class LedgerRecords implements PeerSource {
         }
         transactionsRead = 0;
         blocksRead++;
-        return blocksRead < BLOCKS_MAX ? Optional.of(block.header().parent()) : Optional.empty();
+        if (blocksRead < BLOCKS_MAX && !block.id().equals(emptyFrom)) {
+            return Optional.of(block.header().parent());
+        }
+        emptyFrom = recordsFound == 0 ? scanStart : emptyFrom;
+        return Optional.empty();
     }
 
     private void readTransaction(Transaction transaction) {

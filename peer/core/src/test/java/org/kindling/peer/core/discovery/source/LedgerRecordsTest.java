@@ -51,6 +51,7 @@ class LedgerRecordsTest {
     private final List<PeerRecord> found = new ArrayList<>();
     private Block tip = ledger.genesis();
     private long now;
+    private int reads;
 
     private void inscribe(List<PeerRecord> anchored) {
         Transaction[] transactions = IntStream.range(0, anchored.size())
@@ -65,7 +66,15 @@ class LedgerRecordsTest {
         Sessions sessions = new Sessions(peer(0).node(), DiscoveryFixture.NETWORK, LIMITS, random);
         ChainTip end = new ChainTip(tip.height(), tip.id(), BigInteger.ONE);
         DiscoveryContext context = new DiscoveryContext(
-                peer(0).record(), sessions, end, end, id -> Optional.ofNullable(disk.get(id)), false);
+                peer(0).record(),
+                sessions,
+                end,
+                end,
+                id -> {
+                    reads++;
+                    return Optional.ofNullable(disk.get(id));
+                },
+                false);
         for (int i = 0; i < WAKES_MOST && !isDone.getAsBoolean(); i++) {
             records.offer(now, context);
             found.addAll(records.take());
@@ -116,6 +125,18 @@ class LedgerRecordsTest {
         assertThat(now)
                 .as("three pauses, and the long one at the end of the chain")
                 .isEqualTo(3 * 100 + 60_000);
+    }
+
+    @Test
+    void aLonePeerReadsALongChainWithoutRecordsOnceAndStillFindsNewOnes() {
+        IntStream.range(0, 8_200).forEach(i -> inscribe(List.of()));
+        scanUntil(() -> now > 180_000);
+        inscribe(of(1, 1));
+
+        scanUntil(() -> found.size() == 2);
+
+        assertThat(found).hasSize(2);
+        assertThat(reads).isBetween(8_192, 8_200);
     }
 
     @Test

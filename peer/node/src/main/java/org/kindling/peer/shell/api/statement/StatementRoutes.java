@@ -42,10 +42,10 @@ public final class StatementRoutes {
     }
 
     public Future<StatementAnswer> statement(RoutingContext context) {
-        int skip = Parameters.skip(context);
-        return context.queryParams().contains("count")
-                ? answer(context, skip, Parameters.count(context, Daybook.ROWS_MAX), statement -> statement)
-                : answer(context, skip, Daybook.ROWS_MAX, statement -> whole(statement, skip));
+        // A client that names no count would take a part of the rows for all.
+        boolean isWhole = !context.queryParams().contains("count");
+        int count = isWhole ? Daybook.ROWS_MAX : Parameters.count(context, Daybook.ROWS_MAX);
+        return answer(context, new Daybook.Page(Parameters.skip(context), count, isWhole), statement -> statement);
     }
 
     public Future<byte[]> csv(RoutingContext context) {
@@ -77,19 +77,10 @@ public final class StatementRoutes {
     }
 
     private <A> Future<A> answer(RoutingContext context, Function<StatementAnswer, A> form) {
-        return answer(context, 0, Daybook.ROWS_MAX, statement -> form.apply(whole(statement, 0)));
+        return answer(context, new Daybook.Page(0, Daybook.ROWS_MAX, /* isLast= */ true), form);
     }
 
-    /** Rationale: a client that names no count would take a part of the rows for all. */
-    private static StatementAnswer whole(StatementAnswer statement, int skip) {
-        if (statement.rowCount() - skip > statement.rows().size()) {
-            throw new TooLarge("the statement has more than " + Daybook.ROWS_MAX + " rows, which are too many for one"
-                    + " answer; 'kindling statement' of this release reads it in pages");
-        }
-        return statement;
-    }
-
-    private <A> Future<A> answer(RoutingContext context, int skip, int count, Function<StatementAnswer, A> form) {
+    private <A> Future<A> answer(RoutingContext context, Daybook.Page page, Function<StatementAnswer, A> form) {
         StatementQuery query = query(context);
         Optional<Address> account = account(context);
         if (running == AT_ONCE_MAX) {
@@ -108,7 +99,7 @@ public final class StatementRoutes {
                                 (keeper, reached) ->
                                         keeper.daybook(keeper.balances(), treasury, reached.timeMillis()))))
                 .compose(daybook -> context.vertx()
-                        .executeBlocking(() -> form.apply(daybook.statement(query, daybook.timeMillis(), skip, count))))
+                        .executeBlocking(() -> form.apply(daybook.statement(query, daybook.timeMillis(), page))))
                 .recover(StatementRoutes::explained)
                 .onComplete(any -> running--);
     }

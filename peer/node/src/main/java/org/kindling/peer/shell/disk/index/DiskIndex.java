@@ -10,8 +10,10 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
@@ -73,6 +75,9 @@ public final class DiskIndex extends Index {
 
     /** Each may cost reading a block. */
     private static final int SKIPPED_LINES_MAX = 200;
+
+    /** Lines of an address that are looked up at once. Rationale: one takes as long as a hundred. */
+    private static final int EXCERPT_LINES = 64;
 
     private final Path directory;
     private final BlockLog blocks;
@@ -398,6 +403,35 @@ public final class DiskIndex extends Index {
             ask(opened -> opened.linesFrom(address, first, end, Integer.MAX_VALUE))
                     .ifPresent(positions::addAll);
         }
+        return excerptAt(height, positions);
+    }
+
+    @Override
+    public synchronized List<Excerpt> excerpts(Height from, Set<Address> addresses) {
+        NavigableMap<Height, Set<ChainPosition>> found = new TreeMap<>();
+        Height incomplete = height().next();
+        for (Address address : addresses) {
+            List<ChainPosition> lines = ask(opened ->
+                            opened.linesFrom(address, new ChainPosition(from, 0), ChainPosition.END, EXCERPT_LINES))
+                    .orElse(List.of());
+            lines.forEach(line ->
+                    found.computeIfAbsent(line.height(), any -> new TreeSet<>()).add(line));
+            if (lines.size() == EXCERPT_LINES
+                    && incomplete.isAbove(lines.get(EXCERPT_LINES - 1).height())) {
+                incomplete = lines.get(EXCERPT_LINES - 1).height();
+            }
+        }
+        if (!found.isEmpty() && found.firstKey().equals(incomplete)) {
+            return excerpt(incomplete, addresses).stream().toList();
+        }
+        return found.headMap(incomplete).entrySet().stream()
+                .map(block -> excerptAt(block.getKey(), block.getValue()))
+                .takeWhile(Optional::isPresent)
+                .map(Optional::orElseThrow)
+                .toList();
+    }
+
+    private Optional<Excerpt> excerptAt(Height height, Set<ChainPosition> positions) {
         return indexed.part(height, block -> {
             List<Location> found = new ArrayList<>();
             for (ChainPosition position : positions) {

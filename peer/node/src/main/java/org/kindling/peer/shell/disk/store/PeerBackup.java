@@ -1,6 +1,8 @@
 package org.kindling.peer.shell.disk.store;
 
+import java.io.Closeable;
 import java.io.IOException;
+import java.io.InterruptedIOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -11,6 +13,11 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.function.IntConsumer;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
@@ -95,24 +102,25 @@ public record PeerBackup(Path data) {
             throw new IOException("'" + target + "' already exists; choose another name");
         }
         long bytes = size(contents) + size(files().stream().filter(isCopied).toList());
-        try (Draft draft = Draft.beside(target)) {
+        try (Draft draft = Draft.beside(target);
+                Copier copier = new Copier(bytes, percent)) {
             requireRoom(parentOf(target), bytes, !contents.isEmpty());
             Path unfinished = draft.of(target);
             PrivateFiles.createDirectory(unfinished);
-            long copied = 0;
             if (!contents.isEmpty()) {
                 PrivateFiles.createChild(unfinished.resolve(DirectoryVolume.NAME));
             }
             for (Path file : contents) {
-                copied += copy(file, unfinished.resolve(data.relativize(file)), copied, bytes, percent);
+                copier.copy(file, unfinished.resolve(data.relativize(file)));
             }
-            long fileBytes = copied;
+            long fileBytes = copier.copied;
             for (Path file : files().stream().filter(isCopied).toList()) {
-                copied += copy(file, unfinished.resolve(data.relativize(file)), copied, bytes, percent);
+                copier.copy(file, unfinished.resolve(data.relativize(file)));
             }
+            copier.sync();
             BackupMark.in(unfinished).write();
             draft.publish();
-            return new Size(copied, fileBytes);
+            return new Size(copier.copied, fileBytes);
         }
     }
 
@@ -174,23 +182,80 @@ public record PeerBackup(Path data) {
         return bytes;
     }
 
-    /** A running peer replaces some files; one that is gone was replaced by another snapshot, or erased. */
-    private static long copy(Path file, Path target, long before, long all, IntConsumer percent) throws IOException {
-        if (!Files.isDirectory(parentOf(target))) {
-            PrivateFiles.createChild(parentOf(target));
+    /**
+     * Copies files, and syncs many at a time. Rationale: they then share the commits of the file system, which makes
+     * 10,000 small files several times faster.
+     */
+    private static final class Copier implements Closeable {
+        private static final int UNSYNCED_MAX = 128;
+        private static final int THREADS = 16;
+
+        private final long all;
+        private final IntConsumer percent;
+        private final ExecutorService threads = Executors.newFixedThreadPool(THREADS);
+
+        /** They stay open, because a file that is opened again may not report an earlier failure to write it. */
+        private final List<FileChannel> unsynced = new ArrayList<>();
+
+        private long copied;
+
+        Copier(long all, IntConsumer percent) {
+            this.all = all;
+            this.percent = percent;
         }
-        try (FileChannel from = FileChannel.open(file, StandardOpenOption.READ);
-                FileChannel to = PrivateFiles.create(target)) {
-            long size = from.size();
-            long position = 0;
-            while (position < size) {
-                position += from.transferTo(position, Math.min(CHUNK_BYTES, size - position), to);
-                percent.accept((int) Math.min(100, 100 * (before + position) / Math.max(1, all)));
+
+        /** A running peer replaces some files; one that is gone was replaced by another snapshot, or erased. */
+        void copy(Path file, Path target) throws IOException {
+            if (!Files.isDirectory(parentOf(target))) {
+                PrivateFiles.createChild(parentOf(target));
             }
-            to.force(true);
-            return size;
-        } catch (NoSuchFileException replaced) {
-            return 0;
+            try (FileChannel from = FileChannel.open(file, StandardOpenOption.READ)) {
+                FileChannel to = PrivateFiles.create(target);
+                unsynced.add(to);
+                long size = from.size();
+                long position = 0;
+                while (position < size) {
+                    position += from.transferTo(position, Math.min(CHUNK_BYTES, size - position), to);
+                    percent.accept((int) Math.min(100, 100 * (copied + position) / Math.max(1, all)));
+                }
+                copied += size;
+            } catch (NoSuchFileException replaced) {
+                return;
+            }
+            if (unsynced.size() == UNSYNCED_MAX) {
+                sync();
+            }
+        }
+
+        void sync() throws IOException {
+            List<Callable<Boolean>> tasks = new ArrayList<>();
+            for (FileChannel channel : unsynced) {
+                tasks.add(() -> {
+                    try (channel) {
+                        channel.force(true);
+                        return true;
+                    }
+                });
+            }
+            try {
+                for (Future<Boolean> task : threads.invokeAll(tasks)) {
+                    task.get();
+                }
+                unsynced.clear();
+            } catch (ExecutionException e) {
+                throw e.getCause() instanceof IOException cause ? cause : new IOException(e.getCause());
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+                throw new InterruptedIOException("the copy was interrupted");
+            }
+        }
+
+        @Override
+        public void close() throws IOException {
+            threads.shutdown();
+            for (FileChannel channel : unsynced) {
+                channel.close();
+            }
         }
     }
 

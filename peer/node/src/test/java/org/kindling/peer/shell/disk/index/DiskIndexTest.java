@@ -28,6 +28,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.kindling.peer.shell.disk.ChainPosition;
 import org.kindling.peer.shell.disk.DiskReport;
 import org.kindling.peer.shell.disk.Excerpt;
@@ -656,6 +658,36 @@ final class DiskIndexTest {
         }
     }
 
+    /** With few lines in each block, and with more in one block than are looked up at once. */
+    @ParameterizedTest
+    @ValueSource(ints = {3, 40, 400})
+    void excerptsComeInGroupsAndLeaveNoneOut(int transactions) throws IOException {
+        Set<Address> addresses = Set.of(TestBlocks.person(0), TestBlocks.person(3));
+        List<Block> chain = TestBlocks.branch(TestBlocks.GENESIS, 1, 3_000 / (transactions + 10), 5, transactions);
+        blocks.append(chain);
+        try (DiskIndex index = open()) {
+            index.follow(chain.get(chain.size() - 1).id(), 1_000);
+            List<Excerpt> all = new ArrayList<>();
+            int calls = 0;
+            for (List<Excerpt> next = index.excerpts(Height.of(1), addresses); !next.isEmpty(); calls++) {
+                all.addAll(next);
+                next = index.excerpts(
+                        next.get(next.size() - 1).header().height().next(), addresses);
+            }
+
+            assertThat(all)
+                    .isEqualTo(chain.stream()
+                            .map(block ->
+                                    index.excerpt(block.height(), addresses).orElseThrow())
+                            .filter(excerpt -> !excerpt.transactions().isEmpty())
+                            .toList());
+            int lines = all.stream()
+                    .mapToInt(excerpt -> excerpt.transactions().size())
+                    .sum();
+            assertThat(calls).isBetween(1, 1 + lines / 32);
+        }
+    }
+
     /** Counts allocated bytes: a decoded block takes several times its length, an encoded one is copied once. */
     @Test
     void answersAboutOneTransactionDoNotDecodeTheOthersInItsBlock() throws IOException {
@@ -676,6 +708,9 @@ final class DiskIndexTest {
                             block -> index.transaction(
                                     block.transactions().get(700).id()),
                     "excerpt", block -> index.excerpt(block.height(), Set.of(rare)),
+                    "excerpts",
+                            block -> index.excerpts(block.height(), Set.of(rare)).stream()
+                                    .findAny(),
                     "history",
                             block -> index.history(rare, 1, new ChainPosition(block.height(), 701)).stream()
                                     .findAny(),

@@ -129,7 +129,7 @@ final class VotedChain {
     }
 
     /**
-     * Ends a rest: adds a block with these transactions, whose signatures are not checked, and those that make it final.
+     * Ends a rest: adds a block with these transactions, without checking signatures, and those that make it final.
      */
     void wake(Slot slot, List<Transaction> transactions) throws IOException {
         for (int i = 0; i < BLOCKS_A_REST; i++) {

@@ -6,11 +6,11 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.kindling.peer.boundary.file.FileStatus;
 import org.kindling.peer.boundary.nat.LinkOrigin;
 import org.kindling.peer.boundary.nat.Reachability;
-import org.kindling.peer.boundary.storage.StateImage;
 import org.kindling.protocol.Fault;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.PublicKey;
@@ -261,8 +261,15 @@ public interface PeerView {
     }
 
     /** The state after a recent block; it is immutable, and may be kept. Empty in other implementations. */
-    default Optional<StateImage> stateAfter(Hash block) {
+    default Optional<State> stateAfter(Hash block) {
         return Optional.empty();
+    }
+
+    /** All accounts and entries after one block. */
+    interface State {
+        Account account(Address address);
+
+        void forEachAddress(Consumer<Address> visitor);
     }
 
     /** Why an invitation does not admit a key now; its signatures are not checked. */

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.kindling.peer.boundary.Ban;
 import org.kindling.peer.boundary.ConsensusKind;
@@ -20,12 +21,11 @@ import org.kindling.peer.boundary.RuleStatus;
 import org.kindling.peer.boundary.Voter;
 import org.kindling.peer.boundary.file.FileStatus;
 import org.kindling.peer.boundary.nat.Reachability;
-import org.kindling.peer.boundary.storage.StateImage;
 import org.kindling.peer.core.chain.entry.Bond;
 import org.kindling.peer.core.chain.entry.StateView;
 import org.kindling.peer.core.chain.payload.MemberRules;
-import org.kindling.peer.core.chain.state.LedgerState;
 import org.kindling.peer.core.chain.state.Quota;
+import org.kindling.peer.core.chain.trie.StateTrie;
 import org.kindling.peer.core.consensus.finality.BranchFinality;
 import org.kindling.peer.core.file.FileHandler;
 import org.kindling.peer.core.link.WalletUrls;
@@ -232,8 +232,20 @@ final class CurrentPeerView implements PeerView {
     }
 
     @Override
-    public Optional<StateImage> stateAfter(Hash block) {
-        return components.chain.stateAfter(block).map(LedgerState::accounts);
+    public Optional<State> stateAfter(Hash block) {
+        return components.chain.stateAfter(block).map(state -> new TrieState(state.accounts()));
+    }
+
+    private record TrieState(StateTrie trie) implements State {
+        @Override
+        public Account account(Address address) {
+            return trie.account(address);
+        }
+
+        @Override
+        public void forEachAddress(Consumer<Address> visitor) {
+            trie.forEach((address, account) -> visitor.accept(address));
+        }
     }
 
     @Override

@@ -4,8 +4,8 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.kindling.peer.boundary.storage.StateImage;
-import org.kindling.peer.core.chain.trie.StateTrie;
+import org.kindling.peer.boundary.PeerView;
+import org.kindling.peer.core.chain.entry.StateView;
 import org.kindling.peer.shell.disk.Index;
 import org.kindling.protocol.ledger.BlockHeader;
 import org.kindling.protocol.ledger.Height;
@@ -34,7 +34,7 @@ public final class IndexedBooks {
      * @param last a block in the index
      * @param state after that block, if the peer has it
      */
-    public record Wanted(Selection selection, BlockHeader last, Optional<StateImage> state) {}
+    public record Wanted(Selection selection, BlockHeader last, Optional<PeerView.State> state) {}
 
     /** @param postingsMax how many are kept in memory */
     public IndexedBooks(NetworkSpec spec, int postingsMax) {
@@ -86,8 +86,8 @@ public final class IndexedBooks {
     /** The widest selection that is not known to be too large. */
     private Reading begin(Index index, Wanted wanted) {
         Selection needed = wanted.selection();
-        Optional<StateTrie> state =
-                wanted.state().map(StateTrie::of).filter(known -> mayUseState && known.supply() > 0);
+        Optional<PeerView.State> state = wanted.state()
+                .filter(known -> mayUseState && StateView.of(known::account).supply() > 0);
         Selection since = Selection.since(needed.beginMillis());
         Selection chosen = Stream.of(state.isPresent() ? since : Selection.ALL, since, needed.ofAllAccounts(), needed)
                 .filter(candidate -> tooLarge.stream().noneMatch(candidate::covers))

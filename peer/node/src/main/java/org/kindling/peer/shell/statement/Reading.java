@@ -8,7 +8,8 @@ import java.util.PriorityQueue;
 import java.util.Queue;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
-import org.kindling.peer.core.chain.trie.StateTrie;
+import org.kindling.peer.boundary.PeerView;
+import org.kindling.peer.core.chain.entry.StateView;
 import org.kindling.peer.shell.disk.Excerpt;
 import org.kindling.peer.shell.disk.Index;
 import org.kindling.peer.shell.disk.Location;
@@ -53,7 +54,7 @@ final class Reading {
      * @param before the last block before the period
      * @param state after the last block; it knows the sum of all balances
      */
-    record Anchor(Height before, BlockHeader last, StateTrie state) {}
+    record Anchor(Height before, BlockHeader last, PeerView.State state) {}
 
     /**
      * The history of this address has no unread line below this height.
@@ -108,7 +109,7 @@ final class Reading {
         if (!anchor.before().isGenesis()) {
             reading.anchor = anchor;
             reading.horizon = Optional.of(anchor.last());
-            anchor.state().forEach((address, account) -> {
+            anchor.state().forEachAddress(address -> {
                 if (!reading.followed.contains(address)) {
                     reading.follow(address);
                     reading.guessed.add(address);
@@ -149,13 +150,13 @@ final class Reading {
         } catch (TooLarge e) {
             return Outcome.TOO_LARGE;
         }
-        if (anchor != null && !settle(anchor.state())) {
+        if (anchor != null && !settle(anchor.state()::account)) {
             return Outcome.UNBALANCED;
         }
         return wanted.height().isAbove(last.height()) ? Outcome.UNFINISHED : Outcome.COMPLETE;
     }
 
-    private boolean settle(StateTrie state) {
+    private boolean settle(StateView state) {
         anchor = null;
         boolean isBalanced = keeper.settle(state, followed);
         keeper.balances().keySet().forEach(this::follow);

@@ -88,6 +88,24 @@ for (const fault of [undefined, 'lost-answer', 'down']) {
   });
 }
 
+test('payments whose nonce another program has taken do not replace its payment', async context => {
+  const network = new Network(context);
+  const client = network.client(ANNA);
+  const [peer] = client.peers.all;
+  const json = peer.json.bind(peer);
+  const taken = {status: 409, reason: 'not-next'};
+  peer.json = async (path, body) => (path === '/v1/txs/next' ? [taken, taken] : json(path, body));
+  client.peers.all = [peer];
+
+  const results = await Promise.allSettled([1, 2].map(units => client.pay(textOf(key(2)), units)));
+
+  assert.deepEqual(
+    results.map(result => result.reason?.code),
+    ['not-next', 'not-next']
+  );
+  assert.equal(network.waiting.size, 0);
+});
+
 test('behind a refused payment, only one that the peer has left can be made again', async context => {
   const network = new Network(context);
   const client = network.client(ANNA);

@@ -90,7 +90,10 @@ class Sender {
     for (const [index, {transaction, resolve, reject}] of signed.entries()) {
       const id = hex(transactionId(transaction.body));
       if (answers[index]?.id === id) resolve(id);
-      else if (failure) {
+      // Sent alone, it could replace the payment of another program.
+      else if (answers[0]?.reason === 'not-next' && answers[index]?.reason === 'not-next') {
+        reject(new KindlingError('not-next', 'Another program has paid with this key meanwhile.'));
+      } else if (failure) {
         // Without a verdict the peer may have taken it.
         const isLeft = answers && (!answers.length || answers[index]?.status < 500) && isRefusal(failure.error);
         reject(isLeft ? new KindlingError('not-next', 'The payment before this one was refused.') : unreachable());

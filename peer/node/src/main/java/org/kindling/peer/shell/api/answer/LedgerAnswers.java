@@ -144,10 +144,11 @@ public final class LedgerAnswers {
     }
 
     public HistoryAnswer history(Address address, HistoryPage page) {
+        String owner = address(address);
         return new HistoryAnswer(
-                address(address),
+                owner,
                 page.indexedTo().value(),
-                page.lines().stream().map(line -> line(address(address), line)).toList(),
+                page.lines().stream().map(line -> line(address, owner, line)).toList(),
                 page.next().map(LedgerAnswers::cursor));
     }
 
@@ -169,7 +170,7 @@ public final class LedgerAnswers {
                                 .toList()));
     }
 
-    private HistoryAnswer.Line line(String owner, HistoryLine line) {
+    private HistoryAnswer.Line line(Address account, String owner, HistoryLine line) {
         HistoryAnswer.Kind kind = switch (line.kind()) {
             case REWARD -> HistoryAnswer.Kind.REWARD;
             case TRANSACTION -> HistoryAnswer.Kind.TRANSACTION;
@@ -180,7 +181,7 @@ public final class LedgerAnswers {
                         .filter(move -> move.from().equals(owner))
                         .map(PledgeSummary.Move::to)
                         .distinct())
-                .orElseGet(() -> line.to().stream().map(this::address))
+                .orElseGet(() -> line.to().stream().map(to -> to.equals(account) ? owner : address(to)))
                 .toList();
         Optional<String> ofMove = pledge.filter(own -> own.moves().size() == 1)
                 .flatMap(own -> own.moves().get(0).reference());

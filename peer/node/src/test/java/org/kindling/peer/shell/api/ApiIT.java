@@ -107,6 +107,10 @@ final class ApiIT {
             assertThat(answer.text()).contains("no links to any of 1 known peers");
             assertThat(answer.json().getString("reason")).isEqualTo("isolated");
             assertThat(answer.json().getInteger("known")).isEqualTo(1);
+            assertThat(cutOff.get("/v1/statement").json().getString("reason"))
+                    .as("in place of empty books")
+                    .isEqualTo("isolated");
+            assertThat(cutOff.get("/v1/statement?zone=-00:23").text()).contains("whole quarters of an hour");
         }
     }
 

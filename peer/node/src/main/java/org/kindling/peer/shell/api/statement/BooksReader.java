@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.function.BiFunction;
 import org.kindling.peer.boundary.PeerView;
 import org.kindling.peer.shell.PeerAccess;
+import org.kindling.peer.shell.api.request.ApiError;
 import org.kindling.peer.shell.api.request.IndexAnswer;
 import org.kindling.peer.shell.disk.Index;
 import org.kindling.peer.shell.statement.Bookkeeper;
@@ -33,11 +34,25 @@ final class BooksReader {
     /** The head in a network without validators. */
     Future<BlockHeader> lastFinal() {
         return peer.ask(view -> {
+            requireLedger(view);
             PeerView.Finality finality = view.finality();
             Height last = finality.hasConflict() ? finality.agreedHeight() : finality.lastHeight();
             return view.headerAt(finality.isOn() ? last : view.head().height())
                     .orElseThrow(() -> IndexAnswer.incomplete(view, Height.GENESIS));
         });
+    }
+
+    /** Rationale: a peer that has just joined would show empty books. */
+    private static void requireLedger(PeerView view) {
+        if (!view.head().height().isGenesis()) {
+            return;
+        }
+        if (!view.links().isEmpty()) {
+            throw ApiError.SYNCING.rejection(0, view.sync().target().value());
+        }
+        if (view.neighbourhood().known() > 0) {
+            throw ApiError.ISOLATED.rejection(view.neighbourhood().known());
+        }
     }
 
     /** @param reader runs on the disk thread, with this block or a later one */

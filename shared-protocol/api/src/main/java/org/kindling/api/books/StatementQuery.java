@@ -1,6 +1,5 @@
 package org.kindling.api.books;
 
-import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneId;
 import java.util.Optional;
@@ -19,15 +18,7 @@ public record StatementQuery(Optional<String> account, LocalDate since, LocalDat
     private static final int YEAR_MAX = 2999;
     private static final int YEARS_MAX = 100;
 
-    /** Rewards are added up for so long, and every day in every zone begins at a multiple. */
-    private static final int QUARTER_HOUR_SECONDS = 900;
-
     public StatementQuery {
-        Check.argument(
-                !zone.getRules().isFixedOffset()
-                        || zone.getRules().getOffset(Instant.EPOCH).getTotalSeconds() % QUARTER_HOUR_SECONDS == 0,
-                "a time zone differs from UTC by whole quarters of an hour, unlike %s",
-                zone);
         Check.argument(since.getYear() >= YEAR_MIN && until.getYear() <= YEAR_MAX, "a date is between 1970 and 2999");
         Check.argument(!since.isAfter(until), "the period begins on %s, after its end on %s", since, until);
         Check.argument(until.isBefore(since.plusYears(YEARS_MAX)), "a period has at most %s years", YEARS_MAX);

@@ -110,7 +110,6 @@ final class ApiIT {
             assertThat(cutOff.get("/v1/statement").json().getString("reason"))
                     .as("in place of empty books")
                     .isEqualTo("isolated");
-            assertThat(cutOff.get("/v1/statement?zone=-00:23").text()).contains("whole quarters of an hour");
         }
     }
 

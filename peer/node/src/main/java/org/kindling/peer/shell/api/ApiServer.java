@@ -20,6 +20,12 @@ import org.kindling.tracker.gate.HostNames;
 public final class ApiServer {
     private static final int IDLE_SECONDS = 60;
 
+    /**
+     * Linux doubles it, which gives room for two segments of loopback. Rationale: with less, each part of a long answer
+     * waits 40 ms for a delayed acknowledgement.
+     */
+    private static final int SEND_BUFFER_BYTES = 64 << 10;
+
     private final HttpServer server;
     private final Routes routes;
     private final Runnable release;
@@ -69,7 +75,11 @@ public final class ApiServer {
     }
 
     private static HttpServerOptions http(ApiOptions options) {
-        return ApiHttp.options().setHost(options.host()).setPort(options.port()).setIdleTimeout(IDLE_SECONDS);
+        return ApiHttp.options()
+                .setHost(options.host())
+                .setPort(options.port())
+                .setIdleTimeout(IDLE_SECONDS)
+                .setSendBufferSize(SEND_BUFFER_BYTES);
     }
 
     public int port() {

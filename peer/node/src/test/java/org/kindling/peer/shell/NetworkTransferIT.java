@@ -40,6 +40,9 @@ final class NetworkTransferIT {
                     validator,
                     view -> view.account(PeerNetworkFixture.POOR).balance().units() > 0);
             until(validator, view -> view.finality().lastHeight().value() > 2);
+            // The file has only the votes that are in blocks.
+            long voted = settle(validator.ask(PeerView::head)).height().value();
+            until(validator, view -> view.finality().lastHeight().value() > voted + 1);
 
             NetworkFile.Summary exported = new NetworkExport(data, file).run(percent -> {});
             new NetworkImport(file, directory.resolve("copy")).run(percent -> {});

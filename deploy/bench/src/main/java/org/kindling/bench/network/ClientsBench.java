@@ -29,6 +29,7 @@ import org.kindling.localnet.process.StartFailed;
  */
 public record ClientsBench(int threads, int transactions, Path directory, Consumer<String> progress) {
     private static final int WARM_UP_SHARE = 4;
+    private static final int LONE_SHARE = 4;
 
     /** Acknowledged payments per second. */
     public record Result(
@@ -36,7 +37,8 @@ public record ClientsBench(int threads, int transactions, Path directory, Consum
             int transactions,
             long ownWalletsPerSecond,
             long oneWalletPerSecond,
-            long oneThreadPerSecond) {}
+            long oneThreadPerSecond,
+            long oneAtATimePerSecond) {}
 
     /** Makes about so many payments, and returns their number. */
     private interface Load {
@@ -49,7 +51,7 @@ public record ClientsBench(int threads, int transactions, Path directory, Consum
         return BenchNetwork.measure(settings, progress, network -> {
             ExecutorService pool = Executors.newFixedThreadPool(threads, Daemons.named("payer"));
             try {
-                KindlingClient client = network.peer(0).client();
+                KindlingClient client = KindlingClient.connect(network.peer(0).directory());
                 List<Wallet> own =
                         IntStream.range(0, threads).mapToObj(network::wallet).toList();
                 List<Wallet> same = Collections.nCopies(threads, own.get(0));
@@ -58,7 +60,10 @@ public record ClientsBench(int threads, int transactions, Path directory, Consum
                         transactions,
                         rate("a wallet for each thread", count -> inThreads(client, own, count, pool)),
                         rate("one wallet for all threads", count -> inThreads(client, same, count, pool)),
-                        rate("one wallet and one thread", count -> ahead(client, own.get(0), count)));
+                        rate("one wallet and one thread", count -> ahead(client, own.get(0), count)),
+                        rate(
+                                "one payment at a time",
+                                count -> inThreads(client, own.subList(0, 1), count / LONE_SHARE, pool)));
             } catch (IOException | ExecutionException e) {
                 throw new StartFailed("a payment has failed: " + e.getMessage(), e);
             } catch (InterruptedException e) {

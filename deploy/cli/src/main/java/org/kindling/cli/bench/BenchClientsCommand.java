@@ -15,8 +15,8 @@ import picocli.CommandLine.Option;
         name = "clients",
         description = {
             "Measure how many payments per second the Java client signs and one validator acknowledges.",
-            "Threads pay with a wallet each, then with one wallet; then one thread pays without waiting."
-                    + " Anvil gets single requests that are signed before."
+            "Threads pay with a wallet each, then with one wallet; then one thread pays without waiting,"
+                    + " and then one payment at a time. Anvil gets single requests that are signed before."
         },
         mixinStandardHelpOptions = true,
         footerHeading = "%nExample:%n",

@@ -17,6 +17,7 @@ import org.kindling.bench.ledger.StallBench;
 import org.kindling.bench.ledger.StartupBench;
 import org.kindling.bench.ledger.StorageBench;
 import org.kindling.bench.network.ChequesBench;
+import org.kindling.bench.network.ClientsBench;
 import org.kindling.bench.network.MemoryBench;
 import org.kindling.bench.network.PartnersBench;
 import org.kindling.bench.network.PropagationBench;
@@ -39,6 +40,17 @@ final class PeerBenchesIT {
 
         assertThat(result.path("paymentMillis").path("median").asDouble()).isPositive();
         assertThat(result.path("paymentsInBlock").path("median").asDouble()).isGreaterThanOrEqualTo(270);
+    }
+
+    @Test
+    void theJavaClientPaysInEachWayWithoutARefusal() {
+        ClientsBench.Result result =
+                new ClientsBench(/* threads= */ 4, /* transactions= */ 200, directory, message -> {}).run();
+
+        assertThat(result.ownWalletsPerSecond()).isPositive();
+        assertThat(result.oneWalletPerSecond()).isPositive();
+        assertThat(result.oneThreadPerSecond()).isPositive();
+        assertThat(result.oneAtATimePerSecond()).isPositive();
     }
 
     @Test

@@ -69,7 +69,7 @@ public final class PeerClient extends RouteClient {
 
     /** The peer with this data directory, also after it has restarted on another port. */
     public static PeerClient of(Path dataDirectory) {
-        return of(new PeerDirectory(dataDirectory)::locate);
+        return of(new PeerDirectory(dataDirectory).locator());
     }
 
     /** A peer that the application finds itself. */

@@ -6,9 +6,11 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 import org.kindling.api.PeerRoutes;
 import org.kindling.client.http.RouteClient.Location;
+import org.kindling.client.http.RouteClient.Locator;
 import org.kindling.client.http.UnreachableException;
 import org.kindling.files.DirectoryLock;
 import org.kindling.files.FileFailure;
@@ -21,6 +23,11 @@ import org.kindling.protocol.identity.NodeId;
 public record PeerDirectory(Path path) {
     public static final String URL_FILE = "api.url";
     public static final String TOKEN_FILE = "api.token";
+
+    /** For so long an answer of the right peer counts. Rationale: no other peer starts on its port in this time. */
+    private static final long IDENTITY_NANOS = 250_000_000;
+
+    private record Asked(String url, long atNanos) {}
 
     /** The part of the status that says which peer answers. */
     private record Identity(NodeId node) {}
@@ -38,6 +45,16 @@ public record PeerDirectory(Path path) {
      * URL is on loopback; there it is given while a process holds the directory.
      */
     public Location locate(boolean needsToken) throws UnreachableException {
+        return locate(needsToken, new AtomicReference<>());
+    }
+
+    /** As {@link #locate}, but requests in quick succession share the question for the node id. */
+    public Locator locator() {
+        AtomicReference<@Nullable Asked> last = new AtomicReference<>();
+        return needsToken -> locate(needsToken, last);
+    }
+
+    private Location locate(boolean needsToken, AtomicReference<@Nullable Asked> last) throws UnreachableException {
         String url = read(URL_FILE);
         boolean isLoopback = url.contains("://127.") || url.contains("://[::1]") || url.contains("://localhost:");
         if (!isLoopback && Files.isReadable(path.resolve(TOKEN_FILE)) && DirectoryLock.isHeldElsewhere(path)) {
@@ -47,6 +64,16 @@ public record PeerDirectory(Path path) {
             return new Location(url, "");
         }
         String token = read(TOKEN_FILE);
+        long nowNanos = System.nanoTime();
+        Asked asked = last.get();
+        if (asked == null || !asked.url().equals(url) || nowNanos - asked.atNanos() > IDENTITY_NANOS) {
+            requireOwnPeerAt(url);
+            last.set(new Asked(url, nowNanos));
+        }
+        return withToken(url, token);
+    }
+
+    private void requireOwnPeerAt(String url) throws UnreachableException {
         NodeId answering;
         try {
             answering = PeerClient.of(url)
@@ -61,7 +88,6 @@ public record PeerDirectory(Path path) {
                     "another peer than that of '" + path + "' answers at " + url + "; restart the peer: " + start(),
                     null);
         }
-        return withToken(url, token);
     }
 
     private static Location withToken(String url, String token) {

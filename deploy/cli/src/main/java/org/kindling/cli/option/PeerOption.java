@@ -85,7 +85,7 @@ public final class PeerOption {
         Optional<Path> local = directory();
         local.ifPresent(DirectoryProbe::rejectFile);
         if (local.isPresent()) {
-            PeerDirectory files = new PeerDirectory(local.get());
+            RouteClient.Locator files = new PeerDirectory(local.get()).locator();
             return PeerClient.of(needsToken -> {
                 Optional<String> given = needsToken ? token.token() : Optional.empty();
                 return given.isPresent()

@@ -13,6 +13,8 @@ import java.net.SocketTimeoutException;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.net.UnknownHostException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -20,7 +22,7 @@ import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends HTTP requests to one server, over connections that the JDK keeps alive.
+ * Sends HTTP requests to one server, over connections that the JDK keeps alive, or over a {@link KeptConnection}.
  *
  * <p>It uses the proxy that the JVM is set to, unless that could read the token of an API. It follows no redirect, so
  * that the token reaches only this server. It never sends a change twice.
@@ -31,6 +33,9 @@ final class HttpTransport {
     /** Longest answer; a full block in JSON is a small part of it. */
     static final int ANSWER_BYTES_MAX = 64 << 20;
 
+    private static final String ACCEPTED = "application/json, */*";
+    private static final String PREFERRED = "handling=strict";
+    private static final int HTTP_PORT = 80;
     private static final int CONNECT_TIMEOUT_MILLIS = 5_000;
     private static final int BUFFER_BYTES = 8 << 10;
     private static final int COPY_BYTES = 64 << 10;
@@ -54,7 +59,55 @@ final class HttpTransport {
      * @param body JSON; ignored for GET
      */
     Response send(String method, String target, byte[] body, Duration timeout) throws IOException {
+        if (method.equals("POST")) {
+            URI uri = uri(target);
+            if (uri.getScheme().equals("http") && proxy(uri).type() == Proxy.Type.DIRECT) {
+                return post(uri, body, timeout);
+            }
+        }
         return send(method, target, body, Map.of("Content-Type", "application/json"), timeout);
+    }
+
+    private Response post(URI uri, byte[] body, Duration timeout) throws IOException {
+        requireNotInterrupted();
+        int port = uri.getPort() < 0 ? HTTP_PORT : uri.getPort();
+        byte[] head = ("POST " + uri.getRawPath() + (uri.getRawQuery() == null ? "" : "?" + uri.getRawQuery())
+                        + " HTTP/1.1\r\nHost: " + uri.getHost() + (port == HTTP_PORT ? "" : ":" + port)
+                        + "\r\nAccept: " + ACCEPTED + "\r\nPrefer: " + PREFERRED
+                        + (token.isEmpty() ? "" : "\r\nAuthorization: Bearer " + token)
+                        + "\r\nContent-Type: application/json\r\nContent-Length: " + body.length + "\r\n\r\n")
+                .getBytes(StandardCharsets.UTF_8);
+        ByteBuffer request = ByteBuffer.allocate(head.length + body.length)
+                .put(head)
+                .put(body)
+                .flip();
+        KeptConnection connection;
+        try {
+            connection = KeptConnection.to(uri.getHost(), port, CONNECT_TIMEOUT_MILLIS);
+        } catch (IOException e) {
+            throw new UnreachableException(notConnected(e), /* isUnsent= */ true, e);
+        }
+        try {
+            Response response = connection.exchange(request, timeout.toNanos());
+            // The JDK discards this body, and a program must get the same problem either way.
+            return response.status() == HttpURLConnection.HTTP_UNAUTHORIZED
+                    ? new Response(response.status(), new byte[0])
+                    : response;
+        } catch (IOException e) {
+            throw unanswered(e);
+        }
+    }
+
+    private void requireNotInterrupted() throws InterruptedIOException {
+        if (Thread.currentThread().isInterrupted()) {
+            throw new InterruptedIOException("interrupted while waiting for " + base);
+        }
+    }
+
+    static void requireShort(long answerBytes) throws IOException {
+        if (answerBytes > ANSWER_BYTES_MAX) {
+            throw new IOException("the answer is longer than " + ANSWER_BYTES_MAX + " bytes");
+        }
     }
 
     /** @param headers of a request with a body */
@@ -121,9 +174,7 @@ final class HttpTransport {
     private HttpURLConnection connect(
             String method, String target, int bodyBytes, Map<String, String> headers, Duration timeout)
             throws IOException {
-        if (Thread.currentThread().isInterrupted()) {
-            throw new InterruptedIOException("interrupted while waiting for " + base);
-        }
+        requireNotInterrupted();
         URI uri = uri(target);
         Proxy proxy = proxy(uri);
         HttpURLConnection connection = (HttpURLConnection) uri.toURL().openConnection(proxy);
@@ -132,14 +183,13 @@ final class HttpTransport {
         connection.setUseCaches(false);
         connection.setConnectTimeout(CONNECT_TIMEOUT_MILLIS);
         connection.setReadTimeout((int) Math.max(1, Math.min(Integer.MAX_VALUE, timeout.toMillis())));
-        connection.setRequestProperty("Accept", "application/json, */*");
-        connection.setRequestProperty("Prefer", "handling=strict");
+        connection.setRequestProperty("Accept", ACCEPTED);
+        connection.setRequestProperty("Prefer", PREFERRED);
         headers.forEach(connection::setRequestProperty);
         if (!token.isEmpty()) {
             connection.setRequestProperty("Authorization", "Bearer " + token);
         }
         if (!method.equals("GET")) {
-
             connection.setDoOutput(true);
             // Without a fixed length, the JDK silently repeats a request whose answer is lost.
             connection.setFixedLengthStreamingMode(bodyBytes);
@@ -198,9 +248,7 @@ final class HttpTransport {
             byte[] buffer = new byte[BUFFER_BYTES];
             for (int length = in.read(buffer); length >= 0; length = in.read(buffer)) {
                 body.write(buffer, 0, length);
-                if (body.size() > ANSWER_BYTES_MAX) {
-                    throw new IOException("the answer is longer than " + ANSWER_BYTES_MAX + " bytes");
-                }
+                requireShort(body.size());
                 if (System.nanoTime() - deadlineNanos > 0) {
                     throw new SocketTimeoutException("the answer arrives too slowly");
                 }

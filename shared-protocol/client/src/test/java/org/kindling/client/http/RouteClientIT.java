@@ -13,18 +13,31 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ProxySelector;
 import java.net.Socket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.SecureRandom;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.kindling.api.ApiRoute;
 import org.kindling.api.PeerRoutes;
 import org.kindling.api.ledger.AccountAnswer;
 import org.kindling.client.PeerClient;
+import org.kindling.client.PeerDirectory;
+import org.kindling.files.NodeKeyFile;
+import org.kindling.protocol.crypto.KeyPair;
+import org.kindling.protocol.identity.NodeId;
 
 final class RouteClientIT {
     private static final String ACCOUNT =
             "{\"address\":\"kd1\",\"balance\":25,\"nonce\":0,\"nextNonce\":1,\"later\":true}";
+
+    private static final ApiRoute<Void, Anything> CHANGE = PeerRoutes.START_MINING.readAs(Anything.class);
+
+    private record Anything() {}
 
     private final HttpServer server;
     private final RouteClient client;
@@ -63,6 +76,64 @@ final class RouteClientIT {
                 .isThrownBy(() -> client.call(PeerRoutes.STOP_MINING.at()));
 
         assertThat(requests).extracting(HttpExchange::getRequestMethod).containsExactly("POST", "DELETE");
+    }
+
+    @Test
+    void changesShareOneConnectionUntilTheServerEndsIt() throws IOException {
+        serve(exchange -> {
+            if (requests.size() == 3) {
+                exchange.getResponseHeaders().add("Connection", "close");
+            }
+            answer(exchange, 200, "{}");
+        });
+
+        for (int i = 0; i < 4; i++) {
+            client.call(CHANGE.at());
+        }
+
+        assertThat(requests.stream().map(HttpExchange::getRemoteAddress).distinct())
+                .containsExactly(
+                        requests.get(0).getRemoteAddress(), requests.get(3).getRemoteAddress());
+        assertThat(requests.get(0).getRequestHeaders().getFirst("Authorization"))
+                .isEqualTo("Bearer secret");
+    }
+
+    @Test
+    void anInterruptionDoesNotLoseTheAnswerToAChange() throws IOException {
+        Thread caller = Thread.currentThread();
+        serve(exchange -> {
+            caller.interrupt();
+            answer(exchange, 200, "{}");
+        });
+
+        try {
+            assertThat(client.answer(CHANGE.at()).text()).isEqualTo("{}");
+        } finally {
+            assertThat(Thread.interrupted()).isTrue();
+        }
+    }
+
+    @Test
+    void quickChangesShareTheQuestionWhichPeerAnswers(@TempDir Path data) throws IOException {
+        KeyPair key = KeyPair.generate(new SecureRandom());
+        Files.createFile(data.resolve(NodeKeyFile.NAME));
+        NodeKeyFile.in(data).replace(key, Optional.empty(), new SecureRandom());
+        Files.writeString(data.resolve(PeerDirectory.URL_FILE), client.url());
+        Files.writeString(data.resolve(PeerDirectory.TOKEN_FILE), "secret");
+        serve(exchange -> answer(
+                exchange, 200, "{\"node\":\"" + NodeId.of(key.publicKey()).hex() + "\"}"));
+        PeerClient peer = PeerClient.of(data);
+        long start = System.nanoTime();
+
+        for (int i = 0; i < 20; i++) {
+            peer.call(CHANGE.at());
+        }
+
+        long quarterSeconds = (System.nanoTime() - start) / 250_000_000;
+        assertThat(requests.stream()
+                        .filter(request -> request.getRequestMethod().equals("GET"))
+                        .count())
+                .isBetween(1L, 1 + quarterSeconds);
     }
 
     @Test
@@ -138,7 +209,9 @@ final class RouteClientIT {
     }
 
     @Test
-    void aStoppedServerHasCertainlyReceivedNothing() {
+    void aStoppedServerHasCertainlyReceivedNothing() throws IOException {
+        serve(exchange -> answer(exchange, 200, "{}"));
+        client.call(CHANGE.at());
         server.stop(0);
 
         assertThatExceptionOfType(UnreachableException.class)

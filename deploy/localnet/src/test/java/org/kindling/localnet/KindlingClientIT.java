@@ -64,6 +64,7 @@ import org.kindling.protocol.ledger.Amount;
 import org.kindling.protocol.ledger.Payload;
 import org.kindling.protocol.ledger.PayloadV2;
 import org.kindling.protocol.ledger.Signers;
+import org.kindling.protocol.ledger.Transaction;
 
 /** The promises of docs/java.md, against a real peer that is the only validator. */
 @Timeout(120)
@@ -154,6 +155,61 @@ final class KindlingClientIT {
                             e -> e.getCause() instanceof ProblemException problem && problem.is(Fault.BALANCE_TOO_LOW));
             assertThat(client.balance(bob)).isEqualTo(66);
         }
+    }
+
+    @Test
+    void aRefusalWithALostAnswerLeavesOnlyItsOwnRequestInDoubt() throws Exception {
+        Wallet poor = funded(1_000);
+        try (LossyProxy proxy = new LossyProxy(1)) {
+            KindlingClient lossy = proxy.client();
+            List<Future<Receipt>> receipts = new ArrayList<>();
+            poor.exclusively(() -> {
+                for (int i = 0; i < 50; i++) {
+                    receipts.add(lossy.payAsync(poor, bob, i == 1 ? 5_000 : 1));
+                }
+                return receipts;
+            });
+            Receipt last = receipts.get(49).get();
+
+            assertThatExceptionOfType(ExecutionException.class)
+                    .isThrownBy(receipts.get(1)::get)
+                    .withCauseInstanceOf(ProblemException.class);
+            for (Future<Receipt> receipt : receipts.subList(2, 50)) {
+                try {
+                    receipt.get();
+                } catch (ExecutionException failure) {
+                    last = repeatOrPay(((OutcomeUnknownException) failure.getCause()).transaction(), poor);
+                }
+            }
+            client.awaitFinal(last.id());
+            assertThat(client.balance(bob)).isEqualTo(49);
+        }
+    }
+
+    private Receipt repeatOrPay(Transaction unknown, Wallet wallet) throws IOException {
+        try {
+            return client.repeat(unknown);
+        } catch (ProblemException refused) {
+            return client.pay(wallet, bob, 1);
+        }
+    }
+
+    @Test
+    void aRepetitionReplacesNoLaterPayment() throws Exception {
+        Wallet wallet = funded(100);
+        TransactionSigner brief =
+                TransactionSigner.next(client.peer(), client.network(), wallet.key(), Duration.ofHours(1));
+        Payload payload = new Payload.Notarisation(Hash.ZERO);
+        Amount fee = Amount.of(brief.lowestFee(payload));
+        // Behind a gap, the later one certainly still waits.
+        Hash later = client.submit(brief.withNonce(1).sign(payload, fee)).id();
+        Transaction dearer = brief.withNonce(1).sign(payload, fee.plus(fee));
+
+        assertThatExceptionOfType(ProblemException.class)
+                .isThrownBy(() -> client.repeat(dearer))
+                .matches(problem -> problem.code().equals("not-next"));
+        client.repeat(brief.sign(payload, fee));
+        assertThat(client.awaitFinal(later).id()).isEqualTo(later);
     }
 
     @Test
@@ -344,6 +400,8 @@ final class KindlingClientIT {
 
             assertThat(unknown).hasMessageContaining(unknown.id().hex() + " may still have been accepted");
             assertThat(client.submit(unknown.transaction()).transaction().level())
+                    .isEqualTo(SubmitAnswer.Level.KNOWN);
+            assertThat(client.repeat(unknown.transaction()).transaction().level())
                     .isEqualTo(SubmitAnswer.Level.KNOWN);
             assertThat(client.balance(bob)).isEqualTo(5);
         }

@@ -233,6 +233,17 @@ public final class KindlingClient {
         return new TransactionSender(peer, retryTimeout).send(new SignedPayload(transaction, Optional.empty()));
     }
 
+    /**
+     * As {@link #submit}, for the transaction of an {@link OutcomeUnknownException}. It replaces no payment that the
+     * wallet has made since; if it would, or would wait behind a missing nonce, the refusal is {@code not-next}.
+     */
+    public Receipt repeat(Transaction transaction) throws IOException {
+        return TransactionSender.receipt(
+                TransactionSender.waitingForRoom(peer, retryTimeout)
+                        .persist(transaction, any -> queues.submitIfNext(transaction)),
+                transaction);
+    }
+
     /** Waits up to five minutes until a transaction is final; see {@link #await}. */
     public TransactionAnswer awaitFinal(Hash id) throws IOException {
         return await(id, new WaitTarget.Final(), WAIT_TIMEOUT);

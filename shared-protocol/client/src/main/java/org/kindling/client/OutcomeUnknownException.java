@@ -7,8 +7,8 @@ import org.kindling.protocol.ledger.Transaction;
 /**
  * A transaction was sent, and the peer has neither accepted nor refused it for certain. It may still be executed.
  *
- * <p>Do not pay again: pass {@link #transaction} to {@code submit} of a client, which is safe at any time. The cause
- * is the failure of the last attempt.
+ * <p>Do not pay again: pass {@link #transaction} to {@link KindlingClient#repeat}, or to {@code submit} of a client
+ * before the wallet pays anything else. The cause is the failure of the last attempt.
  */
 public final class OutcomeUnknownException extends IOException {
     private static final long serialVersionUID = 1L;

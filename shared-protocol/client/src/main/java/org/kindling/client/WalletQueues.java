@@ -63,6 +63,9 @@ final class WalletQueues {
     private static final Duration PAUSE_MAX = Duration.ofMillis(200);
     private static final long TICK_NANOS = 100_000;
 
+    /** Longer than a step of any clock that does not stand still. */
+    private static final int TICKS_MAX = 200;
+
     /** Daemons, so that a program ends although daemons of its own go on paying. */
     private static final Executor SENDERS = threads(/* areDaemons= */ true);
 
@@ -296,6 +299,18 @@ final class WalletQueues {
                         || problem.status() == HttpURLConnection.HTTP_BAD_METHOD);
     }
 
+    /** Submits once. Only a peer of an earlier release lets it replace a transaction, or leave a gap. */
+    SubmitAnswer submitIfNext(Transaction transaction) throws IOException {
+        try {
+            return requests.submit(List.of(transaction)).get(0).answer();
+        } catch (IOException e) {
+            if (!lacksRoute(e)) {
+                throw e;
+            }
+            return TransactionSender.submit(peer, transaction);
+        }
+    }
+
     /** The calls of one wallet, in their order. One thread at a time sends them. */
     private final class WalletQueue {
         private final Wallet wallet;
@@ -458,7 +473,7 @@ final class WalletQueues {
             }
             signAndSubmit(new Remembered(next, terms.validFor(), System.nanoTime()), /* isFresh= */ true);
             // Another program then signs with another expiry, so its equal payment is not taken for the next one here.
-            while (System.currentTimeMillis() == askedMillis) {
+            for (int tick = 0; tick < TICKS_MAX && System.currentTimeMillis() == askedMillis; tick++) {
                 LockSupport.parkNanos(TICK_NANOS);
             }
         }
@@ -568,6 +583,7 @@ final class WalletQueues {
             List<Signed> inDoubt = new ArrayList<>();
             obstacle = null;
             boolean isFirst = true;
+            boolean hasGap = false;
             for (int i = 0; i < signed.size(); i++) {
                 Signed each = signed.get(i);
                 try {
@@ -575,11 +591,15 @@ final class WalletQueues {
                     accepted(each.call(), TransactionSender.receipt(answer, each.transaction()));
                 } catch (IOException e) {
                     boolean isVerdict = TransactionSender.isVerdict(e) && !TransactionSender.lacksRoom(e);
-                    if (TransactionSender.mayHaveTakenEffect(e) || (each.isInDoubt() && !isVerdict)) {
+                    if (hasGap && each.isInDoubt() && isOutOfTurn(e) && !isVerdict) {
+                        // No repetition closes the gap, and the first request may still be under way.
+                        each.call().failure = new OutcomeUnknownException(each.transaction(), e);
+                    } else if (TransactionSender.mayHaveTakenEffect(e) || (each.isInDoubt() && !isVerdict)) {
                         obstacle = inDoubt.isEmpty() ? e : obstacle;
                         inDoubt.add(new Signed(each.call(), each.transaction(), /* isInDoubt= */ true));
                     } else if (each.isInDoubt() || (isFresh && !isPassing(e) && !lacksRoute(e))) {
                         each.call().failure = e;
+                        hasGap = true;
                     } else if (isFirst && isPassing(e) && (!isOutOfTurn(e) || (isFresh && i == 0))) {
                         obstacle = e;
                     }

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.kindling.tracker.Patience;
 
 /** A club that has upgraded keeps its books on phones. {@link YearTutorialIT} has dues, bills and the handover. */
 @Tag("ui")
@@ -61,9 +62,15 @@ final class WalletBooksIT {
     }
 
     private void adoptWithTwoSigners() throws IOException {
-        clara.page.reload();
-        clara.sees("Verified");
-        clara.tap("More", "Choose the treasury", "Review", "Approve");
+        // The new rules apply before their first block is final, and the wallet knows only final ones.
+        Patience.until("the new rules in the wallet", () -> {
+            clara.page.reload();
+            clara.sees("Verified");
+            clara.tap("More");
+            clara.sees("This network");
+            return clara.button("Choose the treasury").isVisible();
+        });
+        clara.tap("Choose the treasury", "Review", "Approve");
         clara.isFinal("Treasury: Till");
         till.page.reload();
         till.tap("Your account is proposed as the club’s treasury", "Approve");

@@ -91,16 +91,11 @@ public final class TransactionSender {
 
     /** @throws OutcomeUnknownException if the peer may have accepted it; after any other failure it has not */
     public SubmitAnswer send(Transaction transaction) throws IOException {
-        return persist(transaction, at -> submit(at, transaction));
-    }
-
-    /** The same with another way to submit it. */
-    SubmitAnswer persist(Transaction transaction, Attempt once) throws IOException {
         Retries retries = new Retries(retryTimeout);
         boolean mayBeAccepted = false;
         for (int attempt = 1; ; attempt++) {
             try {
-                return once.at(peer);
+                return submit(peer, transaction);
             } catch (IOException e) {
                 boolean isEarly = waitsForRoom && lacksRoom(e);
                 if (isVerdict(e) && !isEarly) {

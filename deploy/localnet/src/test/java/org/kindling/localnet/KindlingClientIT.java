@@ -37,9 +37,13 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.kindling.api.PeerRoutes;
 import org.kindling.api.event.PeerEvent;
 import org.kindling.api.ledger.HistoryAnswer;
+import org.kindling.api.ledger.SubmitAllRequest;
 import org.kindling.api.ledger.SubmitAnswer;
+import org.kindling.api.ledger.SubmitRequest;
+import org.kindling.api.ledger.SubmitResult;
 import org.kindling.client.EventListener;
 import org.kindling.client.HistoryPage;
 import org.kindling.client.HistoryQuery;
@@ -205,11 +209,42 @@ final class KindlingClientIT {
         Hash later = client.submit(brief.withNonce(1).sign(payload, fee)).id();
         Transaction dearer = brief.withNonce(1).sign(payload, fee.plus(fee));
 
-        assertThatExceptionOfType(ProblemException.class)
-                .isThrownBy(() -> client.repeat(dearer))
-                .matches(problem -> problem.code().equals("not-next"));
+        assertThatExceptionOfType(OutcomeUnknownException.class)
+                .isThrownBy(() -> client.withRetryTimeout(Duration.ZERO).repeat(dearer));
         client.repeat(brief.sign(payload, fee));
         assertThat(client.awaitFinal(later).id()).isEqualTo(later);
+        assertThatExceptionOfType(ProblemException.class)
+                .isThrownBy(() -> client.repeat(dearer))
+                .matches(problem -> problem.is(Fault.NONCE_USED));
+    }
+
+    @Test
+    void ofTwoRequestsForOneNonceAtOnceOnlyOneIsAcknowledged() throws Exception {
+        Wallet wallet = funded(10_000);
+        Payload payload = new Payload.Notarisation(Hash.ZERO);
+        ExecutorService threads = Executors.newFixedThreadPool(2);
+        try {
+            for (int round = 0; round < 30; round++) {
+                TransactionSigner next =
+                        TransactionSigner.next(client.peer(), client.network(), wallet.key(), Duration.ofHours(1));
+                List<Callable<SubmitResult>> rivals = new ArrayList<>();
+                for (int times = 1; times <= 2; times++) {
+                    SubmitAllRequest request = new SubmitAllRequest(
+                            List.of(SubmitRequest.of(next.sign(payload, Amount.of(times * next.lowestFee(payload))))));
+                    rivals.add(() -> client.peer()
+                            .call(PeerRoutes.SUBMIT_NEXT.at(), request)
+                            .results()
+                            .get(0));
+                }
+                List<Future<SubmitResult>> results = threads.invokeAll(rivals);
+
+                assertThat(List.of(results.get(0).get(), results.get(1).get()))
+                        .hasAtLeastOneElementOfType(SubmitResult.Accepted.class)
+                        .hasAtLeastOneElementOfType(SubmitResult.Refused.class);
+            }
+        } finally {
+            threads.shutdown();
+        }
     }
 
     @Test

@@ -235,13 +235,13 @@ public final class KindlingClient {
 
     /**
      * As {@link #submit}, for the transaction of an {@link OutcomeUnknownException}. It replaces no payment that the
-     * wallet has made since; if it would, or would wait behind a missing nonce, the refusal is {@code not-next}.
+     * wallet has made since.
+     *
+     * @throws org.kindling.client.http.ProblemException if it is in no block, and has expired or lost its nonce
+     * @throws OutcomeUnknownException after any other failure
      */
     public Receipt repeat(Transaction transaction) throws IOException {
-        return TransactionSender.receipt(
-                TransactionSender.waitingForRoom(peer, retryTimeout)
-                        .persist(transaction, any -> queues.submitIfNext(transaction)),
-                transaction);
+        return TransactionSender.receipt(queues.repeat(transaction, retryTimeout), transaction);
     }
 
     /** Waits up to five minutes until a transaction is final; see {@link #await}. */

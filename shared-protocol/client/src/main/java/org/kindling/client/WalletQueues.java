@@ -299,8 +299,26 @@ final class WalletQueues {
                         || problem.status() == HttpURLConnection.HTTP_BAD_METHOD);
     }
 
-    /** Submits once. Only a peer of an earlier release lets it replace a transaction, or leave a gap. */
-    SubmitAnswer submitIfNext(Transaction transaction) throws IOException {
+    /** Rationale for the few refusals: after any other, another peer or a fork of the network may have it. */
+    SubmitAnswer repeat(Transaction transaction, Duration retryTimeout) throws IOException {
+        Retries retries = new Retries(retryTimeout);
+        while (true) {
+            try {
+                return submitIfNext(transaction);
+            } catch (IOException e) {
+                if (e instanceof ProblemException problem
+                        && (problem.is(Fault.NONCE_USED) || problem.is(Fault.TRANSACTION_EXPIRED))) {
+                    throw e;
+                }
+                if (!isPassing(e) || !retries.pause()) {
+                    throw new OutcomeUnknownException(transaction, e);
+                }
+            }
+        }
+    }
+
+    /** Only a peer of an earlier release lets it replace a transaction, or leave a gap. */
+    private SubmitAnswer submitIfNext(Transaction transaction) throws IOException {
         try {
             return requests.submit(List.of(transaction)).get(0).answer();
         } catch (IOException e) {

@@ -5,13 +5,17 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
 import org.kindling.peer.boundary.Verdict;
 import org.kindling.peer.shell.PeerAccess;
 import org.kindling.peer.shell.api.request.ApiError;
 import org.kindling.peer.shell.api.request.RequestRejected;
 import org.kindling.protocol.Fault;
+import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Transaction;
 
 /**
@@ -19,6 +23,9 @@ import org.kindling.protocol.ledger.Transaction;
  *
  * <p>Those that meet a busy network wait here for room, and only the first of them asks for it. Rationale: a client
  * would send them all again, and each time the peer would read, judge and refuse every one.
+ *
+ * <p>If only the next ones are taken, they also wait while another request has one of their senders. Rationale: both
+ * would find the same nonce free.
  */
 final class Intake {
     private static final long PAUSE_MILLIS = 50;
@@ -27,7 +34,7 @@ final class Intake {
 
     private final Vertx vertx;
     private final PeerAccess peer;
-    private final boolean isNextOnly;
+    private final @Nullable Set<Address> undecided;
     private final BooleanSupplier mayWait;
     private final List<Item> items = new ArrayList<>();
 
@@ -44,13 +51,14 @@ final class Intake {
     }
 
     /**
-     * @param isNextOnly whether only transactions that continue the nonces of their senders are submitted
+     * @param undecided if present, only transactions that continue the nonces of their senders are submitted. The
+     *     requests of a listener share it; it has the senders whose verdicts are outstanding
      * @param mayWait once it is false, nothing more is submitted
      */
-    Intake(Vertx vertx, PeerAccess peer, boolean isNextOnly, BooleanSupplier mayWait) {
+    Intake(Vertx vertx, PeerAccess peer, @Nullable Set<Address> undecided, BooleanSupplier mayWait) {
         this.vertx = vertx;
         this.peer = peer;
-        this.isNextOnly = isNextOnly;
+        this.undecided = undecided;
         this.mayWait = mayWait;
     }
 
@@ -94,13 +102,20 @@ final class Intake {
 
     /** Completes when each has its verdict, or has found no room. */
     private Future<?> submit(List<Item> some) {
-        if (!isNextOnly) {
+        Set<Address> taken = undecided;
+        if (taken == null) {
             return submitAll(some);
         }
         List<Transaction> transactions = some.stream().map(Item::transaction).toList();
+        List<Address> senders = transactions.stream().map(Transaction::sender).toList();
+        if (!Collections.disjoint(taken, senders)) {
+            return Future.succeededFuture();
+        }
+        taken.addAll(senders);
         return peer.ask(view -> view.areNext(transactions))
                 .onFailure(failure -> some.forEach(item -> item.verdict().fail(failure)))
-                .compose(areNext -> submitAll(next(some, areNext)));
+                .compose(areNext -> submitAll(next(some, areNext)))
+                .andThen(judged -> senders.forEach(taken::remove));
     }
 
     private static List<Item> next(List<Item> some, List<Boolean> areNext) {

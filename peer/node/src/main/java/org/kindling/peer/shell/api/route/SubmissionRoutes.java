@@ -7,6 +7,7 @@ import io.vertx.ext.web.RoutingContext;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.EnumSet;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -31,6 +32,7 @@ import org.kindling.peer.shell.diagnosis.NoMember;
 import org.kindling.protocol.Fault;
 import org.kindling.protocol.MalformedException;
 import org.kindling.protocol.crypto.Hash;
+import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.LedgerReader;
 import org.kindling.protocol.ledger.Transaction;
 
@@ -51,21 +53,21 @@ public final class SubmissionRoutes {
     private static final long ROOM_WAIT_NANOS = 2_000_000_000L;
 
     private final PeerAccess peer;
-    private final boolean isNextOnly;
+    private final @Nullable Set<Address> undecided;
     private final TransactionLookup lookup;
 
     public SubmissionRoutes(PeerAccess peer) {
         this(peer, /* isNextOnly= */ false);
     }
 
-    /** Takes only the transactions that continue the nonces of their senders. */
+    /** Takes only the transactions that continue the nonces of their senders. One serves a whole listener. */
     public static SubmissionRoutes ofNextOnly(PeerAccess peer) {
         return new SubmissionRoutes(peer, /* isNextOnly= */ true);
     }
 
     private SubmissionRoutes(PeerAccess peer, boolean isNextOnly) {
         this.peer = peer;
-        this.isNextOnly = isNextOnly;
+        this.undecided = isNextOnly ? new HashSet<>() : null;
         this.lookup = new TransactionLookup(peer, IndexAnswer.NEWEST_BLOCKS_MAX);
     }
 
@@ -133,7 +135,7 @@ public final class SubmissionRoutes {
         Intake intake = new Intake(
                 context.vertx(),
                 peer,
-                isNextOnly,
+                undecided,
                 () -> System.nanoTime() - startNanos < ROOM_WAIT_NANOS
                         && !context.response().closed());
         List<Submission> all = items.stream()

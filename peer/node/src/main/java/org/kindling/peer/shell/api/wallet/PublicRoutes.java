@@ -92,9 +92,9 @@ final class PublicRoutes {
         LetterRoutes letters = new LetterRoutes(peer);
         letters(letters);
         router.route("/v1/*").handler(this::admitMember);
+        SubmissionRoutes next = SubmissionRoutes.ofNextOnly(peer);
         // First, because /v1/txs/{id} also matches its path.
-        forMembers(PeerRoutes.SUBMIT_NEXT, FROM_MEMORY)
-                .handler(context -> SubmissionRoutes.ofNextOnly(peer).submit(context, visibility(context)));
+        forMembers(PeerRoutes.SUBMIT_NEXT, FROM_MEMORY).handler(context -> next.submit(context, visibility(context)));
         paths.answerOthers();
         reads(new ReadHandlers(peer, finalityTimes));
         members(new MemberRoutes(peer));

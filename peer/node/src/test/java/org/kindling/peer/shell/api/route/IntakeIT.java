@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
@@ -69,7 +70,7 @@ final class IntakeIT {
         Promise<List<Verdict>> verdicts = Promise.promise();
         // On the thread of the core, so that it judges none before all of an attempt have arrived.
         peer.node.ask(view -> {
-            Intake intake = new Intake(peer.vertx(), peer.node, isNextOnly, mayWait);
+            Intake intake = new Intake(peer.vertx(), peer.node, isNextOnly ? new HashSet<>() : null, mayWait);
             Future.all(payments.stream().map(intake::add).toList())
                     .map(all -> all.<Verdict>list())
                     .onComplete(verdicts);

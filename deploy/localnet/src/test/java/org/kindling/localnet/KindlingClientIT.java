@@ -219,6 +219,23 @@ final class KindlingClientIT {
     }
 
     @Test
+    void anExpiryAloneDoesNotProveThatAPaymentWasNotMade() throws Exception {
+        Wallet wallet = funded(100);
+        TransactionSigner brief =
+                TransactionSigner.next(client.peer(), client.network(), wallet.key(), Duration.ofMillis(1));
+        Payload payload = new Payload.Notarisation(Hash.ZERO);
+        Transaction expired = brief.sign(payload, Amount.of(brief.lowestFee(payload)));
+        funded(1);
+        funded(1);
+
+        assertThatExceptionOfType(OutcomeUnknownException.class)
+                .isThrownBy(() -> client.repeat(expired))
+                .matches(e -> e.getCause() instanceof ProblemException why && why.is(Fault.TRANSACTION_EXPIRED));
+        client.awaitFinal(client.pay(wallet, bob, 1).id());
+        assertThatExceptionOfType(ProblemException.class).isThrownBy(() -> client.repeat(expired));
+    }
+
+    @Test
     void ofTwoRequestsForOneNonceAtOnceOnlyOneIsAcknowledged() throws Exception {
         Wallet wallet = funded(10_000);
         Payload payload = new Payload.Notarisation(Hash.ZERO);

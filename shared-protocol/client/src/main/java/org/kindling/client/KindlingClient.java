@@ -237,7 +237,7 @@ public final class KindlingClient {
      * As {@link #submit}, for the transaction of an {@link OutcomeUnknownException}. It replaces no payment that the
      * wallet has made since.
      *
-     * @throws org.kindling.client.http.ProblemException if it is in no block, and has expired or lost its nonce
+     * @throws org.kindling.client.http.ProblemException only if another transaction has used its nonce
      * @throws OutcomeUnknownException after any other failure
      */
     public Receipt repeat(Transaction transaction) throws IOException {

@@ -299,15 +299,18 @@ final class WalletQueues {
                         || problem.status() == HttpURLConnection.HTTP_BAD_METHOD);
     }
 
-    /** Rationale for the few refusals: after any other, another peer or a fork of the network may have it. */
+    /** Only a used nonce is a refusal. Rationale: else another peer, a later block or a fork may have it. */
     SubmitAnswer repeat(Transaction transaction, Duration retryTimeout) throws IOException {
         Retries retries = new Retries(retryTimeout);
         while (true) {
+            boolean isNonceUsed = false;
             try {
+                isNonceUsed = peer.account(transaction.sender()).nonce()
+                        > transaction.body().nonce();
                 return submitIfNext(transaction);
             } catch (IOException e) {
                 if (e instanceof ProblemException problem
-                        && (problem.is(Fault.NONCE_USED) || problem.is(Fault.TRANSACTION_EXPIRED))) {
+                        && (problem.is(Fault.NONCE_USED) || (isNonceUsed && problem.is(Fault.TRANSACTION_EXPIRED)))) {
                     throw e;
                 }
                 if (!isPassing(e) || !retries.pause()) {

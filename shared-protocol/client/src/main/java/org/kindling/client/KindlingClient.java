@@ -234,8 +234,8 @@ public final class KindlingClient {
     }
 
     /**
-     * As {@link #submit}, for the transaction of an {@link OutcomeUnknownException}. It replaces no payment that the
-     * wallet has made since.
+     * As {@link #submit}, for the transaction of an {@link OutcomeUnknownException}. It replaces no later payment that
+     * the peer knows.
      *
      * @throws org.kindling.client.http.ProblemException only if another transaction has used its nonce
      * @throws OutcomeUnknownException after any other failure

@@ -21,6 +21,15 @@ public record FinalityAnswer(
         Optional<Recovery> recovery,
         Optional<AdministratorsRecovery> administratorsRecovery,
         Optional<List<Participant>> voters) {
+    /** Without voters. */
+    public FinalityAnswer(
+            FinalitySummary summary,
+            int validatorCount,
+            List<Validator> validators,
+            Optional<Recovery> recovery,
+            Optional<AdministratorsRecovery> administratorsRecovery) {
+        this(summary, validatorCount, validators, recovery, administratorsRecovery, Optional.empty());
+    }
 
     /**
      * A present, leaving or entering validator.

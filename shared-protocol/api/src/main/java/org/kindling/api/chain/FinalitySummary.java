@@ -27,6 +27,18 @@ public record FinalitySummary(
         Optional<StallPolicy> whenStalled,
         Optional<Long> agreedHeight,
         Optional<List<Step>> remedies) {
+    /** Without remedies. */
+    public FinalitySummary(
+            State state,
+            String words,
+            Checkpoint finalised,
+            Checkpoint justified,
+            double votedLately,
+            Optional<StallReason> reason,
+            Optional<StallPolicy> whenStalled,
+            Optional<Long> agreedHeight) {
+        this(state, words, finalised, justified, votedLately, reason, whenStalled, agreedHeight, Optional.empty());
+    }
 
     /**
      * One remedy.

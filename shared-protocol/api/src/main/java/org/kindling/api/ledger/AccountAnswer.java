@@ -16,6 +16,11 @@ import org.kindling.protocol.crypto.PublicKey;
  */
 public record AccountAnswer(
         String address, long balance, long nonce, long nextNonce, Optional<Keys> keys, Optional<Long> debt) {
+    /** Without a debt. */
+    public AccountAnswer(String address, long balance, long nonce, long nextNonce, Optional<Keys> keys) {
+        this(address, balance, nonce, nextNonce, keys, Optional.empty());
+    }
+
     /** The balance less the debt. */
     public long net() {
         return balance - debt.orElse(0L);

@@ -43,6 +43,41 @@ public record MemberAnswer(
         Optional<Long> debt,
         Optional<Long> creditLimit,
         Optional<Boolean> treasury) {
+    /** Without the mark of a machine, and without books. */
+    public MemberAnswer(
+            PublicKey key,
+            NodeId node,
+            Optional<String> address,
+            RoleName role,
+            long changes,
+            long admitted,
+            boolean withdrawn,
+            Optional<Presence> presence,
+            Provenance provenance,
+            Optional<Boolean> awaited,
+            Optional<Instant> noticeDue,
+            Optional<Long> freeBytes,
+            Optional<Long> balance) {
+        this(
+                key,
+                node,
+                address,
+                role,
+                changes,
+                admitted,
+                withdrawn,
+                presence,
+                provenance,
+                awaited,
+                noticeDue,
+                freeBytes,
+                balance,
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty());
+    }
+
     /**
      * Whether the peer of a key runs, as far as the answering peer can tell.
      *

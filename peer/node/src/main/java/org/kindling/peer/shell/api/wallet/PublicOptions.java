@@ -23,6 +23,16 @@ public record PublicOptions(
         Optional<CertificateFiles> certificate,
         Optional<AcmeOptions> acme,
         TrustedProxies proxies) {
+    /** Without ACME. */
+    public PublicOptions(
+            String host,
+            int port,
+            Optional<WalletUrl> url,
+            Optional<CertificateFiles> certificate,
+            TrustedProxies proxies) {
+        this(host, port, url, certificate, Optional.empty(), proxies);
+    }
+
     public static PublicOptions plain(String host, int port) {
         return new PublicOptions(
                 host, port, Optional.empty(), Optional.empty(), Optional.empty(), TrustedProxies.none());

@@ -2,7 +2,6 @@
 import assert from 'node:assert/strict';
 import {readFileSync} from 'node:fs';
 import {test} from 'node:test';
-import * as client from 'kindling-client';
 
 /**
  * @param {Record<string, any>} module
@@ -20,9 +19,10 @@ function surface(module) {
 
 const RELEASES = JSON.parse(readFileSync(new URL('../resources/released-exports.json', import.meta.url), 'utf8'));
 
-for (const [release, promised] of Object.entries(RELEASES)) {
-  test(`no export of ${release} is gone`, () => {
-    const present = surface(client);
+// A key is a release, followed by the subpath of the package if it has one.
+for (const [entry, promised] of Object.entries(RELEASES)) {
+  test(`no export of ${entry} is gone`, async () => {
+    const present = surface(await import(entry.replace(/^\w+/, 'kindling-client')));
 
     assert.deepEqual(promised.filter(name => !present.includes(name)), []);
   });

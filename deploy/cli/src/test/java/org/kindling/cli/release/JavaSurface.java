@@ -8,6 +8,7 @@ import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.Type;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Deque;
 import java.util.HashSet;
@@ -18,6 +19,11 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.kindling.api.PeerRoutes;
+import org.kindling.client.KindlingClient;
+import org.kindling.localnet.LocalNetwork;
+import org.kindling.localnet.LocalNetworkBuilder;
+import org.kindling.localnet.LocalPeer;
 import org.kindling.peer.shell.Facilities;
 import org.kindling.peer.shell.PeerNode;
 import org.kindling.peer.shell.PeerOptions;
@@ -29,13 +35,24 @@ import org.kindling.tracker.TrackerOptions;
 /** The public signatures of the stable classes, and of all our types in those signatures. */
 final class JavaSurface {
     private static final List<Class<?>> ROOTS = List.of(
-            Tracker.class, TrackerOptions.class, PeerNode.class, PeerOptions.class, Facilities.class, ApiClient.class);
+            Tracker.class,
+            TrackerOptions.class,
+            PeerNode.class,
+            PeerOptions.class,
+            Facilities.class,
+            ApiClient.class,
+            LocalNetwork.class,
+            LocalNetworkBuilder.class,
+            LocalPeer.class);
+
+    /** One class of each package that is promised with its subpackages. */
+    private static final List<Class<?>> PACKAGES = List.of(Fault.class, PeerRoutes.class, KindlingClient.class);
 
     /** Written by protoc, and different with each of its versions. */
     private static final String GENERATED = "org.kindling.protocol.schema";
 
-    /** No signature of a promised type may name a type of this package. */
-    private static final String INTERNAL = "org.kindling.protocol.internal.";
+    /** No signature of a promised type may name a type of such a package. */
+    private static final String INTERNAL = ".internal.";
 
     private static final String OPEN = "open to subtypes";
     private static final Pattern OWN_TYPE = Pattern.compile("org\\.kindling\\.[\\w.$]*\\w");
@@ -50,15 +67,19 @@ final class JavaSurface {
     /** @param released types that are described even if no signature names them any more */
     static Surface describe(Set<String> released) throws IOException, ClassNotFoundException {
         JavaSurface java = new JavaSurface();
-        Stream.concat(ROOTS.stream(), ClassFiles.of(Fault.class, "org.kindling.protocol").stream())
+        List<Class<?>> promised = new ArrayList<>(ROOTS);
+        for (Class<?> sample : PACKAGES) {
+            promised.addAll(ClassFiles.of(sample, sample.getPackageName()));
+        }
+        promised.stream()
                 .map(Class::getName)
-                .filter(name -> !name.startsWith(INTERNAL))
+                .filter(name -> !name.contains(INTERNAL))
                 .forEach(java.waiting::add);
         java.waiting.addAll(released);
         Set<String> seen = new HashSet<>();
         while (!java.waiting.isEmpty()) {
             String name = java.waiting.remove();
-            if (name.startsWith(INTERNAL)) {
+            if (name.contains(INTERNAL)) {
                 throw new AssertionError("a promised signature names " + name);
             }
             if (seen.add(name) && !name.startsWith(GENERATED) && exists(name)) {

@@ -27,7 +27,7 @@ import org.kindling.api.json.JsonName;
 /** The records of the API can be read from peers of earlier releases: they require no field that these lack. */
 final class ReleasedAnswersTest {
     @ParameterizedTest
-    @ValueSource(strings = {"e0c625c", "9e8d7a8", "e06d6fb"})
+    @ValueSource(strings = {"e0c625c", "9e8d7a8", "e06d6fb", "a34d8bc"})
     void aFieldThatAReleaseLacksIsOptional(String release) throws Exception {
         Map<String, Set<String>> released = fields(release);
 

@@ -11,7 +11,10 @@ import org.kindling.cli.Main;
 final class ReleasedSurfacesIT {
     @Test
     void noJavaSignatureIsGone() throws Exception {
-        Releases.check("java", JavaSurface.describe(Releases.promised("java").subjects()), "");
+        Releases.check(
+                "java",
+                JavaSurface.describe(Releases.promised("java").subjects()),
+                "A record keeps its earlier constructors.");
     }
 
     @Test

@@ -17,6 +17,12 @@ final class Releases {
     /** The name under which this build is stored as a release; empty if it is only checked. */
     private static final String NEW_RELEASE = System.getProperty("kindling.release", "");
 
+    /** What e06d6fb promised and a34d8bc contradicts: a method has one result type, which compiled callers name. */
+    private static final Surface CONTRADICTED = Surface.parse("""
+            org.kindling.localnet.process.RunningPeer
+              serveWallets(Facilities, PublicOptions): WalletUrl
+            """);
+
     private Releases() {}
 
     /** What any release has promised. */
@@ -43,6 +49,7 @@ final class Releases {
         StringBuilder losses = new StringBuilder();
         Surface reported = new Surface();
         reported.addAll(present);
+        reported.addAll(CONTRADICTED);
         for (Path release : all()) {
             Surface gone = read(release, kind).without(reported);
             if (!gone.subjects().isEmpty()) {

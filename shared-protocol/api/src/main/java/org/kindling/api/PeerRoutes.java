@@ -5,6 +5,7 @@ import static org.kindling.api.ApiRoute.get;
 
 import org.kindling.api.ApiRoute.Method;
 import org.kindling.api.books.BooksAnswer;
+import org.kindling.api.books.MarksAnswer;
 import org.kindling.api.books.RequestAnswer;
 import org.kindling.api.books.RequestsAnswer;
 import org.kindling.api.books.SettingAnswer;
@@ -69,7 +70,7 @@ import org.kindling.api.wallet.WalletsAnswer;
 public final class PeerRoutes {
     public static final ApiRoute<Void, StatusAnswer> STATUS = get("/v1/status", StatusAnswer.class);
 
-    public static final ApiRoute<Void, NetworkAnswer> NETWORK = get("/v1/network", NetworkAnswer.class);
+    public static final ApiRoute<Void, NetworkAnswer> NETWORK = get("/v1/network", NetworkAnswer.class, "for");
 
     public static final ApiRoute<Void, ActivityAnswer> ACTIVITY = get("/v1/activity", ActivityAnswer.class);
 
@@ -106,6 +107,11 @@ public final class PeerRoutes {
 
     public static final ApiRoute<Void, AccountAnswer> ACCOUNT = get("/v1/accounts/{address}", AccountAnswer.class);
 
+    /** The transaction in a block that has used a nonce. */
+    public static final ApiRoute<Void, TransactionAnswer> NONCE =
+            get("/v1/accounts/{address}/nonces/{nonce}", TransactionAnswer.class);
+
+    public static final ApiRoute<Void, MarksAnswer> MARKS = get("/v1/marks", MarksAnswer.class, "account", "marks");
     public static final ApiRoute<Void, HistoryAnswer> HISTORY =
             get("/v1/accounts/{address}/history", HistoryAnswer.class, "kind", "since", "until", "before", "count");
 
@@ -280,7 +286,15 @@ public final class PeerRoutes {
 
     /** An encoded {@link org.kindling.protocol.proof.LedgerProof}. */
     public static final ApiRoute<Void, byte[]> PROOF = get(
-                    "/v1/proof", byte[].class, "accounts", "transactions", "since", "electorate", "with", "time")
+                    "/v1/proof",
+                    byte[].class,
+                    "accounts",
+                    "transactions",
+                    "since",
+                    "electorate",
+                    "with",
+                    "time",
+                    "marks")
             .answering("application/octet-stream");
 
     public static final ApiRoute<Void, NotarisationsAnswer> NOTARISATIONS =
@@ -300,4 +314,9 @@ public final class PeerRoutes {
     public static final ApiRoute<Void, String> PAGE = get("/", String.class).answering("text/html");
 
     private PeerRoutes() {}
+
+    /** {@link #NETWORK}, refused if a submission would be refused for its token. Only for peers that name an epoch. */
+    public static ApiRoute.Target<Void, NetworkAnswer> networkForSubmitting() {
+        return NETWORK.withToken().at().with("for", "submitting");
+    }
 }

@@ -224,7 +224,8 @@ public enum Fault {
             case TOO_MANY_UNSETTLED -> "submit to another peer, or again when blocks become final";
             case CERTIFICATE_OF_ANOTHER_NETWORK -> "check that the network spec belongs to the same network";
             case RULES_TOO_OLD -> "the network must upgrade first: kindling network upgrade";
-            case WRONG_SIGNERS -> "'kindling wallet keys' lists the keys that sign for the account";
+            case WRONG_SIGNERS ->
+                "'kindling wallet keys' lists the keys that sign for the account; if a change of them waits, sign again once that is in a block";
             case QUOTA_USED_UP -> "pay a fee of one unit per KiB, or send it after midnight UTC";
             case NO_TREASURY -> "an administrator names one with 'kindling treasury adopt'";
             case WRONG_DIRECTION ->

@@ -1,6 +1,8 @@
 package org.kindling.peer.boundary;
 
+import java.util.Optional;
 import org.kindling.protocol.Fault;
+import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Expiry;
 import org.kindling.protocol.ledger.Height;
 
@@ -10,8 +12,13 @@ import org.kindling.protocol.ledger.Height;
  * @param fault the rule that it violates in a final block, or that a replacement makes it violate
  * @param nonce of the transaction
  * @param expiry of the transaction
+ * @param contested its sender, if a waiting rival has its nonce; a block can then still include either
  */
-public record DropReason(Fault fault, long nonce, Height expiry) {
+public record DropReason(Fault fault, long nonce, Height expiry, Optional<Address> contested) {
+    public DropReason(Fault fault, long nonce, Height expiry) {
+        this(fault, nonce, expiry, Optional.empty());
+    }
+
     /** The same for people. */
     public String text() {
         return switch (fault) {

@@ -61,6 +61,11 @@ public interface PeerAccess extends OwnLedger {
     @Override
     Future<Verdict> submit(Transaction transaction);
 
+    /** As {@link #submit}, but it replaces no waiting transaction. In other implementations it may. */
+    default Future<Verdict> submitWithoutReplacing(Transaction transaction) {
+        return submit(transaction);
+    }
+
     /** The tabs and partnerships in the index. Other implementations read them anew each time. */
     @Override
     default IndexedPledges pledges() {

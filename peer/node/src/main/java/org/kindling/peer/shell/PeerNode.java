@@ -259,6 +259,15 @@ public final class PeerNode implements PeerAccess {
 
     @Override
     public Future<Verdict> submit(Transaction transaction) {
+        return submit(transaction, /* mayReplace= */ true);
+    }
+
+    @Override
+    public Future<Verdict> submitWithoutReplacing(Transaction transaction) {
+        return submit(transaction, /* mayReplace= */ false);
+    }
+
+    private Future<Verdict> submit(Transaction transaction, boolean mayReplace) {
         Promise<Verdict> verdict = promise();
         context.runOnContext(here -> {
             if (isEnding) {
@@ -266,7 +275,7 @@ public final class PeerNode implements PeerAccess {
             } else if (pendingSubmissions.isFull()) {
                 verdict.complete(new Verdict.Rejected(Fault.TOO_FAST));
             } else {
-                loop.mailbox().put(pendingSubmissions.add(transaction, verdict));
+                loop.mailbox().put(pendingSubmissions.add(transaction, mayReplace, verdict));
             }
         });
         return verdict.future();

@@ -26,10 +26,10 @@ final class PendingSubmissions {
         return waiting.size() >= max;
     }
 
-    Event.Submitted add(Transaction transaction, Promise<Verdict> verdict) {
+    Event.Submitted add(Transaction transaction, boolean mayReplace, Promise<Verdict> verdict) {
         Token token = new Token(--last);
         waiting.put(token, verdict);
-        return new Event.Submitted(token, transaction);
+        return new Event.Submitted(token, transaction, mayReplace);
     }
 
     void settled(Fact.SubmissionSettled fact) {

@@ -18,6 +18,7 @@ import org.kindling.protocol.ledger.RuleSet;
  * @param rulesVersion the version of the rules at the head; absent from earlier peers, which know only 1
  * @param forkOf absent unless the network is a fork
  * @param unconfirmedTime the time of the peer, only while its validator waits for a witness of it
+ * @param epoch begins the attempts of submissions to this listener; absent from earlier peers
  */
 public record NetworkAnswer(
         NetworkId id,
@@ -34,7 +35,44 @@ public record NetworkAnswer(
         Optional<Fork> forkOf,
         Optional<Unit> unit,
         Optional<Hash> fingerprint,
-        Optional<Instant> unconfirmedTime) {
+        Optional<Instant> unconfirmedTime,
+        Optional<String> epoch) {
+    /** Without an epoch. */
+    public NetworkAnswer(
+            NetworkId id,
+            String name,
+            String addressPrefix,
+            long branch,
+            long blockReward,
+            long feePerKibMin,
+            Optional<Long> blockIntervalMillis,
+            Instant genesisTime,
+            long genesisSupply,
+            Optional<AccessRules> membership,
+            Optional<Integer> rulesVersion,
+            Optional<Fork> forkOf,
+            Optional<Unit> unit,
+            Optional<Hash> fingerprint,
+            Optional<Instant> unconfirmedTime) {
+        this(
+                id,
+                name,
+                addressPrefix,
+                branch,
+                blockReward,
+                feePerKibMin,
+                blockIntervalMillis,
+                genesisTime,
+                genesisSupply,
+                membership,
+                rulesVersion,
+                forkOf,
+                unit,
+                fingerprint,
+                unconfirmedTime,
+                Optional.empty());
+    }
+
     /**
      * The final block of another network, whose balances and members this one inherits.
      *

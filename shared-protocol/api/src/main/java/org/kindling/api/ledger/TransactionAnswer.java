@@ -60,6 +60,16 @@ public record TransactionAnswer(
      *
      * @param reason as text
      * @param fault such as {@code transaction-expired}
+     * @param contested its sender, if it was replaced: it can be made until another one with its nonce is final
      */
-    public record Drop(String reason, Optional<String> fault, Optional<Long> nonce, Optional<Long> expiry) {}
+    public record Drop(
+            String reason,
+            Optional<String> fault,
+            Optional<Long> nonce,
+            Optional<Long> expiry,
+            Optional<String> contested) {
+        public Drop(String reason, Optional<String> fault, Optional<Long> nonce, Optional<Long> expiry) {
+            this(reason, fault, nonce, expiry, Optional.empty());
+        }
+    }
 }

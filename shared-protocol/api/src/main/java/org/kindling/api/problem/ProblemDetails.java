@@ -19,6 +19,7 @@ import org.kindling.protocol.crypto.Hash;
  * @param missingNonce nonce-gap: the nonce to send first
  * @param whom banned: the host
  * @param until banned, paused: the end
+ * @param attempt of a refused submission, if the peer has not taken it and will take no copy of it
  */
 public record ProblemDetails(
         String type,
@@ -36,7 +37,46 @@ public record ProblemDetails(
         Optional<Long> rivalExpiry,
         Optional<Long> missingNonce,
         Optional<String> whom,
-        Optional<Instant> until) {
+        Optional<Instant> until,
+        Optional<String> attempt) {
+    /** Without an attempt. */
+    public ProblemDetails(
+            String type,
+            String title,
+            int status,
+            String detail,
+            Optional<String> fault,
+            Optional<String> reason,
+            Optional<String> parameter,
+            Optional<Long> height,
+            Optional<Long> target,
+            Optional<Integer> known,
+            Optional<Hash> rival,
+            Optional<Long> rivalFee,
+            Optional<Long> rivalExpiry,
+            Optional<Long> missingNonce,
+            Optional<String> whom,
+            Optional<Instant> until) {
+        this(
+                type,
+                title,
+                status,
+                detail,
+                fault,
+                reason,
+                parameter,
+                height,
+                target,
+                known,
+                rival,
+                rivalFee,
+                rivalExpiry,
+                missingNonce,
+                whom,
+                until,
+                Optional.empty());
+    }
+
     /** The most exact code that the server has named. */
     public String code() {
         return reason.orElse(fault.orElse(type));

@@ -8,6 +8,7 @@ import org.kindling.protocol.ledger.Payload;
 import org.kindling.protocol.ledger.PayloadV2;
 import org.kindling.protocol.ledger.Payment;
 import org.kindling.protocol.ledger.PledgeAct;
+import org.kindling.protocol.ledger.Purpose;
 import org.kindling.protocol.ledger.Recovery;
 import org.kindling.protocol.ledger.Request;
 import org.kindling.protocol.ledger.Transaction;
@@ -25,6 +26,20 @@ public final class Payloads {
 
     public static boolean isTransfer(Transaction transaction) {
         return transfer(transaction.body().payload()).isPresent();
+    }
+
+    /** Whether it only pays, so that other such payments of its sender affect it only by their cost and their marks. */
+    public static boolean isPlainPayment(Payload payload) {
+        return payload instanceof Payload.Transfer
+                || payload instanceof Payload.Booking booking
+                        && booking.purpose().kind() != Purpose.Kind.WRITE_OFF;
+    }
+
+    /** The mark of its sender that a payload uses up. */
+    public static Optional<Hash> mark(Payload payload) {
+        return payload instanceof Payload.Answer answer && answer.pays()
+                ? answer.request().once()
+                : booking(payload).flatMap(Payload.Booking::once);
     }
 
     /** The payments of a transfer; none for other transactions. */

@@ -2,6 +2,7 @@ package org.kindling.peer.boundary.step;
 
 import java.util.List;
 import org.kindling.peer.boundary.ComputationResult;
+import org.kindling.peer.boundary.Fact;
 import org.kindling.peer.boundary.Instruction;
 import org.kindling.peer.boundary.LinkId;
 import org.kindling.peer.boundary.Seed;
@@ -143,8 +144,16 @@ public sealed interface Event {
         }
     }
 
-    /** A local client submits a transaction; {@link Fact.SubmissionSettled} with the same token reports the outcome. */
-    record Submitted(Token token, Transaction transaction) implements Event {
+    /**
+     * A local client submits a transaction; {@link Fact.SubmissionSettled} with the same token reports the outcome.
+     *
+     * @param mayReplace whether it may take the place of a waiting one
+     */
+    record Submitted(Token token, Transaction transaction, boolean mayReplace) implements Event {
+        public Submitted(Token token, Transaction transaction) {
+            this(token, transaction, /* mayReplace= */ true);
+        }
+
         @Override
         public void visit(Cases cases) {
             cases.submitted(this);

@@ -32,6 +32,7 @@ import org.kindling.protocol.ledger.Height;
 import org.kindling.protocol.ledger.NetworkSpec;
 import org.kindling.protocol.ledger.Payload;
 import org.kindling.protocol.ledger.Transaction;
+import org.kindling.protocol.ledger.TransactionBody;
 import org.kindling.protocol.membership.MembershipRules;
 
 /**
@@ -132,7 +133,8 @@ public final class Mempool {
     private Optional<Fault> clientFault(WaitingTransaction entry, Account account, StateTrie state, Height next) {
         Optional<Fault> fault = entry.decision()
                 .flatMap(any -> outlookBefore(entry, state, next).fault(entry))
-                .or(() -> repetitionFault(entry, state, next));
+                .or(() -> voidFault(entry, state, next))
+                .or(() -> removalFault(entry, state, next));
         if (fault.isPresent()) {
             return fault;
         }
@@ -147,20 +149,49 @@ public final class Mempool {
         return isCrowded ? Optional.of(Fault.NONCE_GAP) : Optional.empty();
     }
 
-    /** Whether a waiting transaction of the sender makes this one void, which would only leave a gap. */
-    private Optional<Fault> repetitionFault(WaitingTransaction entry, StateTrie state, Height next) {
-        if (!mayRepeatEarlier(entry)) {
+    /** Whether waiting transactions make this one void, which would only leave a gap. */
+    private Optional<Fault> voidFault(WaitingTransaction entry, StateTrie state, Height next) {
+        SenderQueue queue = index.queue(entry);
+        if (entry.mark()
+                .filter(mark -> queue.hasMarkBesides(mark, entry.nonce()))
+                .isPresent()) {
+            return Optional.of(Fault.ALREADY_BOOKED);
+        }
+        List<Transaction> earlier = mayRepeatEarlier(entry)
+                ? queue.between(-1, entry.nonce()).stream()
+                        .map(WaitingTransaction::transaction)
+                        .toList()
+                : queue.keyChangeBefore(entry.nonce()).map(List::of).orElse(List.of());
+        if (earlier.isEmpty()) {
             return Optional.empty();
         }
         StakesInBlock after = new StakesInBlock(payloads, state, next, Integer.MAX_VALUE);
-        index.queue(entry).between(-1, entry.nonce()).forEach(earlier -> after.takePaid(earlier.transaction()));
-        return after.fault(entry.transaction());
+        earlier.forEach(after::takePaid);
+        // All else about a decision is judged after the waiting ones.
+        return after.fault(entry.transaction())
+                .filter(fault -> entry.decision().isEmpty() || fault == Fault.WRONG_SIGNERS);
+    }
+
+    /** Decisions go first into a block, so a waiting removal of the sender or of a signer counts already. */
+    private Optional<Fault> removalFault(WaitingTransaction entry, StateTrie state, Height next) {
+        TransactionBody body = entry.transaction().body();
+        boolean isConcerned = !index.decisions().isEmpty()
+                && entry.decision().isEmpty()
+                && index.decisions().stream()
+                        .flatMap(waiting -> waiting.decision().stream())
+                        .anyMatch(decision -> decision.role().isEmpty()
+                                && (decision.member().equals(body.sender())
+                                        || body.signers()
+                                                .filter(signers ->
+                                                        signers.keys().contains(decision.member()))
+                                                .isPresent()));
+        return isConcerned ? outlookBefore(entry, state, next).faultOfOther(entry.transaction()) : Optional.empty();
     }
 
     /** Such a submission is judged after all earlier ones of its sender, so only few of these may wait. */
     private static boolean mayRepeatEarlier(WaitingTransaction entry) {
         Payload payload = entry.transaction().body().payload();
-        return payload.statedPurpose().isPresent()
+        return payload.statedPurpose().isPresent() && !Payloads.isPlainPayment(payload)
                 || Payloads.pledgeAct(payload).isPresent();
     }
 
@@ -363,6 +394,12 @@ public final class Mempool {
         return fee == 0 && rival.body().fee().isZero()
                 ? rival.body().expiry().isAbove(transaction.body().expiry())
                 : fee >= limits.replacementFee(rival.body().fee().units());
+    }
+
+    /** Whether another waiting transaction has the nonce of this one. */
+    public boolean hasRival(Transaction transaction) {
+        return !contains(transaction.id())
+                && index.rival(transaction.sender(), transaction.body().nonce()).isPresent();
     }
 
     /** Whether a waiting transaction with the same nonce takes precedence over this one. */

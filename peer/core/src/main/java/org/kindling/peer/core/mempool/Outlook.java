@@ -10,6 +10,7 @@ import java.util.TreeSet;
 import org.kindling.peer.core.chain.state.StakesInBlock;
 import org.kindling.protocol.Fault;
 import org.kindling.protocol.ledger.Address;
+import org.kindling.protocol.ledger.Transaction;
 import org.kindling.protocol.membership.MemberChange;
 
 /**
@@ -51,6 +52,11 @@ final class Outlook {
     /** The decisions that can all be included, in the order in which they can. */
     List<WaitingTransaction> effective() {
         return effective;
+    }
+
+    /** Why a transaction that is no decision cannot follow them; empty if it can. */
+    Optional<Fault> faultOfOther(Transaction transaction) {
+        return after.fault(transaction);
     }
 
     /** Why this decision cannot follow them; empty if it can. */

@@ -2,15 +2,23 @@ package org.kindling.peer.core.mempool;
 
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import org.kindling.protocol.crypto.Hash;
+import org.kindling.protocol.internal.PayloadKind;
 import org.kindling.protocol.ledger.Account;
 import org.kindling.protocol.ledger.Transaction;
 
 /** Waiting transactions of one sender by nonce, possibly with gaps. */
 final class SenderQueue {
     private final TreeMap<Long, WaitingTransaction> byNonce = new TreeMap<>();
+    private final TreeMap<Long, Transaction> keyChanges = new TreeMap<>();
+    /** The nonces of those that use a mark. Two peers can each accept one with the same mark. */
+    private final Map<Hash, List<Long>> marks = new LinkedHashMap<>();
+
     /** The sum cannot overflow: the funds of the sender, which are below 2^54, have covered it. */
     private long costs;
 
@@ -50,10 +58,40 @@ final class SenderQueue {
         WaitingTransaction replaced = byNonce.put(waiting.nonce(), waiting);
         bytes += waiting.sizeBytes() - (replaced == null ? 0 : replaced.sizeBytes());
         missing = firstFree(missing);
+        if (replaced != null) {
+            forget(replaced);
+        }
+        waiting.mark()
+                .ifPresent(mark ->
+                        marks.computeIfAbsent(mark, first -> new ArrayList<>(1)).add(waiting.nonce()));
+        if (PayloadKind.of(waiting.transaction()) == PayloadKind.SET_KEYS) {
+            keyChanges.put(waiting.nonce(), waiting.transaction());
+        }
+    }
+
+    private void forget(WaitingTransaction waiting) {
+        keyChanges.remove(waiting.nonce());
+        waiting.mark()
+                .ifPresent(mark -> marks.computeIfPresent(mark, (same, nonces) -> {
+                    nonces.remove(Long.valueOf(waiting.nonce()));
+                    return nonces.isEmpty() ? null : nonces;
+                }));
+    }
+
+    /** Whether a transaction with another nonce uses this mark. */
+    boolean hasMarkBesides(Hash mark, long nonce) {
+        List<Long> nonces = marks.get(mark);
+        return nonces != null && !nonces.equals(List.of(nonce));
+    }
+
+    /** The last change of keys with an earlier nonce. */
+    Optional<Transaction> keyChangeBefore(long nonce) {
+        return Optional.ofNullable(keyChanges.lowerEntry(nonce)).map(Map.Entry::getValue);
     }
 
     void remove(WaitingTransaction waiting) {
         if (byNonce.remove(waiting.nonce(), waiting)) {
+            forget(waiting);
             costs -= waiting.cost().units();
             bytes -= waiting.sizeBytes();
             missing = waiting.nonce() < start ? missing : Math.min(missing, waiting.nonce());

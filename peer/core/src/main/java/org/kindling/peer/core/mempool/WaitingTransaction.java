@@ -76,6 +76,10 @@ record WaitingTransaction(
         };
     }
 
+    Optional<Hash> mark() {
+        return Payloads.mark(transaction.body().payload());
+    }
+
     long feeRate() {
         return position.feeRate();
     }

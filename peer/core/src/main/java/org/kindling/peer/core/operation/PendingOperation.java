@@ -99,7 +99,7 @@ public sealed interface PendingOperation {
 
     /** Submitted transactions are being written; then they are acknowledged and published. */
     record LogSubmissions(List<Item> items) implements Write {
-        public record Item(Token submission, VerifiedTransaction transaction) {}
+        public record Item(Token submission, VerifiedTransaction transaction, boolean mayReplace) {}
 
         @Override
         public void visit(WriteCases cases) {

@@ -1,12 +1,15 @@
 package org.kindling.peer.core.transaction;
 
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.kindling.peer.core.chain.Chain;
 import org.kindling.peer.core.chain.state.Quota;
 import org.kindling.peer.core.chain.trie.StateTrie;
 import org.kindling.peer.core.mempool.Mempool;
+import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.internal.Payloads;
 import org.kindling.protocol.ledger.Account;
 import org.kindling.protocol.ledger.Address;
@@ -55,6 +58,7 @@ public final class NextInLine {
     /** The transactions that are taken of one sender. Only payments follow each other, because they void nothing. */
     private final class Line {
         private final Transaction first;
+        private final Set<Hash> marks = new LinkedHashSet<>();
         private int length = 1;
         private boolean isOpen;
         private long unitsLeft;
@@ -89,7 +93,10 @@ public final class NextInLine {
             spend(transaction);
             return unitsLeft >= 0
                     && freeBytesLeft >= 0
-                    && Payloads.isTransfer(transaction)
+                    && Payloads.isPlainPayment(transaction.body().payload())
+                    && Payloads.mark(transaction.body().payload())
+                            .map(marks::add)
+                            .orElse(true)
                     && mempool.submittable(transaction, state, height).isAccepted();
         }
 

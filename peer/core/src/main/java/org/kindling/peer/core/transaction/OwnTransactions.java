@@ -419,7 +419,10 @@ public final class OwnTransactions {
     /** Keeps a transaction that is on disk from returning at the next start. */
     DropReason exclude(Transaction transaction, Fault fault) {
         DropReason reason = new DropReason(
-                fault, transaction.body().nonce(), transaction.body().expiry());
+                fault,
+                transaction.body().nonce(),
+                transaction.body().expiry(),
+                Optional.of(transaction.sender()).filter(any -> fault == Fault.CONFLICTING_TRANSACTION));
         dropped.put(transaction.id(), reason);
         isDroppedUnsaved = true;
         return reason;

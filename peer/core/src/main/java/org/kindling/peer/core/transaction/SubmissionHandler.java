@@ -35,6 +35,7 @@ import org.kindling.protocol.ledger.Transaction;
  */
 public final class SubmissionHandler {
     private static final int CHECKED_AT_ONCE = 256;
+    private static final Verdict NONCE_TAKEN = new Verdict.Rejected(Fault.CONFLICTING_TRANSACTION);
 
     private final NetworkSpec spec;
     private final Chain chain;
@@ -146,9 +147,12 @@ public final class SubmissionHandler {
                 submission = checked.next();
             }
             chain.remember(verified);
-            Verdict verdict = mempool.admissible(verified.transaction(), Origin.LOCAL, chain.stateNow(), next());
+            Verdict verdict = !submission.mayReplace() && mempool.hasRival(submission.transaction())
+                    ? NONCE_TAKEN
+                    : mempool.admissible(verified.transaction(), Origin.LOCAL, chain.stateNow(), next());
             if (verdict.isAccepted()) {
-                worthLogging.add(new PendingOperation.LogSubmissions.Item(submission.token(), verified));
+                worthLogging.add(new PendingOperation.LogSubmissions.Item(
+                        submission.token(), verified, submission.mayReplace()));
             } else {
                 decided(submission.token(), submission.transaction(), verdict);
             }
@@ -187,7 +191,9 @@ public final class SubmissionHandler {
         List<Transaction> accepted = new ArrayList<>();
         for (PendingOperation.LogSubmissions.Item item : operation.items()) {
             Transaction transaction = item.transaction().transaction();
-            Verdict verdict = mempool.submit(item.transaction(), chain.stateNow(), next());
+            Verdict verdict = !item.mayReplace() && mempool.hasRival(transaction)
+                    ? NONCE_TAKEN
+                    : mempool.submit(item.transaction(), chain.stateNow(), next());
             decided(item.submission(), transaction, verdict);
             Optional<Fault> fault = verdict.refusal();
             if (fault.isEmpty()) {

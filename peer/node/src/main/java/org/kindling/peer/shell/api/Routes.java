@@ -12,6 +12,7 @@ import io.vertx.ext.web.Route;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
 import io.vertx.ext.web.handler.BodyHandler;
+import java.security.SecureRandom;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -36,6 +37,7 @@ import org.kindling.peer.shell.api.pledge.LetterRoutes;
 import org.kindling.peer.shell.api.pledge.PledgeRoutes;
 import org.kindling.peer.shell.api.request.ApiError;
 import org.kindling.peer.shell.api.request.ApiReply;
+import org.kindling.peer.shell.api.request.Parameters;
 import org.kindling.peer.shell.api.request.Visibility;
 import org.kindling.peer.shell.api.route.ActivityRecorder;
 import org.kindling.peer.shell.api.route.BanRoutes;
@@ -49,9 +51,11 @@ import org.kindling.peer.shell.api.route.ProposalRoute;
 import org.kindling.peer.shell.api.route.ReadHandlers;
 import org.kindling.peer.shell.api.route.Readiness;
 import org.kindling.peer.shell.api.route.Stakes;
-import org.kindling.peer.shell.api.route.SubmissionRoutes;
 import org.kindling.peer.shell.api.route.WriteHandlers;
 import org.kindling.peer.shell.api.statement.StatementRoutes;
+import org.kindling.peer.shell.api.submission.Attempts;
+import org.kindling.peer.shell.api.submission.MarksRoute;
+import org.kindling.peer.shell.api.submission.SubmissionRoutes;
 import org.kindling.protocol.identity.CapsuleFile;
 import org.kindling.protocol.identity.IdentityCodec;
 import org.kindling.protocol.identity.IpAddress;
@@ -67,6 +71,7 @@ final class Routes {
 
     private final Router router;
     private final PathMethods paths;
+    private final Attempts attempts = new Attempts(new SecureRandom());
     private final PeerAccess peer;
     private final Gate gate;
     private final Metrics metrics;
@@ -104,8 +109,8 @@ final class Routes {
         }
         router.route().failureHandler(ApiHttp::ignoreClosed);
         // First, because /v1/txs/{id} also matches a path, and because the router tries one route after the other.
-        submissions(PeerRoutes.SUBMIT, new SubmissionRoutes(peer));
-        submissions(PeerRoutes.SUBMIT_NEXT, SubmissionRoutes.ofNextOnly(peer));
+        submissions(PeerRoutes.SUBMIT, new SubmissionRoutes(peer, attempts));
+        submissions(PeerRoutes.SUBMIT_NEXT, SubmissionRoutes.ofNextOnly(peer, attempts));
         paths.answerOthers();
         reads(new ReadHandlers(peer, finalityTimes));
         members(new MemberRoutes(peer));
@@ -182,7 +187,14 @@ final class Routes {
 
     private void reads(ReadHandlers reads) {
         serve(PeerRoutes.STATUS, context -> reads.status());
-        serve(PeerRoutes.NETWORK, context -> reads.network());
+        route(PeerRoutes.NETWORK).handler(context -> {
+            if (Parameters.words(context, "for").contains("submitting")) {
+                gate.admitOwner(context);
+            } else {
+                context.next();
+            }
+        });
+        serve(PeerRoutes.NETWORK, context -> reads.network(attempts.epoch()));
         serve(PeerRoutes.PEERS, context -> reads.peers());
         serve(PeerRoutes.KNOWN_PEERS, reads::knownPeers);
         serve(PeerRoutes.DISCOVERY, context -> reads.discovery());
@@ -194,6 +206,8 @@ final class Routes {
         serve(PeerRoutes.TRANSACTION, reads::transaction);
         serve(PeerRoutes.NOTARISATIONS, reads::notarisations);
         serve(PeerRoutes.ACCOUNT, reads::account);
+        serve(PeerRoutes.NONCE, context -> reads.nonce(context, Visibility.ALL));
+        serve(PeerRoutes.MARKS, context -> new MarksRoute(peer).marks(context, Visibility.ALL));
         serve(PeerRoutes.HISTORY, reads::history);
         serve(PeerRoutes.MEMPOOL, reads::mempool);
         serve(PeerRoutes.ACTIVITY, context -> activity.samples());

@@ -76,6 +76,12 @@ public abstract class Index implements Closeable {
     /** The first notarisations of a document in the followed chain, oldest first. */
     public abstract List<Location> notarisations(Hash document, int max);
 
+    /** The transaction of the followed chain that has used a nonce. */
+    public abstract Optional<Location> withNonce(Address sender, long nonce);
+
+    /** The transactions of the followed chain that name a mark of an account, oldest first. */
+    public abstract List<Location> withMark(Address account, Hash mark);
+
     /** Whether a block is indexed. */
     public abstract boolean contains(Height height, Hash block);
 

@@ -14,7 +14,7 @@ paths:
   /v1/status:
     get: {operationId: status, summary: "Summary of the peer's state", responses: {"200": {description: "Network, node, head, sync, links, discovery", content: {application/json: {schema: {$ref: "#/components/schemas/Status"}}}}}}
   /v1/network:
-    get: {operationId: network, summary: "The network spec", responses: {"200": {description: "Network spec", content: {application/json: {schema: {$ref: "#/components/schemas/Network"}}}}}}
+    get: {operationId: network, summary: "The network spec", parameters: [{name: for, in: query, description: "`submitting` demands the token, so that a client learns of a wrong one before it sends anything", schema: {type: string}}], responses: {"200": {description: "Network spec", content: {application/json: {schema: {$ref: "#/components/schemas/Network"}}}}}}
   /v1/peers:
     get: {operationId: peers, summary: "Established links", responses: {"200": {description: "Links", content: {application/json: {schema: {$ref: "#/components/schemas/Peers"}}}}}}
     post:
@@ -210,6 +210,30 @@ paths:
       responses:
         "200": {description: "Account", content: {application/json: {schema: {$ref: "#/components/schemas/Account"}}}}
         "400": {$ref: "#/components/responses/Problem"}
+  /v1/accounts/{address}/nonces/{nonce}:
+    get:
+      operationId: nonce
+      summary: "The transaction in a block that has used this nonce; once it is final, no other with the nonce can be made"
+      parameters:
+        - {$ref: "#/components/parameters/Address"}
+        - {name: nonce, in: path, required: true, schema: {type: integer, minimum: 0}}
+      responses:
+        "200": {description: "Transaction", content: {application/json: {schema: {$ref: "#/components/schemas/Standing"}}}}
+        "400": {$ref: "#/components/responses/Problem"}
+        "404": {$ref: "#/components/responses/Problem"}
+        "503": {$ref: "#/components/responses/Problem"}
+  /v1/marks:
+    get:
+      operationId: marks
+      summary: "What has become of marks that an account can use once, such as those of payment ids"
+      parameters:
+        - {name: account, in: query, required: true, description: "The address of the payer", schema: {type: string}}
+        - {name: marks, in: query, description: "At most 48, in hex, separated by commas", schema: {type: string}}
+      responses:
+        "200": {description: "Marks", content: {application/json: {schema: {$ref: "#/components/schemas/Marks"}}}}
+        "400": {$ref: "#/components/responses/Problem"}
+        "404": {$ref: "#/components/responses/Problem"}
+        "503": {$ref: "#/components/responses/Problem"}
   /v1/accounts/{address}/history:
     get:
       operationId: history
@@ -639,6 +663,7 @@ paths:
         - {name: since, in: query, description: "The slot of the client's trust; by default 0", schema: {type: integer, minimum: 0}}
         - {name: electorate, in: query, description: "The root of the electorate that the client trusts; without it the proof has the charter", schema: {type: string}}
         - {name: with, in: query, description: "Separated by commas: `evidence` adds what proves an exclusion of validators, `books` the transactions of version 3 of the rules; clients of e06d6fb can read neither", schema: {type: string}}
+        - {name: marks, in: query, description: "While debts are private: used marks of the reader, whose entries `accounts` may then name", schema: {type: string}}
         - {name: time, in: query, description: "The client's clock in Unix milliseconds; at the public listener it confirms the time to a validator that was off", schema: {type: integer, minimum: 0}}
       responses:
         "200": {description: "ProofMessage of proof.proto", content: {application/octet-stream: {schema: {type: string, format: binary}}}}
@@ -782,6 +807,7 @@ components:
         rivalFee: {type: integer, minimum: 0, description: "conflicting-transaction: its fee"}
         rivalExpiry: {type: integer, minimum: 0, description: "conflicting-transaction: its expiry"}
         missingNonce: {type: integer, minimum: 0, description: "nonce-gap: the nonce to send first"}
+        attempt: {type: string, description: "of a refused submission, if the peer has not taken it and will take no copy of it"}
         whom: {type: string, description: "banned: the banned host"}
         until: {$ref: "#/components/schemas/Time"}
       additionalProperties: false
@@ -1449,6 +1475,7 @@ components:
         blockReward: {$ref: "#/components/schemas/Amount"}
         feePerKibMin: {$ref: "#/components/schemas/Amount"}
         blockIntervalMillis: {type: integer, description: "expected time from one block to the next"}
+        epoch: {type: string, pattern: "^[0-9a-f]{16}$", description: "begins the attempts of submissions to this listener"}
         unconfirmedTime: {type: string, format: date-time, description: "the time of this peer, only while its validator waits for a witness of it; a transaction counts as one"}
         genesisTime: {$ref: "#/components/schemas/Time"}
         genesisSupply: {$ref: "#/components/schemas/Amount"}
@@ -2097,6 +2124,7 @@ components:
         obstacle: {type: string, pattern: "^[a-z-]+$", description: "pending: the fault for which this peer keeps it outside the mempool"}
         isVoid: {type: boolean, description: "with obstacle: whether it violates a rule on the present chain, so that it is dropped when that is final"}
         revertedFrom: {type: integer, minimum: 0, description: "pending: height of the abandoned block that included it"}
+        contested: {type: string, description: "dropped by a replacement: its sender. It can be made until another one with its nonce is final"}
         reason: {type: string, description: "why it was dropped, as text; it is in no block, and may be submitted again"}
         fault: {type: string, pattern: "^[a-z-]+$", description: "why it was dropped: nonce-used, transaction-expired, conflicting-transaction, balance-too-low, …"}
         height: {$ref: "#/components/schemas/Height"}
@@ -2110,7 +2138,25 @@ components:
     Submission:
       type: object
       required: [transaction]
-      properties: {transaction: {type: string, format: byte, description: "canonical bytes in Base64"}}
+      properties: {transaction: {type: string, format: byte, description: "canonical bytes in Base64"}, attempt: {type: string, pattern: "^[0-9a-f]{32}$", description: "the epoch of /v1/network and 16 random hex digits; all copies of this item get one verdict"}}
+    Marks:
+      type: object
+      required: [account, marks]
+      additionalProperties: false
+      properties:
+        account: {type: string}
+        missingNonce: {type: integer, minimum: 0, description: "waiting transactions of the account are behind it"}
+        marks:
+          type: array
+          items:
+            type: object
+            required: [mark, state]
+            additionalProperties: false
+            properties:
+              mark: {$ref: "#/components/schemas/Hash"}
+              state: {type: string, enum: [unused, pending, agreed, booked, final], description: "agreed: by several signers, and not collected yet; booked: in a block"}
+              id: {$ref: "#/components/schemas/Hash"}
+              transaction: {type: string, description: "the one that pays, in Base64; absent if that was before a fork"}
     SubmittedItem:
       type: object
       required: [status, id, level]

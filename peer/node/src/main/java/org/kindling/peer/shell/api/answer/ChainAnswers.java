@@ -23,7 +23,7 @@ import org.kindling.protocol.proof.Charter;
 public final class ChainAnswers {
     private ChainAnswers() {}
 
-    public static NetworkAnswer network(PeerView view) {
+    public static NetworkAnswer network(PeerView view, String epoch) {
         NetworkSpec spec = view.spec();
         return new NetworkAnswer(
                 spec.id(),
@@ -48,7 +48,8 @@ public final class ChainAnswers {
                                                 .nonce())),
                 Optional.of(spec.unit()),
                 Optional.of(Charter.of(spec).fingerprint()),
-                Times.ifSet(view.unconfirmedTimeMillis()));
+                Times.ifSet(view.unconfirmedTimeMillis()),
+                Optional.of(epoch));
     }
 
     public static HeadAnswer head(PeerView view) {

@@ -117,7 +117,8 @@ public final class LedgerAnswers {
                         reason.text(),
                         Optional.of(reason.fault().slug()),
                         Optional.of(reason.nonce()),
-                        Optional.of(reason.expiry().value()))));
+                        Optional.of(reason.expiry().value()),
+                        reason.contested().map(this::address))));
     }
 
     public AccountAnswer account(PeerView view, Address address) {

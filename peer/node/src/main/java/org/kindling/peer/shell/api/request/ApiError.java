@@ -82,6 +82,13 @@ public enum ApiError {
             detail -> new Problem(422, Fault.NONCE_GAP.slug(), "Refused", detail),
             Fault.NONCE_GAP.text() + "; send the transaction with nonce %s first",
             "missingNonce"),
+    UNUSED_NONCE(Problem::notFound, "no block here has a transaction of this account with nonce %s"),
+    OTHER_EPOCH(
+            detail -> new Problem(409, "other-epoch", "Not submitted", detail),
+            "this attempt is too old, or for another peer; an earlier copy may have been accepted, so send the same transaction without an attempt"),
+    HELD_AS_VOID(
+            Problem::unavailable,
+            "this transaction was accepted, but no block can include it now; that may still change: look at /v1/txs/%s"),
     NOT_NEXT(
             detail -> new Problem(409, "not-next", "Not submitted", detail),
             "another transaction of the sender has this nonce, or an earlier one is missing or may be refused; send it again first in a request, with the nextNonce of its account"),

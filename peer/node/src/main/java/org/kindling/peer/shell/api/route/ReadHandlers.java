@@ -39,6 +39,7 @@ import org.kindling.peer.shell.api.request.Parameters;
 import org.kindling.peer.shell.api.request.Visibility;
 import org.kindling.peer.shell.disk.ChainPosition;
 import org.kindling.peer.shell.disk.HistoryFilter;
+import org.kindling.peer.shell.disk.Location;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.ledger.Address;
@@ -75,8 +76,8 @@ public final class ReadHandlers {
         return peer.ask(view -> StatusAnswers.status(view, peer));
     }
 
-    public Future<NetworkAnswer> network() {
-        return peer.ask(ChainAnswers::network);
+    public Future<NetworkAnswer> network(String epoch) {
+        return peer.ask(view -> ChainAnswers.network(view, epoch));
     }
 
     public Future<PeersAnswer> peers() {
@@ -255,6 +256,19 @@ public final class ReadHandlers {
             throw ApiError.NO_FINALITY.rejection();
         }
         return FinalWait.of(peer, context.vertx().getOrCreateContext(), () -> transaction(id, visibility));
+    }
+
+    /** The transaction in a block that has used a nonce. */
+    public Future<TransactionAnswer> nonce(RoutingContext context, Visibility visibility) {
+        Address sender = address(context);
+        long nonce = Parameters.heightIn(context.pathParam("nonce"))
+                .orElseThrow(() -> Parameters.bad("nonce", "a nonce is a whole number from 0 on"))
+                .value();
+        return IndexAnswer.complete(peer, index -> index.withNonce(sender, nonce), (view, found) -> found.value())
+                .map(found -> found.map(Location::transaction)
+                        .filter(visibility::shows)
+                        .orElseThrow(() -> ApiError.UNUSED_NONCE.rejection(nonce)))
+                .compose(found -> transaction(found.id(), visibility));
     }
 
     /** The first notarisations of a document that are in blocks. */

@@ -20,6 +20,7 @@ import org.kindling.peer.shell.api.request.Visibility;
 import org.kindling.peer.shell.api.route.MemberKeys;
 import org.kindling.peer.shell.books.IndexedRequests;
 import org.kindling.protocol.BoundedMap;
+import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Pledge;
@@ -134,7 +135,7 @@ final class PrivateDebts {
     }
 
     /** Fails unless the session may have a proof of each address. */
-    Future<Boolean> requireProvable(WalletSessions.Session session, List<Address> asked) {
+    Future<Boolean> requireProvable(WalletSessions.Session session, List<Address> asked, List<Hash> marks) {
         record Known(
                 List<PublicKey> members,
                 List<RequestRegister.Entry> requests,
@@ -158,6 +159,7 @@ final class PrivateDebts {
                     Stream.of(
                                     provable.ofNetwork(),
                                     reader.accounts().stream().flatMap(provable::ofAccount),
+                                    visibility.own().stream().flatMap(own -> provable.ofMarks(own, marks)),
                                     Stream.concat(Stream.of(session.key()), known.value().members().stream())
                                             .flatMap(provable::ofMember),
                                     known.value().requests().stream()

@@ -1,6 +1,7 @@
 package org.kindling.peer.shell.api.wallet;
 
 import java.util.Arrays;
+import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.kindling.peer.core.chain.entry.StateView;
@@ -9,6 +10,7 @@ import org.kindling.peer.core.chain.entry.StoredBytes;
 import org.kindling.peer.core.chain.entry.StoredPartner;
 import org.kindling.peer.core.chain.entry.StoredTabs;
 import org.kindling.peer.core.chain.register.PledgeRegister;
+import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.internal.EntryKind;
 import org.kindling.protocol.ledger.Address;
@@ -61,6 +63,13 @@ record ProvableAddresses(StateView state) {
                         Stream.of(EntryKind.SIGNERS, EntryKind.NEXT_SIGNERS, EntryKind.FIRST_KEY, EntryKind.LISTING)
                                 .flatMap(kind -> StoredBytes.addresses(state, word -> kind.at(account, word))))
                 .flatMap(some -> some);
+    }
+
+    /** Those of these marks that the account has used. */
+    Stream<Address> ofMarks(Address account, List<Hash> marks) {
+        return marks.stream()
+                .filter(mark -> state.isBooked(account, mark))
+                .map(mark -> EntryKind.BOOKED.at(account, mark));
     }
 
     /** Its status, its notice and its accounts. */

@@ -9,6 +9,7 @@ import io.vertx.ext.web.Route;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
 import io.vertx.ext.web.handler.BodyHandler;
+import java.security.SecureRandom;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -17,6 +18,7 @@ import java.util.function.Function;
 import org.kindling.api.ApiRoute;
 import org.kindling.api.PeerRoutes;
 import org.kindling.api.SessionRoutes;
+import org.kindling.api.books.MarksAnswer;
 import org.kindling.api.member.ForecastAnswer;
 import org.kindling.api.member.MemberAnswer;
 import org.kindling.http.ApiHttp;
@@ -40,8 +42,10 @@ import org.kindling.peer.shell.api.route.BooksRoutes;
 import org.kindling.peer.shell.api.route.FinalityTimes;
 import org.kindling.peer.shell.api.route.MemberRoutes;
 import org.kindling.peer.shell.api.route.ReadHandlers;
-import org.kindling.peer.shell.api.route.SubmissionRoutes;
 import org.kindling.peer.shell.api.statement.StatementRoutes;
+import org.kindling.peer.shell.api.submission.Attempts;
+import org.kindling.peer.shell.api.submission.MarksRoute;
+import org.kindling.peer.shell.api.submission.SubmissionRoutes;
 import org.kindling.protocol.ledger.Address;
 
 /**
@@ -65,6 +69,7 @@ final class PublicRoutes {
 
     private final Router router;
     private final PathMethods paths;
+    private final Attempts attempts = new Attempts(new SecureRandom());
     private final ClientLimits limits;
     private final WalletSessions sessions;
     private final FinalityTimes finalityTimes;
@@ -92,18 +97,19 @@ final class PublicRoutes {
         LetterRoutes letters = new LetterRoutes(peer);
         letters(letters);
         router.route("/v1/*").handler(this::admitMember);
-        SubmissionRoutes next = SubmissionRoutes.ofNextOnly(peer);
+        SubmissionRoutes next = SubmissionRoutes.ofNextOnly(peer, attempts);
         // First, because /v1/txs/{id} also matches its path.
         forMembers(PeerRoutes.SUBMIT_NEXT, FROM_MEMORY).handler(context -> next.submit(context, visibility(context)));
         paths.answerOthers();
         reads(new ReadHandlers(peer, finalityTimes));
         members(new MemberRoutes(peer));
         books(new BooksRoutes(peer));
+        serveMembers(PeerRoutes.MARKS, FROM_DISK, new MarksRoute(peer)::marks);
         pledges(new PledgeRoutes(peer), letters);
         statements(new StatementRoutes(peer));
         files(files);
         proofs(new ProofRoutes(peer, attachments), new WalletClocks(vertx, peer));
-        SubmissionRoutes submissions = new SubmissionRoutes(peer);
+        SubmissionRoutes submissions = new SubmissionRoutes(peer, attempts);
         forMembers(PeerRoutes.SUBMIT, FROM_MEMORY).handler(context -> submissions.submit(context, visibility(context)));
         forMembers(PeerRoutes.FINAL_EVENTS, FROM_DISK).handler(context -> {
             streams.addresses(context).forEach(visibility(context)::require);
@@ -132,9 +138,10 @@ final class PublicRoutes {
     }
 
     private void reads(ReadHandlers reads) {
-        serveMembers(PeerRoutes.NETWORK, FROM_MEMORY, (context, any) -> reads.network());
+        serveMembers(PeerRoutes.NETWORK, FROM_MEMORY, (context, any) -> reads.network(attempts.epoch()));
         serveMembers(PeerRoutes.HEAD, FROM_MEMORY, (context, any) -> reads.head());
         serveMembers(PeerRoutes.NOTARISATIONS, FROM_DISK, (context, any) -> reads.notarisations(context));
+        serveMembers(PeerRoutes.NONCE, FROM_DISK, reads::nonce);
         serveMembers(PeerRoutes.TRANSACTION, FROM_DISK, reads::transaction);
         serveMembers(
                 PeerRoutes.ACCOUNT,
@@ -271,7 +278,8 @@ final class PublicRoutes {
                         .compose(done -> visibility.isRestricted()
                                 ? debts.requireProvable(
                                         sessions.of(context.request()).orElseThrow(ApiError.PRIVATE_DEBTS::rejection),
-                                        proofs.accounts(context))
+                                        proofs.accounts(context),
+                                        Parameters.hashes(context, "marks", MarksAnswer.MARKS_MAX))
                                 : Future.succeededFuture(true))
                         .compose(done -> proofs.proof(context, visibility)));
     }

@@ -27,7 +27,7 @@ final class CleanShutdownMark {
     private static final int FILE_BYTES = Long.BYTES + Integer.BYTES;
     private static final int BUFFER_BYTES = 1 << 16;
     /** 2: references of payments. 3: positions in {@link PositionTable}s. 5: evidence for recoveries. 6: files. */
-    private static final byte VERSION = 6;
+    private static final byte VERSION = 7;
 
     /** The last indexed block; height 0 if the index is empty. */
     record Reach(long height, Hash block) {

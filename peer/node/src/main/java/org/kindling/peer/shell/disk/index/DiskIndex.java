@@ -19,7 +19,6 @@ import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.kindling.files.PrivateFiles;
 import org.kindling.peer.boundary.storage.FrozenChain;
@@ -36,6 +35,7 @@ import org.kindling.peer.shell.disk.Location;
 import org.kindling.peer.shell.disk.blocks.BlockLog;
 import org.kindling.protocol.MalformedException;
 import org.kindling.protocol.crypto.Hash;
+import org.kindling.protocol.internal.MarkUse;
 import org.kindling.protocol.internal.Payloads;
 import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Amount;
@@ -238,8 +238,7 @@ public final class DiskIndex extends Index {
         int index = 0;
         for (Transaction transaction : block.transactions()) {
             ChainPosition position = new ChainPosition(block.height(), index++);
-            opened.addPlace(transaction.id(), position);
-            document(transaction).ifPresent(document -> opened.addPlace(document, position));
+            PlaceKeys.forEach(transaction, key -> opened.addPlace(key, position));
             Optional<PaymentReference> reference = PaymentReference.in(transaction);
             if (reference.isPresent()) {
                 opened.addReference(reference.get().payment(), transaction.sender(), position);
@@ -308,17 +307,39 @@ public final class DiskIndex extends Index {
 
     @Override
     public synchronized Optional<Location> transaction(Hash id) {
-        return find(id, transaction -> transaction.id().equals(id), Integer.MAX_VALUE).stream()
+        return find(IndexTables.key(id), transaction -> transaction.id().equals(id), Integer.MAX_VALUE).stream()
                 .findFirst();
     }
 
     @Override
     public synchronized List<Location> notarisations(Hash document, int max) {
-        return find(document, transaction -> document(transaction).equals(Optional.of(document)), max);
+        return find(
+                IndexTables.key(document), transaction -> document(transaction).equals(Optional.of(document)), max);
+    }
+
+    @Override
+    public synchronized Optional<Location> withNonce(Address sender, long nonce) {
+        return find(
+                        PlaceKeys.ofNonce(sender, nonce),
+                        transaction -> transaction.body().nonce() == nonce
+                                && transaction.sender().equals(sender),
+                        1)
+                .stream()
+                .findFirst();
+    }
+
+    @Override
+    public synchronized List<Location> withMark(Address account, Hash mark) {
+        return find(
+                PlaceKeys.ofMark(account, mark),
+                transaction -> MarkUse.of(transaction).stream()
+                        .anyMatch(
+                                use -> use.mark().equals(mark) && use.account().equals(account)),
+                Integer.MAX_VALUE);
     }
 
     /** Oldest first. */
-    private List<Location> find(Hash key, Predicate<Transaction> isMeant, int max) {
+    private List<Location> find(long key, Predicate<Transaction> isMeant, int max) {
         List<ChainPosition> places = ask(opened -> opened.places(key)).orElse(List.of());
         List<Location> found = new ArrayList<>();
         for (int i = places.size() - 1; i >= 0 && found.size() < max; i--) {
@@ -328,7 +349,8 @@ public final class DiskIndex extends Index {
             if (there.map(Location::transaction).filter(isMeant).isPresent()) {
                 found.add(there.get());
             } else if (read.isPresent()
-                    && there.filter(other -> hasKey(other.transaction(), key)).isEmpty()) {
+                    && there.filter(other -> PlaceKeys.include(other.transaction(), key))
+                            .isEmpty()) {
                 contradicted(position, "it contained a wrong position of a transaction");
                 return List.of();
             }
@@ -341,11 +363,6 @@ public final class DiskIndex extends Index {
         if (indexed.whole(position.height()).isPresent()) {
             rebuild(why);
         }
-    }
-
-    private static boolean hasKey(Transaction transaction, Hash key) {
-        return Stream.concat(Stream.of(transaction.id()), document(transaction).stream())
-                .anyMatch(own -> IndexTables.key(own) == IndexTables.key(key));
     }
 
     /** Empty if the block cannot be read; an empty location if it has no transaction there. */

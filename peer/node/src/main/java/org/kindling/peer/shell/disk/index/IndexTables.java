@@ -24,8 +24,7 @@ import org.mapdb.Serializer;
 /**
  * The tables of the index in two MapDB files, with keys and values as big-endian bytes.
  * <ul>
- * <li>{@code transactions.db}, {@code places}: the positions of transactions, by the first 8 bytes of their ids,
- * and of notarisations also by those of their documents
+ * <li>{@code transactions.db}, {@code places}: the positions of transactions, by their {@link PlaceKeys}
  * <li>{@code transactions.db}, {@code references}: transaction id of a payment, address of its sender (20) → height
  * (8), index (4) of the first transaction that stores a reference for it
  * <li>{@code transactions.db}, {@code spine}: height (8) → block id (32), the indexed chain
@@ -166,13 +165,13 @@ final class IndexTables implements Closeable {
         validators.put(heightKey(0), image);
     }
 
-    /** The positions of this transaction and of others with the same key, newest first. */
-    List<ChainPosition> places(Hash transaction) {
-        return places.find(key(transaction), ChainPosition.END, Integer.MAX_VALUE);
+    /** The positions of the transactions with this key, newest first. */
+    List<ChainPosition> places(long key) {
+        return places.find(key, ChainPosition.END, Integer.MAX_VALUE);
     }
 
-    void addPlace(Hash transaction, ChainPosition position) {
-        places.add(key(transaction), position);
+    void addPlace(long key, ChainPosition position) {
+        places.add(key, position);
     }
 
     /** Removes the transactions and history lines of all blocks from this height on. */

@@ -9,13 +9,16 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.kindling.peer.boundary.DropReason;
 import org.kindling.peer.boundary.storage.DroppedTransaction;
+import org.kindling.protocol.Bytes;
 import org.kindling.protocol.Fault;
 import org.kindling.protocol.MalformedException;
 import org.kindling.protocol.crypto.Hash;
+import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Height;
 
 /**
  * Encodes the dropped transactions in ASCII, one in each line: id in hex, fault, nonce and expiry, with spaces between.
+ * A contested one also has its sender, in hex.
  *
  * <p>Rationale for a file of its own: earlier releases refuse an own log with a new kind of entry.
  */
@@ -30,7 +33,10 @@ final class DroppedFile {
         for (DroppedTransaction transaction : dropped) {
             DropReason reason = transaction.reason();
             text.append(transaction.id().hex() + " " + reason.fault().slug() + " " + reason.nonce() + " "
-                    + reason.expiry().value() + "\n");
+                    + reason.expiry().value()
+                    + reason.contested()
+                            .map(sender -> " " + sender.bytes().hex())
+                            .orElse("") + "\n");
         }
         return text.toString().getBytes(StandardCharsets.US_ASCII);
     }
@@ -40,7 +46,7 @@ final class DroppedFile {
         for (String line :
                 new String(content, StandardCharsets.US_ASCII).lines().toList()) {
             String[] words = line.split(" ", -1);
-            Fault fault = words.length == 4 ? FAULTS.get(words[1]) : null;
+            Fault fault = words.length == 4 || words.length == 5 ? FAULTS.get(words[1]) : null;
             if (fault == null) {
                 throw new MalformedException(
                         Fault.UNREADABLE, "line " + (dropped.size() + 1) + " names no known fault");
@@ -48,7 +54,15 @@ final class DroppedFile {
             try {
                 dropped.add(new DroppedTransaction(
                         Hash.fromHex(words[0]),
-                        new DropReason(fault, Long.parseLong(words[2]), Height.of(Long.parseLong(words[3])))));
+                        new DropReason(
+                                fault,
+                                Long.parseLong(words[2]),
+                                Height.of(Long.parseLong(words[3])),
+                                Arrays.stream(words)
+                                        .skip(4)
+                                        .findFirst()
+                                        .map(Bytes::fromHex)
+                                        .map(Address::new))));
             } catch (IllegalArgumentException e) {
                 throw new MalformedException(
                         Fault.OUT_OF_RANGE, "line " + (dropped.size() + 1) + ": " + e.getMessage(), e);

@@ -511,7 +511,7 @@ final class DiskIndexTest {
     @Test
     void aWrongPositionIsNeverReturnedAndTheIndexIsRebuilt() throws IOException {
         Transaction first = trunk.get(0).transactions().get(0);
-        plant(tables -> tables.addPlace(first.id(), new ChainPosition(Height.of(2), 0)));
+        plant(tables -> tables.addPlace(IndexTables.key(first.id()), new ChainPosition(Height.of(2), 0)));
 
         try (DiskIndex index = open()) {
             assertThat(index.transaction(first.id())).isEmpty();

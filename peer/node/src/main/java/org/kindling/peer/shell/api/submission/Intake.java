@@ -1,4 +1,4 @@
-package org.kindling.peer.shell.api.route;
+package org.kindling.peer.shell.api.submission;
 
 import io.vertx.core.AsyncResult;
 import io.vertx.core.Future;
@@ -135,7 +135,10 @@ final class Intake {
     private Future<?> submitAll(List<Item> some) {
         List<Future<Verdict>> verdicts = new ArrayList<>(some.size());
         for (Item item : some) {
-            verdicts.add(peer.submit(item.transaction()).andThen(item::settle));
+            Future<Verdict> verdict = undecided == null
+                    ? peer.submit(item.transaction())
+                    : peer.submitWithoutReplacing(item.transaction());
+            verdicts.add(verdict.andThen(item::settle));
         }
         return verdicts.size() == 1 ? verdicts.get(0) : Future.join(verdicts);
     }

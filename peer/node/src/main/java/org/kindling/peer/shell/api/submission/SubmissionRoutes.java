@@ -1,4 +1,4 @@
-package org.kindling.peer.shell.api.route;
+package org.kindling.peer.shell.api.submission;
 
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -8,7 +8,9 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.EnumSet;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -52,20 +54,26 @@ public final class SubmissionRoutes {
     /** How long the transactions of a request wait for room in a busy network. */
     private static final long ROOM_WAIT_NANOS = 2_000_000_000L;
 
+    /** After these the transaction may be on disk, or in the hands of other peers. */
+    private static final Set<String> INDEFINITE =
+            Set.of("storage-failed", "stopped", "internal", "bad-request", "held-as-void");
+
     private final PeerAccess peer;
+    private final Attempts attempts;
     private final @Nullable Set<Address> undecided;
     private final TransactionLookup lookup;
 
-    public SubmissionRoutes(PeerAccess peer) {
-        this(peer, /* isNextOnly= */ false);
+    public SubmissionRoutes(PeerAccess peer, Attempts attempts) {
+        this(peer, attempts, /* isNextOnly= */ false);
     }
 
     /** Takes only the transactions that continue the nonces of their senders. One serves a whole listener. */
-    public static SubmissionRoutes ofNextOnly(PeerAccess peer) {
-        return new SubmissionRoutes(peer, /* isNextOnly= */ true);
+    public static SubmissionRoutes ofNextOnly(PeerAccess peer, Attempts attempts) {
+        return new SubmissionRoutes(peer, attempts, /* isNextOnly= */ true);
     }
 
-    private SubmissionRoutes(PeerAccess peer, boolean isNextOnly) {
+    private SubmissionRoutes(PeerAccess peer, Attempts attempts, boolean isNextOnly) {
+        this.attempts = attempts;
         this.peer = peer;
         this.undecided = isNextOnly ? new HashSet<>() : null;
         this.lookup = new TransactionLookup(peer, IndexAnswer.NEWEST_BLOCKS_MAX);
@@ -139,7 +147,7 @@ public final class SubmissionRoutes {
                 () -> System.nanoTime() - startNanos < ROOM_WAIT_NANOS
                         && !context.response().closed());
         List<Submission> all = items.stream()
-                .map(item -> submitOne(item, intake, lookups, visibility))
+                .map(item -> submitOne(context, item, intake, lookups, visibility))
                 .toList();
         intake.start();
         // Future.timeout would run on a thread of its own, because a join has no context.
@@ -152,20 +160,88 @@ public final class SubmissionRoutes {
         });
     }
 
-    private Submission submitOne(@Nullable Object item, Intake intake, LookupTurns lookups, Visibility visibility) {
+    private Submission submitOne(
+            RoutingContext context, @Nullable Object item, Intake intake, LookupTurns lookups, Visibility visibility) {
         try {
-            Transaction transaction = transaction(item);
+            SubmitRequest request = Parameters.request(item, SubmitRequest.class, FORM);
+            Transaction transaction = transaction(request.transaction());
             if (!visibility.letsSubmit(transaction)) {
                 throw ApiError.FOREIGN_TRANSACTION.rejection();
             }
-            return new Submission(
-                    transaction.id(),
-                    intake.add(transaction)
-                            .compose(verdict -> unlessInABlock(transaction, verdict, lookups))
-                            .compose(verdict -> explained(transaction, verdict)));
+            if (request.attempt().isEmpty()) {
+                return new Submission(transaction.id(), judge(transaction, intake, lookups));
+            }
+            String attempt = request.attempt().get();
+            Optional<Future<Optional<Problem>>> earlier = attempts.earlier(attempt, transaction.shortId());
+            if (earlier.isPresent()) {
+                return new Submission(
+                        transaction.id(),
+                        earlier.get()
+                                .compose(refusal -> refusal.isPresent()
+                                        ? Future.succeededFuture(new Answer.Refused(refusal.get()))
+                                        : known(transaction, lookups)));
+            }
+            Future<Answer> answer = judge(transaction, intake, lookups)
+                    .otherwise(failure -> new Answer.Refused(ApiReply.problem(context, failure)))
+                    .compose(first -> bound(first, transaction, attempt));
+            attempts.add(
+                    attempt,
+                    transaction.shortId(),
+                    answer.map(first -> first instanceof Answer.Refused refused
+                            ? Optional.of(refused.problem())
+                            : Optional.empty()));
+            return new Submission(transaction.id(), answer);
         } catch (RequestRejected rejected) {
             return new Submission(Hash.ZERO, Future.failedFuture(rejected));
         }
+    }
+
+    private Future<Answer> judge(Transaction transaction, Intake intake, LookupTurns lookups) {
+        return intake.add(transaction)
+                .compose(verdict -> verdict.equals(Verdict.ALREADY_KNOWN)
+                        ? known(transaction, lookups)
+                        : unlessInABlock(transaction, verdict, lookups).compose(last -> explained(transaction, last)));
+    }
+
+    /** Acknowledges a transaction again, unless it has become void. */
+    private static Future<Answer> known(Transaction transaction, LookupTurns lookups) {
+        return lookups.of(transaction.id())
+                .otherwise(Optional.empty())
+                .map(found -> found.filter(status -> status instanceof TransactionLookup.Status.Dropped
+                                        || status instanceof TransactionLookup.Status.Pending pending
+                                                && pending.delay().isVoid())
+                                .isPresent()
+                        ? new Answer.Refused(
+                                ApiError.HELD_AS_VOID.problem(transaction.id().hex()))
+                        : answer(transaction, Verdict.ALREADY_KNOWN));
+    }
+
+    /** Names the attempt in a refusal after which it can never take effect. */
+    private Future<Answer> bound(Answer answer, Transaction transaction, String attempt) {
+        if (answer instanceof Answer.Taken taken) {
+            // Two programs with one key have signed the same bytes for two equal payments.
+            boolean isTwin = undecided != null
+                    && taken.answer().level() == SubmitAnswer.Level.KNOWN
+                    && attempts.hasAccepted(transaction.shortId());
+            return Future.succeededFuture(isTwin ? naming(attempt, ApiError.NOT_NEXT.problem()) : answer);
+        }
+        Problem problem = ((Answer.Refused) answer).problem();
+        if (problem.status() != 422) {
+            return Future.succeededFuture(INDEFINITE.contains(problem.reason()) ? answer : naming(attempt, problem));
+        }
+        // What was refused after it was written can return with a crash.
+        return peer.ask(view -> view.dropReason(transaction.id())
+                                .filter(drop -> !AFTER_INCLUSION.contains(drop.fault()))
+                                .isPresent()
+                        ? answer
+                        : naming(attempt, problem))
+                .otherwise(answer);
+    }
+
+    private static Answer naming(String attempt, Problem problem) {
+        Map<String, Object> values = new LinkedHashMap<>(problem.values());
+        values.put("attempt", attempt);
+        return new Answer.Refused(problem.because(problem.reason(), values));
     }
 
     /** Rationale: a user who is told that a payment is invalid, when it was in fact made, pays a second time. */
@@ -210,8 +286,7 @@ public final class SubmissionRoutes {
                 .orElseGet(() -> Problem.refused(Fault.CONFLICTING_TRANSACTION));
     }
 
-    private static Transaction transaction(@Nullable Object item) {
-        String base64 = Parameters.request(item, SubmitRequest.class, FORM).transaction();
+    private static Transaction transaction(String base64) {
         try {
             return LedgerReader.transaction(Base64.getDecoder().decode(base64));
         } catch (MalformedException e) {

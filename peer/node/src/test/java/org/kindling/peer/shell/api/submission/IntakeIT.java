@@ -1,4 +1,4 @@
-package org.kindling.peer.shell.api.route;
+package org.kindling.peer.shell.api.submission;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

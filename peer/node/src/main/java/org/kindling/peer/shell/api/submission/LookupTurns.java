@@ -1,4 +1,4 @@
-package org.kindling.peer.shell.api.route;
+package org.kindling.peer.shell.api.submission;
 
 import io.vertx.core.Future;
 import io.vertx.core.Promise;

@@ -18,6 +18,7 @@ import org.kindling.api.books.StatementQuery;
 import org.kindling.api.json.Answer;
 import org.kindling.api.ledger.AccountAnswer;
 import org.kindling.client.http.ProblemException;
+import org.kindling.client.internal.Retries;
 import org.kindling.client.wallet.Wallet;
 import org.kindling.protocol.Check;
 import org.kindling.protocol.MalformedException;

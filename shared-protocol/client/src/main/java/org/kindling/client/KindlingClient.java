@@ -12,8 +12,16 @@ import org.kindling.api.ledger.AccountAnswer;
 import org.kindling.api.ledger.TransactionAnswer;
 import org.kindling.client.file.FileSigner;
 import org.kindling.client.file.SharedFiles;
+import org.kindling.client.http.ProblemException;
+import org.kindling.client.http.UnreachableException;
+import org.kindling.client.internal.IdAccount;
+import org.kindling.client.internal.Retries;
 import org.kindling.client.partner.PartnerPeer;
 import org.kindling.client.partner.Partners;
+import org.kindling.client.payment.IdReusedException;
+import org.kindling.client.payment.Outcome;
+import org.kindling.client.payment.Paid;
+import org.kindling.client.payment.PaymentUnknownException;
 import org.kindling.client.tab.TabSender;
 import org.kindling.client.tab.Tabs;
 import org.kindling.client.wallet.Wallet;
@@ -27,6 +35,8 @@ import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Amount;
 import org.kindling.protocol.ledger.PartlySigned;
 import org.kindling.protocol.ledger.Payload;
+import org.kindling.protocol.ledger.PaymentId;
+import org.kindling.protocol.ledger.Purpose;
 import org.kindling.protocol.ledger.Transaction;
 
 /**
@@ -35,7 +45,7 @@ import org.kindling.protocol.ledger.Transaction;
  * <p>Immutable and thread-safe, with nothing to close. A lone call leaves at once, and concurrent calls share requests.
  * While the peer is busy, has no room or does not answer, a call tries again for {@link #withRetryTimeout a time}. At
  * most one transaction of a call is accepted. If a method that sends throws anything but an {@link
- * OutcomeUnknownException}, the peer has accepted none.
+ * OutcomeUnknownException} or a {@link PaymentUnknownException}, it is not made; see {@link Outcome#of}.
  */
 public final class KindlingClient {
     /** The default of {@link #withFeeMax}, in units. */
@@ -43,6 +53,8 @@ public final class KindlingClient {
 
     private static final Duration RETRY_TIMEOUT = Duration.ofSeconds(30);
     private static final Duration WAIT_TIMEOUT = Duration.ofMinutes(5);
+    /** So many refused questions in a row end a wait. */
+    private static final int REFUSALS_MAX = 5;
 
     private final PeerClient peer;
     private final NetworkAnswer network;
@@ -75,8 +87,7 @@ public final class KindlingClient {
     /** Asks the peer for its network, once; fails at once if it does not answer. */
     public static KindlingClient connect(PeerClient peer) throws IOException {
         NetworkAnswer network = peer.network();
-        return new KindlingClient(
-                peer, network, new WalletQueues(peer, network.id()), SigningTerms.STANDARD, RETRY_TIMEOUT);
+        return new KindlingClient(peer, network, new WalletQueues(peer, network), SigningTerms.STANDARD, RETRY_TIMEOUT);
     }
 
     /** A client that pays at most this fee for a transaction; the network sets the fee. */
@@ -94,6 +105,11 @@ public final class KindlingClient {
     /** A client that repeats a request for this time; the default is 30 seconds. */
     public KindlingClient withRetryTimeout(Duration time) {
         return new KindlingClient(peer, network, queues, terms, time);
+    }
+
+    /** A client that signs with this fee and validity. */
+    public KindlingClient withTerms(SigningTerms other) {
+        return new KindlingClient(peer, network, queues, other, retryTimeout);
     }
 
     /** The client of all other routes. */
@@ -183,6 +199,51 @@ public final class KindlingClient {
         return queues.sendAsync(from, order(Payload.Transfer.to(parse(to), Amount.of(units)), Optional.of(reference)));
     }
 
+    /**
+     * Pays unless the account has used this id, on any machine, and returns when the payment is final. It waits for
+     * {@link #withRetryTimeout that time}.
+     *
+     * @param id see {@link PaymentId}
+     * @throws IdReusedException if the id was used with other terms
+     * @throws PaymentUnknownException if it is not final in time; call this again
+     */
+    public Paid payOnce(Wallet from, String id, String to, long units) throws IOException {
+        return payOnce(from, id, to, units, "");
+    }
+
+    /** As {@link #payOnce(Wallet, String, String, long)}, and says what for. */
+    public Paid payOnce(Wallet from, String id, String to, long units, String reference) throws IOException {
+        return sendOnce(from, id, payment(to, units, reference));
+    }
+
+    /** As {@link #payOnce(Wallet, String, String, long)}, without waiting; see {@link #sendOnceAsync}. */
+    public CompletableFuture<Paid> payOnceAsync(Wallet from, String id, String to, long units) {
+        return payOnceAsync(from, id, to, units, "");
+    }
+
+    /** As {@link #payOnce(Wallet, String, String, long, String)}, without waiting; see {@link #sendOnceAsync}. */
+    public CompletableFuture<Paid> payOnceAsync(Wallet from, String id, String to, long units, String reference) {
+        return sendOnceAsync(from, id, payment(to, units, reference));
+    }
+
+    /** As {@link #payOnce(Wallet, String, String, long)}, for any booking. */
+    public Paid sendOnce(Wallet wallet, String id, Payload.Booking booking) throws IOException {
+        return queues.ids.pay(idAccount(wallet), id, booking);
+    }
+
+    /** As {@link #sendOnce}, without waiting, unless 8,192 such calls of the wallet do. It cannot be cancelled. */
+    public CompletableFuture<Paid> sendOnceAsync(Wallet wallet, String id, Payload.Booking booking) {
+        return queues.ids.payAsync(idAccount(wallet), id, booking);
+    }
+
+    private Payload.Booking payment(String to, long units, String reference) {
+        return Payload.Booking.to(parse(to), Amount.of(units), Purpose.of(Purpose.Kind.PAYMENT, reference));
+    }
+
+    private IdAccount idAccount(Wallet wallet) {
+        return new TrustedIdAccount(peer, address(wallet), queues, wallet, terms, retryTimeout);
+    }
+
     /** Stores the SHA-256 hash of a file, which proves later that the file existed. The file stays here. */
     public Receipt notarise(Wallet wallet, Path file) throws IOException {
         return notarise(wallet, FileHash.sha256(file));
@@ -237,11 +298,16 @@ public final class KindlingClient {
      * As {@link #submit}, for the transaction of an {@link OutcomeUnknownException}. It replaces no later payment that
      * the peer knows.
      *
-     * @throws org.kindling.client.http.ProblemException only if another transaction has used its nonce
+     * @throws org.kindling.client.http.ProblemException only if another transaction with its nonce is final
      * @throws OutcomeUnknownException after any other failure
      */
     public Receipt repeat(Transaction transaction) throws IOException {
-        return TransactionSender.receipt(queues.repeat(transaction, retryTimeout), transaction);
+        return TransactionSender.receipt(new TransactionSender(peer, retryTimeout).repeat(transaction), transaction);
+    }
+
+    /** What the final ledger says about a transaction now. It sends nothing. */
+    public Outcome outcome(Transaction transaction) {
+        return new TransactionSender(peer, retryTimeout).outcome(transaction);
     }
 
     /** Waits up to five minutes until a transaction is final; see {@link #await}. */
@@ -258,6 +324,7 @@ public final class KindlingClient {
     public TransactionAnswer await(Hash id, WaitTarget target, Duration timeout) throws IOException {
         Retries retries = new Retries(timeout);
         boolean isReachable = false;
+        int refusals = 0;
         String state;
         do {
             try {
@@ -270,26 +337,29 @@ public final class KindlingClient {
                     return found.get();
                 }
                 state = found.map(KindlingClient::describe).orElse("the peer does not know it");
-            } catch (IOException e) {
-                if (!Retries.isTemporary(e)) {
-                    throw e;
-                }
+                refusals = 0;
+            } catch (ProblemException | UnreachableException e) {
+                refusals = Retries.isTemporary(e) ? 0 : refusals + 1;
                 state = String.valueOf(e.getMessage());
             }
-        } while (retries.pause());
+        } while (refusals < REFUSALS_MAX && retries.pause());
         if (Thread.currentThread().isInterrupted()) {
             throw new InterruptedIOException("interrupted while waiting for transaction " + id.hex());
         }
         throw new NotConfirmedException(
                 NotConfirmedException.Reason.TIMED_OUT,
                 id,
-                "is not confirmed after " + timeout.toSeconds() + " s: " + state
-                        + "; it may still be executed, so wait again before you repeat it");
+                (refusals < REFUSALS_MAX
+                                ? "is not confirmed after " + timeout.toSeconds() + " s: "
+                                : "cannot be followed: ")
+                        + state + "; it may still be executed, so wait again before you repeat it");
     }
 
     private static String describe(TransactionAnswer transaction) {
-        return "it is " + Slug.of(transaction.status())
-                + transaction.delay().words().map(delay -> ", " + delay).orElse("");
+        return transaction.drop().isPresent()
+                ? "another one competes for its nonce"
+                : "it is " + Slug.of(transaction.status())
+                        + transaction.delay().words().map(delay -> ", " + delay).orElse("");
     }
 
     /** What has become of a transaction; empty if the peer does not know it. */

@@ -1,10 +1,11 @@
 package org.kindling.client;
 
 import java.io.IOException;
+import org.kindling.client.payment.Outcome;
 import org.kindling.protocol.crypto.Hash;
 
 /** A transaction has not reached its {@link WaitTarget}. */
-public final class NotConfirmedException extends IOException {
+public final class NotConfirmedException extends IOException implements Outcome.Stated {
     private static final long serialVersionUID = 1L;
 
     /** Why the wait has ended. */
@@ -13,7 +14,7 @@ public final class NotConfirmedException extends IOException {
         DROPPED,
         /** Contradicting blocks are final; the operators of the network must decide. */
         CONFLICT,
-        /** The time is over. The transaction may still be executed. */
+        /** The time is over, or the peer refuses to tell. The transaction may still be executed. */
         TIMED_OUT
     }
 
@@ -28,6 +29,11 @@ public final class NotConfirmedException extends IOException {
 
     public Reason reason() {
         return reason;
+    }
+
+    @Override
+    public Outcome outcome() {
+        return reason == Reason.DROPPED ? Outcome.NOT_MADE : Outcome.UNKNOWN;
     }
 
     public Hash id() {

@@ -7,15 +7,15 @@ import org.kindling.protocol.ledger.Transaction;
 /**
  * A transaction was sent, and the peer has neither accepted nor refused it for certain. It may still be executed.
  *
- * <p>Do not pay again: pass {@link #transaction} to {@link KindlingClient#repeat}, or to {@code submit} of a client
- * before the wallet pays anything else. The cause is the failure of the last attempt.
+ * <p>Do not pay again: pass {@link #transaction} to {@link KindlingClient#repeat}.
+ * The cause is the failure of the last attempt.
  */
 public final class OutcomeUnknownException extends IOException {
     private static final long serialVersionUID = 1L;
 
     private final transient Transaction transaction;
 
-    OutcomeUnknownException(Transaction transaction, IOException cause) {
+    public OutcomeUnknownException(Transaction transaction, IOException cause) {
         super(cause.getMessage() + "; transaction " + transaction.id().hex() + " may still have been accepted", cause);
         this.transaction = transaction;
     }

@@ -28,6 +28,7 @@ import org.kindling.client.http.EventReader;
 import org.kindling.client.http.ProblemException;
 import org.kindling.client.http.RouteClient;
 import org.kindling.client.http.ServerKind;
+import org.kindling.client.http.UnreachableException;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Transaction;
@@ -121,7 +122,15 @@ public final class PeerClient extends RouteClient {
 
     /** Empty if the peer does not know it. */
     public Optional<TransactionAnswer> transaction(Hash id) throws IOException {
-        return find(PeerRoutes.TRANSACTION.at(id.hex()));
+        return about(id, find(PeerRoutes.TRANSACTION.at(id.hex())));
+    }
+
+    private static Optional<TransactionAnswer> about(Hash id, Optional<TransactionAnswer> answer)
+            throws UnreachableException {
+        if (answer.isPresent() && !answer.get().id().equals(id)) {
+            throw new UnreachableException("the peer answers for another transaction", /* isUnsent= */ false, null);
+        }
+        return answer;
     }
 
     /**
@@ -131,7 +140,7 @@ public final class PeerClient extends RouteClient {
     public Optional<TransactionAnswer> transaction(Hash id, WaitTarget target) throws IOException {
         if (target instanceof WaitTarget.Final) {
             try {
-                return find(PeerRoutes.TRANSACTION.at(id.hex()).with("wait", "final"));
+                return about(id, find(PeerRoutes.TRANSACTION.at(id.hex()).with("wait", "final")));
             } catch (ProblemException refused) {
                 if (refused.status() >= HttpURLConnection.HTTP_INTERNAL_ERROR) {
                     throw refused;

@@ -1,9 +1,14 @@
 package org.kindling.client;
 
 import java.io.IOException;
+import java.util.Optional;
+import org.kindling.api.chain.NetworkAnswer;
+import org.kindling.client.payment.Outcome;
+import org.kindling.protocol.Fault;
+import org.kindling.protocol.internal.Feature;
 
 /** The client refuses a request that cannot succeed, or would cost more than allowed. Nothing was sent. */
-public final class RefusedException extends IOException {
+public final class RefusedException extends IOException implements Outcome.Stated {
     private static final long serialVersionUID = 1L;
 
     /** Why the client refuses. */
@@ -19,7 +24,9 @@ public final class RefusedException extends IOException {
         /** The peer is of a release that cannot do this. */
         PEER_TOO_OLD,
         /** The wallet does not sign for the account, or not alone. */
-        WRONG_SIGNERS
+        WRONG_SIGNERS,
+        /** The rules of the network cannot do this before an upgrade. */
+        RULES_TOO_OLD
     }
 
     private final Reason reason;
@@ -29,7 +36,28 @@ public final class RefusedException extends IOException {
         this.reason = reason;
     }
 
+    /** Why a peer that describes itself so takes no payment ids; empty if it does. */
+    public static Optional<IOException> ofPaymentIds(NetworkAnswer network) {
+        if (!Feature.BOOKS.isIn(network.versionOfRules())) {
+            return Optional.of(new RefusedException(
+                    Reason.RULES_TOO_OLD,
+                    "payment ids need version " + Feature.BOOKS.firstVersion() + " of the rules; nothing was sent; "
+                            + Fault.RULES_TOO_OLD.remedy()));
+        }
+        return network.epoch().isPresent()
+                ? Optional.empty()
+                : Optional.of(new RefusedException(
+                        Reason.PEER_TOO_OLD,
+                        "this peer is too old for payment ids; nothing was sent; update it, or use another one"));
+    }
+
     public Reason reason() {
         return reason;
+    }
+
+    /** A refusal to wait, or to look an id up, says nothing about the payment. */
+    @Override
+    public Outcome outcome() {
+        return reason == Reason.NO_VALIDATORS || reason == Reason.PEER_TOO_OLD ? Outcome.UNKNOWN : Outcome.NOT_MADE;
     }
 }

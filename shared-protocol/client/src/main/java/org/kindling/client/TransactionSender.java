@@ -1,15 +1,19 @@
 package org.kindling.client;
 
 import java.io.IOException;
-import java.net.HttpURLConnection;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
-import java.util.Set;
+import org.kindling.api.chain.NetworkAnswer;
 import org.kindling.api.ledger.AccountAnswer;
 import org.kindling.api.ledger.SubmitAnswer;
 import org.kindling.client.http.ProblemException;
-import org.kindling.client.http.UnreachableException;
-import org.kindling.protocol.Fault;
+import org.kindling.client.internal.DirectRoute;
+import org.kindling.client.internal.Doubts;
+import org.kindling.client.internal.InFlight;
+import org.kindling.client.internal.PeerReply;
+import org.kindling.client.internal.Retries;
+import org.kindling.client.payment.Outcome;
 import org.kindling.protocol.ledger.PaymentReference;
 import org.kindling.protocol.ledger.Transaction;
 
@@ -20,18 +24,9 @@ import org.kindling.protocol.ledger.Transaction;
  * another one, and pays twice.
  */
 public final class TransactionSender {
-    /** Attempts for a transaction that may have been accepted, even if the time is over. */
-    static final int ATTEMPTS_MIN = 3;
-
-    /** Codes of answers that come before the verdict. */
-    private static final Set<String> UNDECIDED =
-            Set.of("undecided", "storage-failed", "stopped", "internal", ProblemException.UNKNOWN);
-
-    private static final int HTTP_UNPROCESSABLE = 422;
 
     private final PeerClient peer;
     private final Duration retryTimeout;
-    private final boolean waitsForRoom;
 
     /** Makes an attempt at one peer after the other, until one succeeds. */
     @FunctionalInterface
@@ -47,26 +42,18 @@ public final class TransactionSender {
 
     /** @param retryTimeout how long to try again while the peer is busy or does not answer */
     public TransactionSender(PeerClient peer, Duration retryTimeout) {
-        this(peer, retryTimeout, /* waitsForRoom= */ false);
-    }
-
-    private TransactionSender(PeerClient peer, Duration retryTimeout, boolean waitsForRoom) {
         this.peer = peer;
         this.retryTimeout = retryTimeout;
-        this.waitsForRoom = waitsForRoom;
     }
 
-    /** A sender that also tries again while the peer {@linkplain #lacksRoom lacks room}. */
-    static TransactionSender waitingForRoom(PeerClient peer, Duration retryTimeout) {
-        return new TransactionSender(peer, retryTimeout, /* waitsForRoom= */ true);
+    /** Whether a transaction is not made only because of its nonce, so that the next one will do. */
+    public static boolean isOutOfTurn(IOException failure) {
+        return PeerReply.reasonOf(failure) == PeerReply.Reason.OUT_OF_TURN;
     }
 
     /** Whether the refusal ends when a block includes some of the waiting transactions. */
     static boolean lacksRoom(IOException failure) {
-        return failure instanceof ProblemException problem
-                && (problem.is(Fault.TOO_MANY_PENDING)
-                        || problem.is(Fault.NONCE_TOO_FAR)
-                        || problem.is(Fault.MEMPOOL_FULL));
+        return PeerReply.reasonOf(failure) == PeerReply.Reason.NO_ROOM;
     }
 
     /** For a transaction without a second one for its reference. */
@@ -74,16 +61,25 @@ public final class TransactionSender {
         return new Receipt(answer, PaymentReference.within(transaction).map(text -> answer), Optional.empty());
     }
 
-    /** Submits a transaction, then its reference. A failure of the reference is in the receipt. */
+    /** Submits a transaction, which may replace a waiting one, then its reference, whose failure is in the receipt. */
     public Receipt send(SignedPayload payload) throws IOException {
+        return send(payload, /* mayReplace= */ true);
+    }
+
+    /** As {@link #send(SignedPayload)} for what was just signed with the next nonce. It replaces nothing. */
+    public Receipt sendNew(SignedPayload payload) throws IOException {
+        return send(payload, /* mayReplace= */ false);
+    }
+
+    private Receipt send(SignedPayload payload, boolean mayReplace) throws IOException {
         if (payload.reference().isEmpty()) {
-            return receipt(send(payload.transaction()), payload.transaction());
+            return receipt(send(payload.transaction(), mayReplace), payload.transaction());
         }
         Transaction reference = payload.reference().get();
         requireCovered(payload.transaction(), reference);
-        SubmitAnswer payment = send(payload.transaction());
+        SubmitAnswer payment = send(payload.transaction(), mayReplace);
         try {
-            return new Receipt(payment, Optional.of(send(reference)), Optional.empty());
+            return new Receipt(payment, Optional.of(send(reference, mayReplace)), Optional.empty());
         } catch (IOException e) {
             return new Receipt(payment, Optional.empty(), Optional.of(e));
         }
@@ -91,24 +87,68 @@ public final class TransactionSender {
 
     /** @throws OutcomeUnknownException if the peer may have accepted it; after any other failure it has not */
     public SubmitAnswer send(Transaction transaction) throws IOException {
+        return send(transaction, /* mayReplace= */ true);
+    }
+
+    private SubmitAnswer send(Transaction transaction, boolean mayReplace) throws IOException {
+        if (mayReplace && Doubts.include(transaction)) {
+            return repeat(transaction);
+        }
         Retries retries = new Retries(retryTimeout);
-        boolean mayBeAccepted = false;
-        for (int attempt = 1; ; attempt++) {
-            try {
-                return submit(peer, transaction);
-            } catch (IOException e) {
-                boolean isEarly = waitsForRoom && lacksRoom(e);
-                if (isVerdict(e) && !isEarly) {
-                    throw e;
-                }
-                mayBeAccepted = mayBeAccepted || mayHaveTakenEffect(e);
-                boolean isRepeated = ((isEarly || Retries.isTemporary(e)) && retries.pause())
-                        || (mayBeAccepted && attempt < ATTEMPTS_MIN);
-                if (!isRepeated) {
-                    throw mayBeAccepted ? new OutcomeUnknownException(transaction, e) : e;
-                }
+        while (true) {
+            DirectRoute route = retries.read(this::route);
+            if (mayReplace) {
+                route.allowReplacing();
+            }
+            InFlight sent = route.begin(transaction);
+            route.deliver(List.of(sent), retries::pause);
+            if (!mayReplace) {
+                Doubts.note(sent);
+            }
+            boolean isEarly = sent.isNotMade()
+                    && (Retries.isTemporary(sent.failure()) || !mayReplace && lacksRoom(sent.failure()));
+            if (!isEarly || !retries.pause()) {
+                return answer(sent);
             }
         }
+    }
+
+    /**
+     * Submits a transaction that may have been sent before. It replaces nothing.
+     *
+     * @throws ProblemException only if another transaction with its nonce is final
+     * @throws OutcomeUnknownException after any other failure
+     */
+    public SubmitAnswer repeat(Transaction transaction) throws IOException {
+        Retries retries = new Retries(retryTimeout);
+        InFlight sent = InFlight.inDoubt(transaction);
+        try {
+            retries.read(this::route).deliver(List.of(sent), retries::pause);
+        } catch (IOException e) {
+            throw new OutcomeUnknownException(transaction, e);
+        }
+        return answer(sent);
+    }
+
+    /** What the final ledger says about a transaction now; unknown also if the peer does not answer. */
+    public Outcome outcome(Transaction transaction) {
+        try {
+            return new Retries(retryTimeout).read(() -> new DirectRoute(peer, peer.network()).outcome(transaction));
+        } catch (IOException unanswered) {
+            return Outcome.UNKNOWN;
+        }
+    }
+
+    private DirectRoute route() throws IOException {
+        NetworkAnswer network = peer.network();
+        return new DirectRoute(peer, network.epoch().isPresent() ? DirectRoute.forSubmitting(peer, network) : network);
+    }
+
+    private static SubmitAnswer answer(InFlight sent) throws IOException {
+        return sent.acknowledgement()
+                .orElseThrow(() -> sent.isNotMade()
+                        ? sent.failure()
+                        : new OutcomeUnknownException(sent.transaction(), sent.failure()));
     }
 
     /**
@@ -136,29 +176,12 @@ public final class TransactionSender {
         }
     }
 
-    static SubmitAnswer submit(PeerClient peer, Transaction transaction) throws IOException {
-        return checked(peer.submit(transaction), transaction);
-    }
-
-    static SubmitAnswer checked(SubmitAnswer answer, Transaction transaction) throws UnreachableException {
-        if (!answer.id().equals(transaction.id())) {
-            throw new UnreachableException("the peer answers with another id", /* isUnsent= */ false, null);
+    private static SubmitAnswer submit(PeerClient peer, Transaction transaction) throws IOException {
+        SubmitAnswer answer = peer.submit(transaction);
+        if (PeerReply.of(transaction.id(), answer) instanceof PeerReply.Failed failed) {
+            throw failed.failure();
         }
         return answer;
-    }
-
-    /** A waiting rival is no verdict on an earlier attempt: a block may still include either transaction. */
-    static boolean isVerdict(IOException failure) {
-        return failure instanceof ProblemException problem
-                && problem.status() == HTTP_UNPROCESSABLE
-                && !problem.is(Fault.CONFLICTING_TRANSACTION);
-    }
-
-    static boolean mayHaveTakenEffect(IOException failure) {
-        if (failure instanceof ProblemException problem) {
-            return problem.status() >= HttpURLConnection.HTTP_INTERNAL_ERROR && UNDECIDED.contains(problem.code());
-        }
-        return failure instanceof UnreachableException unanswered && !unanswered.isUnsent();
     }
 
     /**

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import org.kindling.api.chain.NetworkAnswer;
 import org.kindling.api.ledger.AccountAnswer;
+import org.kindling.client.http.UnreachableException;
 import org.kindling.client.wallet.Wallet;
 import org.kindling.protocol.Check;
 import org.kindling.protocol.crypto.KeyPair;
@@ -113,6 +114,9 @@ public final class TransactionSigner {
                 network.blockIntervalMillis().orElse(0L),
                 network.hasReferences());
         AccountAnswer account = peer.account(wallet.address().text(network.addressPrefix()));
+        if (!account.address().equals(wallet.address().text(network.addressPrefix()))) {
+            throw new UnreachableException("the peer answers for another account", /* isUnsent= */ true, null);
+        }
         Sender sender = account.keys()
                 .map(keys -> new Sender(
                         wallet.key(),

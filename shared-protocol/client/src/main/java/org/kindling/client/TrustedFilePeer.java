@@ -6,6 +6,7 @@ import org.kindling.api.ApiRoute;
 import org.kindling.api.file.FilesAnswer;
 import org.kindling.api.file.UploadAnswer;
 import org.kindling.client.file.FilePeer;
+import org.kindling.client.internal.Retries;
 import org.kindling.protocol.crypto.Hash;
 
 /** Reaches files through the API of one peer, and believes its answers. */

@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import org.kindling.api.ApiRoute;
 import org.kindling.api.PeerRoutes;
+import org.kindling.client.internal.Retries;
 import org.kindling.client.tab.TabPeer;
 import org.kindling.protocol.MalformedException;
 import org.kindling.protocol.crypto.SignatureRule;

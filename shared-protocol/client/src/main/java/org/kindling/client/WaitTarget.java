@@ -1,9 +1,11 @@
 package org.kindling.client;
 
 import java.io.IOException;
+import java.util.Optional;
 import org.kindling.api.chain.Confirmation;
 import org.kindling.api.chain.FinalitySummary;
 import org.kindling.api.ledger.TransactionAnswer;
+import org.kindling.client.internal.DirectRoute;
 import org.kindling.protocol.Check;
 
 /** How far a transaction must be confirmed. */
@@ -60,6 +62,9 @@ public sealed interface WaitTarget {
      */
     default boolean isReached(TransactionAnswer transaction, PeerClient peer) throws IOException {
         if (transaction.status() == Confirmation.DROPPED) {
+            if (isContested(transaction, peer)) {
+                return false;
+            }
             throw new NotConfirmedException(
                     NotConfirmedException.Reason.DROPPED,
                     transaction.id(),
@@ -77,5 +82,17 @@ public sealed interface WaitTarget {
                             + peer.finality().words());
         }
         return isMetBy(transaction);
+    }
+
+    /** A block can include a replaced transaction, so it is dropped only once its rival has reached this target. */
+    private boolean isContested(TransactionAnswer dropped, PeerClient peer) throws IOException {
+        Optional<String> sender = dropped.drop().flatMap(TransactionAnswer.Drop::contested);
+        Optional<Long> nonce = dropped.drop().flatMap(TransactionAnswer.Drop::nonce);
+        return sender.isPresent()
+                && nonce.isPresent()
+                && new DirectRoute(peer, peer.network())
+                        .user(sender.get(), nonce.get())
+                        .filter(user -> !user.id().equals(dropped.id()) && isMetBy(user))
+                        .isEmpty();
     }
 }

@@ -2,7 +2,6 @@ package org.kindling.client;
 
 import java.io.IOException;
 import java.io.InterruptedIOException;
-import java.net.HttpURLConnection;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -12,25 +11,23 @@ import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.WeakHashMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.Executor;
-import java.util.concurrent.SynchronousQueue;
-import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 import org.kindling.api.chain.NetworkAnswer;
-import org.kindling.api.ledger.SubmitAnswer;
 import org.kindling.client.http.Backoff;
-import org.kindling.client.http.ProblemException;
 import org.kindling.client.http.UnreachableException;
+import org.kindling.client.internal.ClientThreads;
+import org.kindling.client.internal.DirectRoute;
+import org.kindling.client.internal.Doubts;
+import org.kindling.client.internal.IdQueues;
+import org.kindling.client.internal.InFlight;
+import org.kindling.client.internal.Retries;
+import org.kindling.client.internal.SharedRequests;
 import org.kindling.client.wallet.Wallet;
-import org.kindling.protocol.Fault;
-import org.kindling.protocol.identity.NetworkId;
 import org.kindling.protocol.internal.Payloads;
 import org.kindling.protocol.ledger.Payload;
 import org.kindling.protocol.ledger.Transaction;
@@ -39,8 +36,8 @@ import org.kindling.protocol.ledger.Transaction;
  * The calls that wait to be signed and sent, in one queue for each wallet; see decision 42.
  *
  * <p>A call that finds its queue empty runs on its own thread. Others are sent by a thread of the queue, several
- * payments at a time. A call is signed again only if the peer has certainly not accepted it. After a lost answer, its
- * bytes are repeated and the wallet stays locked until there is a verdict.
+ * payments at a time. A call is signed again only if its transaction is certainly not made. The wallet stays locked
+ * while one is in doubt.
  */
 final class WalletQueues {
     /** Beyond these bounds a further asynchronous call blocks. */
@@ -53,7 +50,7 @@ final class WalletQueues {
 
     private static final int WINDOW_MAX = 256;
 
-    /** How long nonce, fee, keys and expiry are remembered, and also that a peer is of an earlier release. */
+    /** How long nonce, fee, keys and expiry are remembered. */
     private static final Duration MEMORY = Duration.ofSeconds(10);
 
     /** A remembered expiry shortens a validity by at most this part. */
@@ -66,14 +63,11 @@ final class WalletQueues {
     /** Longer than a step of any clock that does not stand still. */
     private static final int TICKS_MAX = 200;
 
-    /** Daemons, so that a program ends although daemons of its own go on paying. */
-    private static final Executor SENDERS = threads(/* areDaemons= */ true);
-
-    /** No daemons, so that a program does not end before its asynchronous calls. */
-    private static final Executor KEEPERS = threads(/* areDaemons= */ false);
+    /** Those with ids pass through these queues whenever they are sent. */
+    final IdQueues ids = new IdQueues();
 
     private final PeerClient peer;
-    private final NetworkId network;
+    private volatile NetworkAnswer network;
     private final SharedRequests requests;
     /** Those with calls. Guarded by this, as are their calls. */
     private final Map<Wallet, WalletQueue> queues = new HashMap<>();
@@ -84,13 +78,12 @@ final class WalletQueues {
     private boolean isKept;
 
     private final Map<Wallet, Remembered> remembered = Collections.synchronizedMap(new WeakHashMap<>());
-    private volatile long earlierPeerUntilNanos = System.nanoTime();
 
     /** What a caller wants. */
     record Order(Payload payload, Optional<String> reference, SigningTerms terms, Duration retryTimeout) {}
 
     /** @param next signs the next transaction of a wallet */
-    private record Remembered(TransactionSigner next, Duration validFor, long sinceNanos) {
+    private record Remembered(TransactionSigner next, DirectRoute route, Duration validFor, long sinceNanos) {
         boolean serves(SigningTerms terms) {
             long nanos = System.nanoTime() - sinceNanos;
             return validFor.equals(terms.validFor())
@@ -141,22 +134,10 @@ final class WalletQueues {
         }
     }
 
-    /** @param isInDoubt whether the peer may have accepted it */
-    private record Signed(Call call, Transaction transaction, boolean isInDoubt) {}
-
-    WalletQueues(PeerClient peer, NetworkId network) {
+    WalletQueues(PeerClient peer, NetworkAnswer network) {
         this.peer = peer;
         this.network = network;
         this.requests = new SharedRequests(peer);
-    }
-
-    private static Executor threads(boolean areDaemons) {
-        return new ThreadPoolExecutor(
-                0, Integer.MAX_VALUE, 100, TimeUnit.MILLISECONDS, new SynchronousQueue<>(), work -> {
-                    Thread thread = new Thread(work, "kindling-client");
-                    thread.setDaemon(areDaemons);
-                    return thread;
-                });
     }
 
     Receipt send(Wallet wallet, Order order) throws IOException {
@@ -168,7 +149,7 @@ final class WalletQueues {
                 own.get().turn(1);
             }
             if (own.get().continues()) {
-                SENDERS.execute(own.get()::work);
+                ClientThreads.SENDERS.execute(own.get()::work);
             }
         }
         return await(call);
@@ -183,19 +164,24 @@ final class WalletQueues {
                     wait();
                 }
                 if (!isKept) {
-                    KEEPERS.execute(this::keepJvm);
+                    ClientThreads.KEEPERS.execute(this::keepJvm);
                     isKept = true;
                 }
                 asyncCalls++;
                 call = new Call(wallet, order, /* isAsync= */ true);
                 own = add(call);
             }
-            own.ifPresent(queue -> SENDERS.execute(queue::work));
+            own.ifPresent(queue -> ClientThreads.SENDERS.execute(queue::work));
             return call;
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return CompletableFuture.failedFuture(interrupted());
         }
+    }
+
+    /** Holds the lock, so that the first request is not sent with the first order alone. */
+    synchronized List<CompletableFuture<Receipt>> sendAll(Wallet wallet, List<Order> orders) {
+        return orders.stream().map(order -> sendAsync(wallet, order)).toList();
     }
 
     private synchronized void keepJvm() {
@@ -271,65 +257,24 @@ final class WalletQueues {
 
     /** Asks the peer how the next transaction of a wallet is signed. */
     TransactionSigner ask(Wallet wallet, SigningTerms terms) throws IOException {
-        NetworkAnswer now = peer.network();
-        if (!now.id().equals(network)) {
+        return terms.next(peer, checked(peer.network()), wallet);
+    }
+
+    NetworkAnswer checked(NetworkAnswer now) throws IOException {
+        if (!now.id().equals(network.id())) {
             throw new RefusedException(
                     RefusedException.Reason.OTHER_NETWORK,
                     "the peer at " + peer.url() + " now belongs to another network; nothing was sent; connect again");
         }
-        return terms.next(peer, now, wallet);
+        network = now;
+        return now;
     }
 
     /** Whether a peer has no room now, does not answer, or has got another transaction of the wallet first. */
     private static boolean isPassing(IOException failure) {
-        return Retries.isTemporary(failure) || TransactionSender.lacksRoom(failure) || isOutOfTurn(failure);
-    }
-
-    private static boolean isOutOfTurn(IOException failure) {
-        return failure instanceof ProblemException problem
-                && (problem.code().equals("not-next")
-                        || problem.is(Fault.NONCE_USED)
-                        || problem.is(Fault.NONCE_GAP)
-                        || problem.is(Fault.CONFLICTING_TRANSACTION));
-    }
-
-    private static boolean lacksRoute(IOException failure) {
-        return failure instanceof ProblemException problem
-                && (problem.status() == HttpURLConnection.HTTP_NOT_FOUND
-                        || problem.status() == HttpURLConnection.HTTP_BAD_METHOD);
-    }
-
-    /** Only a used nonce is a refusal. Rationale: else another peer, a later block or a fork may have it. */
-    SubmitAnswer repeat(Transaction transaction, Duration retryTimeout) throws IOException {
-        Retries retries = new Retries(retryTimeout);
-        while (true) {
-            boolean isNonceUsed = false;
-            try {
-                isNonceUsed = peer.account(transaction.sender()).nonce()
-                        > transaction.body().nonce();
-                return submitIfNext(transaction);
-            } catch (IOException e) {
-                if (e instanceof ProblemException problem
-                        && (problem.is(Fault.NONCE_USED) || (isNonceUsed && problem.is(Fault.TRANSACTION_EXPIRED)))) {
-                    throw e;
-                }
-                if (!isPassing(e) || !retries.pause()) {
-                    throw new OutcomeUnknownException(transaction, e);
-                }
-            }
-        }
-    }
-
-    /** Only a peer of an earlier release lets it replace a transaction, or leave a gap. */
-    private SubmitAnswer submitIfNext(Transaction transaction) throws IOException {
-        try {
-            return requests.submit(List.of(transaction)).get(0).answer();
-        } catch (IOException e) {
-            if (!lacksRoute(e)) {
-                throw e;
-            }
-            return TransactionSender.submit(peer, transaction);
-        }
+        return Retries.isTemporary(failure)
+                || TransactionSender.lacksRoom(failure)
+                || TransactionSender.isOutOfTurn(failure);
     }
 
     /** The calls of one wallet, in their order. One thread at a time sends them. */
@@ -425,8 +370,9 @@ final class WalletQueues {
 
         private static boolean canFollow(Order order, Order first) {
             return order.terms().equals(first.terms())
-                    && Payloads.transfer(order.payload()).isPresent()
-                    && Payloads.transfer(first.payload()).isPresent();
+                    && order.retryTimeout().equals(first.retryTimeout())
+                    && Payloads.isPlainPayment(order.payload())
+                    && Payloads.isPlainPayment(first.payload());
         }
 
         /** Removes the calls that have ended, also those whose time is over. */
@@ -471,7 +417,7 @@ final class WalletQueues {
                 }
             }
             if (!later.isEmpty()) {
-                KEEPERS.execute(() -> later.forEach(Call::publish));
+                ClientThreads.KEEPERS.execute(() -> later.forEach(Call::publish));
                 asyncEnded(later.size());
             }
         }
@@ -485,14 +431,17 @@ final class WalletQueues {
                 signAndSubmit(known, /* isFresh= */ false);
                 return;
             }
-            TransactionSigner next = ask(wallet, terms);
+            NetworkAnswer now = checked(DirectRoute.forSubmitting(peer, network));
+            TransactionSigner next = terms.next(peer, now, wallet);
             long askedMillis = System.currentTimeMillis();
             Call first = taken.get(0);
-            if (System.nanoTime() - earlierPeerUntilNanos < 0 || needsSecondTransaction(first, next)) {
+            if (needsSecondTransaction(first, next)) {
                 sendAlone(first, next);
                 return;
             }
-            signAndSubmit(new Remembered(next, terms.validFor(), System.nanoTime()), /* isFresh= */ true);
+            signAndSubmit(
+                    new Remembered(next, new DirectRoute(peer, now, requests), terms.validFor(), System.nanoTime()),
+                    /* isFresh= */ true);
             // Another program then signs with another expiry, so its equal payment is not taken for the next one here.
             for (int tick = 0; tick < TICKS_MAX && System.currentTimeMillis() == askedMillis; tick++) {
                 LockSupport.parkNanos(TICK_NANOS);
@@ -507,14 +456,11 @@ final class WalletQueues {
             Order order = call.order;
             try {
                 SignedPayload signed = order.terms().sign(next, order.payload(), order.reference());
-                accepted(
-                        call,
-                        TransactionSender.waitingForRoom(peer, order.retryTimeout())
-                                .send(signed));
+                accepted(call, new TransactionSender(peer, order.retryTimeout()).sendNew(signed));
             } catch (OutcomeUnknownException e) {
                 unknown(call, e);
             } catch (IOException e) {
-                call.failure = e;
+                call.failure = TransactionSender.isOutOfTurn(e) ? null : e;
                 obstacle = isPassing(e) ? e : null;
             } catch (RuntimeException e) {
                 call.failure = e;
@@ -538,7 +484,8 @@ final class WalletQueues {
         /** @param isFresh whether the peer was asked just now; otherwise a refusal only makes it be asked */
         private void signAndSubmit(Remembered known, boolean isFresh) {
             TransactionSigner next = known.next();
-            List<Signed> signed = new ArrayList<>();
+            List<Call> signed = new ArrayList<>();
+            List<InFlight> sent = new ArrayList<>();
             int bytes = Transaction.BYTES_MAX;
             for (Call call : taken) {
                 if (bytes > SharedRequests.PART_BYTES_MAX || needsSecondTransaction(call, next)) {
@@ -549,7 +496,8 @@ final class WalletQueues {
                             .terms()
                             .sign(next, call.order.payload(), call.order.reference())
                             .transaction();
-                    signed.add(new Signed(call, transaction, /* isInDoubt= */ false));
+                    signed.add(call);
+                    sent.add(known.route().begin(transaction));
                     bytes += transaction.sizeBytes();
                     next = next.follower(next);
                 } catch (RefusedException | RuntimeException e) {
@@ -562,88 +510,48 @@ final class WalletQueues {
             if (signed.isEmpty()) {
                 return;
             }
-            resolve(submit(signed, isFresh));
-            int count = (int)
-                    signed.stream().filter(each -> each.call().receipt != null).count();
+            known.route().deliver(sent, () -> waitsFor(signed));
+            int count = settle(signed, sent, isFresh);
             window = count < signed.size() ? Math.max(1, count) : Math.min(WINDOW_MAX, Math.max(window, 2 * count));
             // With an expiry by height, an equal payment of another program can have the same bytes.
-            if (count == signed.size() && signed.get(0).transaction().body().expiresByTime()) {
-                remembered.put(wallet, new Remembered(next, known.validFor(), known.sinceNanos()));
+            if (count == signed.size()
+                    && sent.get(0).transaction().body().expiresByTime()
+                    && sent.get(0).canBeRefused()
+                    && !known.route().mayReplace()) {
+                remembered.put(wallet, new Remembered(next, known.route(), known.validFor(), known.sinceNanos()));
             }
         }
 
-        /** Repeats transactions that the peer may have accepted, until each has a verdict or its time is over. */
-        private void resolve(List<Signed> inDoubt) {
-            List<Signed> open = inDoubt;
-            for (int attempts = 1; !open.isEmpty(); attempts++) {
-                IOException cause = Objects.requireNonNull(obstacle);
-                boolean isHopeless = !isPassing(cause) || Thread.currentThread().isInterrupted();
-                List<Signed> repeated = new ArrayList<>();
-                for (Signed each : open) {
-                    boolean isOver = isHopeless || each.call().isAbandoned || isLate(each.call());
-                    if (isOver && attempts >= TransactionSender.ATTEMPTS_MIN) {
-                        unknown(each.call(), new OutcomeUnknownException(each.transaction(), cause));
-                    } else {
-                        repeated.add(each);
-                    }
-                }
-                if (repeated.isEmpty()) {
-                    return;
-                }
-                if (!isHopeless && !isLate(repeated.get(0).call())) {
-                    pause();
-                }
-                open = submit(repeated, /* isFresh= */ true);
+        /** Pauses, unless the time of all these calls is over. */
+        private boolean waitsFor(List<Call> inDoubt) {
+            if (inDoubt.stream().allMatch(call -> call.isAbandoned || isLate(call))) {
+                return false;
             }
+            pause();
+            return !Thread.currentThread().isInterrupted();
         }
 
-        /** @return those that are in doubt */
-        private List<Signed> submit(List<Signed> signed, boolean isFresh) {
-            List<SharedRequests.Outcome> outcomes =
-                    requests.submit(signed.stream().map(Signed::transaction).toList());
-            List<Signed> inDoubt = new ArrayList<>();
-            obstacle = null;
-            boolean isFirst = true;
-            boolean hasGap = false;
+        /** Ends the calls that are not to be signed again, and returns how many are acknowledged. */
+        private int settle(List<Call> signed, List<InFlight> sent, boolean isFresh) {
+            int count = 0;
             for (int i = 0; i < signed.size(); i++) {
-                Signed each = signed.get(i);
-                try {
-                    SubmitAnswer answer = answer(each, outcomes.get(i));
-                    accepted(each.call(), TransactionSender.receipt(answer, each.transaction()));
-                } catch (IOException e) {
-                    boolean isVerdict = TransactionSender.isVerdict(e) && !TransactionSender.lacksRoom(e);
-                    if (hasGap && each.isInDoubt() && isOutOfTurn(e) && !isVerdict) {
-                        // No repetition closes the gap, and the first request may still be under way.
-                        each.call().failure = new OutcomeUnknownException(each.transaction(), e);
-                    } else if (TransactionSender.mayHaveTakenEffect(e) || (each.isInDoubt() && !isVerdict)) {
-                        obstacle = inDoubt.isEmpty() ? e : obstacle;
-                        inDoubt.add(new Signed(each.call(), each.transaction(), /* isInDoubt= */ true));
-                    } else if (each.isInDoubt() || (isFresh && !isPassing(e) && !lacksRoute(e))) {
-                        each.call().failure = e;
-                        hasGap = true;
-                    } else if (isFirst && isPassing(e) && (!isOutOfTurn(e) || (isFresh && i == 0))) {
-                        obstacle = e;
-                    }
-                    isFirst = false;
+                Call call = signed.get(i);
+                InFlight each = sent.get(i);
+                if (each.acknowledgement().isPresent()) {
+                    accepted(
+                            call,
+                            TransactionSender.receipt(each.acknowledgement().get(), each.transaction()));
+                    count++;
+                } else if (each.isInDoubt()) {
+                    Doubts.note(each);
+                    unknown(call, new OutcomeUnknownException(each.transaction(), each.failure()));
+                } else if (!isPassing(each.failure())) {
+                    call.failure = isFresh ? each.failure() : null;
+                } else if (count == i && (!TransactionSender.isOutOfTurn(each.failure()) || isFresh && i == 0)) {
+                    obstacle = each.failure();
                 }
             }
-            return inDoubt;
-        }
-
-        /** A peer of an earlier release gets one transaction in a request, and is asked for each nonce. */
-        private SubmitAnswer answer(Signed signed, SharedRequests.Outcome outcome) throws IOException {
-            try {
-                return outcome.answer();
-            } catch (IOException e) {
-                if (!lacksRoute(e)) {
-                    throw e;
-                }
-                earlierPeerUntilNanos = System.nanoTime() + MEMORY.toNanos();
-                if (!signed.isInDoubt()) {
-                    throw e;
-                }
-                return TransactionSender.submit(peer, signed.transaction());
-            }
+            return count;
         }
     }
 }

@@ -11,9 +11,9 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.function.Consumer;
+import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import org.kindling.client.KindlingClient;
-import org.kindling.client.Receipt;
 import org.kindling.client.wallet.Wallet;
 import org.kindling.localnet.LocalNetwork;
 import org.kindling.localnet.LocalNetworkBuilder;
@@ -31,14 +31,15 @@ public record ClientsBench(int threads, int transactions, Path directory, Consum
     private static final int WARM_UP_SHARE = 4;
     private static final int LONE_SHARE = 4;
 
-    /** Acknowledged payments per second. */
+    /** Acknowledged payments per second; those with ids are final as well. */
     public record Result(
             int threads,
             int transactions,
             long ownWalletsPerSecond,
             long oneWalletPerSecond,
             long oneThreadPerSecond,
-            long oneAtATimePerSecond) {}
+            long oneAtATimePerSecond,
+            long withIdsPerSecond) {}
 
     /** Makes about so many payments, and returns their number. */
     private interface Load {
@@ -63,7 +64,8 @@ public record ClientsBench(int threads, int transactions, Path directory, Consum
                         rate("one wallet and one thread", count -> ahead(client, own.get(0), count)),
                         rate(
                                 "one payment at a time",
-                                count -> inThreads(client, own.subList(0, 1), count / LONE_SHARE, pool)));
+                                count -> inThreads(client, own.subList(0, 1), count / LONE_SHARE, pool)),
+                        rate("ids, one wallet and one thread", count -> withIds(client, own.get(0), count)));
             } catch (IOException | ExecutionException e) {
                 throw new StartFailed("a payment has failed: " + e.getMessage(), e);
             } catch (InterruptedException e) {
@@ -103,14 +105,21 @@ public record ClientsBench(int threads, int transactions, Path directory, Consum
         return paid;
     }
 
+    private static int withIds(KindlingClient client, Wallet wallet, int count)
+            throws InterruptedException, ExecutionException {
+        String payee = client.address(Wallet.generate());
+        return ahead(count, i -> client.payOnceAsync(wallet, payee + "-" + i, payee, 1, "Refund " + i));
+    }
+
     private static int ahead(KindlingClient client, Wallet wallet, int count)
             throws InterruptedException, ExecutionException {
         String payee = client.address(Wallet.generate());
-        List<Future<Receipt>> receipts = new ArrayList<>();
-        for (int i = 0; i < count; i++) {
-            receipts.add(client.payAsync(wallet, payee, 1, "Refund " + i));
-        }
-        for (Future<Receipt> receipt : receipts) {
+        return ahead(count, i -> client.payAsync(wallet, payee, 1, "Refund " + i));
+    }
+
+    private static int ahead(int count, IntFunction<Future<?>> payment)
+            throws InterruptedException, ExecutionException {
+        for (Future<?> receipt : IntStream.range(0, count).mapToObj(payment).toList()) {
             receipt.get();
         }
         return count;

@@ -3,6 +3,7 @@ package org.kindling.client.http;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import org.kindling.api.json.Answer;
+import org.kindling.api.json.MalformedJsonException;
 import org.kindling.api.problem.ProblemDetails;
 import org.kindling.protocol.Fault;
 
@@ -25,6 +26,23 @@ public final class ProblemException extends IOException {
     /** The refusal of one of several items in a request. */
     public static ProblemException of(ProblemDetails problem) {
         return new ProblemException(problem.status(), Answer.of(problem));
+    }
+
+    /** A refusal that the client has established itself. */
+    public static ProblemException of(Fault fault, String detail) {
+        try {
+            return new ProblemException(
+                    422,
+                    Answer.of(new RouteClient.BareProblem(422, detail, fault.slug()))
+                            .as(ProblemDetails.class));
+        } catch (MalformedJsonException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
+    /** Whether it has the form of Kindling's problems; those of gateways lack the {@code fault}. */
+    public boolean isOfKindling() {
+        return problem().fault().filter(fault -> !fault.equals(UNKNOWN)).isPresent();
     }
 
     /** The HTTP status. */

@@ -67,6 +67,11 @@ final class PublicPeers {
         return account;
     }
 
+    /** The next call begins with another peer. */
+    void moveOn() {
+        current = (current + 1) % urls.size();
+    }
+
     /** Tries one peer after the other, until the time is over or a round ends with a refusal. */
     <T> T any(Duration timeout, Call<T> call) throws IOException {
         long startNanos = System.nanoTime();

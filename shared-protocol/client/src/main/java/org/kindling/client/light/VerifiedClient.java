@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
@@ -17,21 +18,24 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.kindling.api.ApiRoute;
 import org.kindling.api.PeerRoutes;
-import org.kindling.api.chain.NetworkAnswer;
 import org.kindling.api.wallet.Cursor;
 import org.kindling.api.wallet.FinalEvent;
 import org.kindling.client.OutcomeUnknownException;
 import org.kindling.client.PeerClient;
-import org.kindling.client.SigningTerms;
 import org.kindling.client.TransactionSender;
-import org.kindling.client.TransactionSigner;
 import org.kindling.client.file.FileSigner;
 import org.kindling.client.file.SharedFiles;
+import org.kindling.client.http.ProblemException;
+import org.kindling.client.internal.Doubts;
+import org.kindling.client.internal.IdQueues;
 import org.kindling.client.partner.Partners;
+import org.kindling.client.payment.IdReusedException;
+import org.kindling.client.payment.Outcome;
+import org.kindling.client.payment.Paid;
+import org.kindling.client.payment.PaymentUnknownException;
 import org.kindling.client.tab.TabSender;
 import org.kindling.client.tab.Tabs;
 import org.kindling.client.wallet.Wallet;
-import org.kindling.protocol.Check;
 import org.kindling.protocol.MalformedException;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.PublicKey;
@@ -40,7 +44,6 @@ import org.kindling.protocol.internal.EntryKind;
 import org.kindling.protocol.internal.Feature;
 import org.kindling.protocol.ledger.Account;
 import org.kindling.protocol.ledger.Address;
-import org.kindling.protocol.ledger.Amount;
 import org.kindling.protocol.ledger.Payload;
 import org.kindling.protocol.ledger.Transaction;
 import org.kindling.protocol.ledger.TransactionBody;
@@ -64,9 +67,6 @@ public final class VerifiedClient {
     /** The earlier name of {@link #TIMEOUT}. */
     public static final Duration PATIENCE = TIMEOUT;
 
-    /** Rationale: the fee needs no limit, because it is checked against the charter. */
-    private static final SigningTerms TERMS = SigningTerms.STANDARD.withFeeMax(Amount.MAX_UNITS);
-
     /** How often it looks for changes of the administrators while it is used. */
     private static final Duration REVIEW = Duration.ofMinutes(10);
 
@@ -75,6 +75,8 @@ public final class VerifiedClient {
     private final PublicPeers filePeers;
     private final WalletLink link;
     private final Wallet wallet;
+    private final ProvenRoute route;
+    private final IdQueues ids = new IdQueues();
     private final AtomicReference<Trust> trust;
 
     /** A proven transaction, with the cursor from which to continue after it. */
@@ -93,6 +95,7 @@ public final class VerifiedClient {
         this.link = link;
         this.wallet = wallet;
         this.trust = new AtomicReference<>(trust);
+        this.route = new ProvenRoute(this, peers, wallet);
     }
 
     /** @param wallet signs transactions, and signs in to a private network */
@@ -213,29 +216,56 @@ public final class VerifiedClient {
     }
 
     /**
-     * Signs once, with the lowest fee, and returns when a peer has the transaction on its disk. After any exception but
-     * an {@link OutcomeUnknownException}, nothing was sent.
+     * Signs with the lowest fee, and returns when a peer has the transaction on its disk. After any exception but an
+     * {@link OutcomeUnknownException}, it is not made.
      */
     public Hash send(Payload payload) throws IOException {
-        return wallet.exclusively(() -> {
-            Transaction transaction = peers.any(TIMEOUT, peer -> TERMS.sign(next(peer), payload));
-            TransactionSender.send(transaction, attempt -> peers.any(TIMEOUT, attempt::at), TIMEOUT);
-            return transaction.id();
-        });
+        return route.sendNew(payload);
     }
 
-    private TransactionSigner next(PeerClient peer) throws IOException, ProofRefused {
-        NetworkAnswer network = peer.network();
-        if (!network.id().equals(charter().network())
-                || network.feePerKibMin() != charter().rules().feePerKibMin().units()) {
-            throw new ProofRefused(ProofRefused.Reason.OTHER_NETWORK);
+    /**
+     * Pays unless the account has used this id, on any machine, and returns when the payment is proven final.
+     *
+     * @throws IdReusedException if the id was used with other terms
+     * @throws PaymentUnknownException if it is not final in time, or the peers refuse it; the cause says why
+     */
+    public Paid sendOnce(String id, Payload.Booking booking) throws IOException {
+        return ids.pay(route, id, booking);
+    }
+
+    /** As {@link #sendOnce}, without waiting. Such calls share requests. */
+    public CompletableFuture<Paid> sendOnceAsync(String id, Payload.Booking booking) {
+        return ids.payAsync(route, id, booking);
+    }
+
+    /**
+     * Submits the transaction of an {@link OutcomeUnknownException} again. It replaces nothing.
+     *
+     * @throws ProblemException only if another transaction with its nonce is proven final
+     * @throws OutcomeUnknownException after any other failure
+     */
+    public void repeat(Transaction transaction) throws IOException {
+        route.repeat(transaction);
+    }
+
+    /** What is proven about a transaction now; unknown also if no peer answers. It sends nothing. */
+    public Outcome outcome(Transaction transaction) {
+        try {
+            return route.outcome(transaction);
+        } catch (IOException unanswered) {
+            return Outcome.UNKNOWN;
         }
-        TransactionSigner next = TERMS.next(peer, network, wallet);
-        // Released programs get this exception here, and no RefusedException.
-        Check.argument(
-                !next.needsOthers() || wallet.address().equals(Address.of(wallet.publicKey())),
-                "this key cannot sign that for the account alone");
-        return next;
+    }
+
+    /** Fails unless the account has used this mark. */
+    void proveInherited(PeerClient peer, Hash mark) throws IOException, ProofRefused, MalformedException {
+        Address entry = EntryKind.BOOKED.at(wallet.address(), mark);
+        Account proven = verified(peer, PeerRoutes.PROOF.at().with("marks", mark.hex()), List.of(entry), List.of())
+                .accounts()
+                .get(entry);
+        if (proven == null || proven.nonce() == 0) {
+            throw new ProofRefused(ProofRefused.Reason.INCOMPLETE);
+        }
     }
 
     /**
@@ -244,7 +274,15 @@ public final class VerifiedClient {
      * @throws OutcomeUnknownException also if the peers refuse it, which they cannot prove; the cause says why
      */
     public void submit(Transaction transaction) throws IOException {
-        TransactionSender.send(transaction, attempt -> peers.any(TIMEOUT, attempt::at));
+        if (!Doubts.include(transaction)) {
+            TransactionSender.send(transaction, attempt -> peers.any(TIMEOUT, attempt::at));
+            return;
+        }
+        try {
+            repeat(transaction);
+        } catch (ProblemException refuted) {
+            throw new OutcomeUnknownException(transaction, refuted);
+        }
     }
 
     /**
@@ -303,12 +341,16 @@ public final class VerifiedClient {
 
     private Trust.Proven verified(PeerClient peer, List<Address> wanted, List<Hash> ids)
             throws IOException, ProofRefused, MalformedException {
+        return verified(peer, PeerRoutes.PROOF.at(), wanted, ids);
+    }
+
+    private Trust.Proven verified(
+            PeerClient peer, ApiRoute.Target<Void, byte[]> query, List<Address> wanted, List<Hash> ids)
+            throws IOException, ProofRefused, MalformedException {
         Trust before = trust();
         List<Address> accounts =
                 Stream.concat(wanted.stream(), Stream.of(Trust.Proven.IDLE)).toList();
-        ApiRoute.Target<Void, byte[]> target = PeerRoutes.PROOF
-                .at()
-                .with("since", before.slot().value())
+        ApiRoute.Target<Void, byte[]> target = query.with("since", before.slot().value())
                 .with("electorate", before.electorate().hex())
                 .with(
                         "accounts",

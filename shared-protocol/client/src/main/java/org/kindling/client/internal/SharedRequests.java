@@ -1,4 +1,4 @@
-package org.kindling.client;
+package org.kindling.client.internal;
 
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -10,72 +10,62 @@ import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import org.kindling.api.PeerRoutes;
 import org.kindling.api.ledger.SubmitAllRequest;
-import org.kindling.api.ledger.SubmitAnswer;
-import org.kindling.api.ledger.SubmitRequest;
 import org.kindling.api.ledger.SubmitResult;
-import org.kindling.client.http.ProblemException;
+import org.kindling.client.http.RouteClient;
 import org.kindling.client.http.UnreachableException;
-import org.kindling.protocol.ledger.Transaction;
 
 /**
  * Submits the transactions of several threads in one request to {@link PeerRoutes#SUBMIT_NEXT}. A request leaves at
  * once if none is under way; what arrives meanwhile shares the next one. It has no thread and no timer.
  */
-final class SharedRequests {
+public final class SharedRequests {
     /** Of the transactions of one thread. A request has at most twice as many, which fit into a body in Base64. */
-    static final int PART_BYTES_MAX = 160 << 10;
+    public static final int PART_BYTES_MAX = 160 << 10;
 
-    private final PeerClient peer;
+    private final RouteClient peer;
     private final Queue<Part> waiting = new ArrayDeque<>();
     private boolean isSending;
 
-    /** The answer for one transaction. */
-    @FunctionalInterface
-    interface Outcome {
-        /** @throws IOException as {@link PeerClient#submit} */
-        SubmitAnswer answer() throws IOException;
-    }
+    /** @param replies completes without any if its thread is to send the next request */
+    private record Part(List<InFlight> transactions, CompletableFuture<List<PeerReply>> replies) {}
 
-    /** @param outcomes completes without any if its thread is to send the next request */
-    private record Part(List<Transaction> transactions, CompletableFuture<List<Outcome>> outcomes) {}
-
-    SharedRequests(PeerClient peer) {
+    public SharedRequests(RouteClient peer) {
         this.peer = peer;
     }
 
     /** Submits once. An interruption does not end the wait, because other threads depend on this one. */
-    List<Outcome> submit(List<Transaction> transactions) {
+    List<PeerReply> submit(List<InFlight> transactions) {
         Part own = new Part(transactions, new CompletableFuture<>());
         synchronized (this) {
             waiting.add(own);
             if (!isSending) {
                 isSending = true;
-                own.outcomes().complete(List.of());
+                own.replies().complete(List.of());
             }
         }
-        List<Outcome> outcomes = own.outcomes().join();
-        return outcomes.isEmpty() ? lead() : outcomes;
+        List<PeerReply> replies = own.replies().join();
+        return replies.isEmpty() ? lead() : replies;
     }
 
-    /** @return the outcomes of the first part */
-    private List<Outcome> lead() {
+    /** @return the replies of the first part */
+    private List<PeerReply> lead() {
         List<Part> parts = take();
-        List<Transaction> all = new ArrayList<>();
+        List<InFlight> all = new ArrayList<>();
         parts.forEach(part -> all.addAll(part.transactions()));
-        List<Outcome> outcomes = send(all);
+        List<PeerReply> replies = send(all);
         synchronized (this) {
             isSending = !waiting.isEmpty();
             if (isSending) {
-                waiting.element().outcomes().complete(List.of());
+                waiting.element().replies().complete(List.of());
             }
         }
         int from = 0;
         for (Part part : parts) {
             int to = from + part.transactions().size();
-            part.outcomes().complete(outcomes.subList(from, to));
+            part.replies().complete(replies.subList(from, to));
             from = to;
         }
-        return outcomes.subList(0, parts.get(0).transactions().size());
+        return replies.subList(0, parts.get(0).transactions().size());
     }
 
     private synchronized List<Part> take() {
@@ -88,32 +78,36 @@ final class SharedRequests {
             Part part = waiting.remove();
             parts.add(part);
             count += part.transactions().size();
-            for (Transaction transaction : part.transactions()) {
-                bytes += transaction.sizeBytes();
+            for (InFlight each : part.transactions()) {
+                bytes += each.transaction().sizeBytes();
             }
         }
         return parts;
     }
 
-    private List<Outcome> send(List<Transaction> all) {
+    private List<PeerReply> send(List<InFlight> all) {
         boolean isInterrupted = Thread.interrupted();
         try {
             List<SubmitResult> results = peer.call(
                             PeerRoutes.SUBMIT_NEXT.at(),
                             new SubmitAllRequest(
-                                    all.stream().map(SubmitRequest::of).toList()))
+                                    all.stream().map(InFlight::request).toList()))
                     .results();
-            List<Outcome> outcomes = new ArrayList<>();
-            for (int i = 0; i < all.size(); i++) {
-                outcomes.add(outcome(all.get(i), results.get(i)));
+            if (results.size() != all.size()) {
+                throw new UnreachableException(
+                        "the answer is not the one to this request", /* isUnsent= */ false, null);
             }
-            return outcomes;
+            List<PeerReply> replies = new ArrayList<>();
+            for (int i = 0; i < all.size(); i++) {
+                replies.add(PeerReply.of(all.get(i).transaction().id(), results.get(i)));
+            }
+            return replies;
         } catch (InterruptedIOException beforeSending) {
-            return Collections.nCopies(all.size(), failed(unanswered(beforeSending, /* isUnsent= */ true)));
+            return Collections.nCopies(all.size(), PeerReply.unknown(unanswered(beforeSending, /* isUnsent= */ true)));
         } catch (IOException e) {
-            return Collections.nCopies(all.size(), failed(e));
+            return Collections.nCopies(all.size(), PeerReply.unknown(e));
         } catch (RuntimeException | Error e) {
-            return Collections.nCopies(all.size(), failed(unanswered(e, /* isUnsent= */ false)));
+            return Collections.nCopies(all.size(), PeerReply.unknown(unanswered(e, /* isUnsent= */ false)));
         } finally {
             if (isInterrupted) {
                 Thread.currentThread().interrupt();
@@ -123,20 +117,5 @@ final class SharedRequests {
 
     private static UnreachableException unanswered(Throwable cause, boolean isUnsent) {
         return new UnreachableException("the request to the peer has failed: " + cause, isUnsent, cause);
-    }
-
-    private static Outcome outcome(Transaction transaction, SubmitResult result) {
-        if (result instanceof SubmitResult.Accepted accepted) {
-            return () -> TransactionSender.checked(accepted.answer(), transaction);
-        }
-        return () -> {
-            throw ProblemException.of(((SubmitResult.Refused) result).problem());
-        };
-    }
-
-    private static Outcome failed(IOException failure) {
-        return () -> {
-            throw failure;
-        };
     }
 }

@@ -1,4 +1,4 @@
-package org.kindling.client;
+package org.kindling.client.internal;
 
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -9,7 +9,7 @@ import org.kindling.client.http.ProblemException;
 import org.kindling.client.http.UnreachableException;
 
 /** The time within which requests are repeated, and the pauses between them. */
-final class Retries {
+public final class Retries {
     private static final Duration FIRST_PAUSE = Duration.ofMillis(50);
     private static final Duration PAUSE_MAX = Duration.ofMillis(400);
 
@@ -18,23 +18,23 @@ final class Retries {
     private final Backoff backoff = new Backoff(FIRST_PAUSE, PAUSE_MAX);
 
     /** A request that changes nothing. */
-    interface Read<T> {
+    public interface Read<T> {
         T run() throws IOException;
     }
 
-    Retries(Duration timeout) {
+    public Retries(Duration timeout) {
         this.timeout = timeout;
     }
 
     /** Whether the same request may succeed later. */
-    static boolean isTemporary(IOException failure) {
+    public static boolean isTemporary(IOException failure) {
         return failure instanceof UnreachableException
                 || (failure instanceof ProblemException problem
                         && problem.status() > HttpURLConnection.HTTP_NOT_IMPLEMENTED);
     }
 
     /** Waits for the next attempt; false if the time is over or the thread is interrupted. */
-    boolean pause() {
+    public boolean pause() {
         if (Duration.ofNanos(System.nanoTime() - startNanos).compareTo(timeout) >= 0) {
             return false;
         }
@@ -46,7 +46,7 @@ final class Retries {
         }
     }
 
-    <T> T read(Read<T> read) throws IOException {
+    public <T> T read(Read<T> read) throws IOException {
         while (true) {
             try {
                 return read.run();

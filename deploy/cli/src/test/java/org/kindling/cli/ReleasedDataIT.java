@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
 import org.junit.jupiter.api.Tag;
@@ -31,6 +32,8 @@ import org.kindling.tracker.Patience;
  *   <li>e06d6fb: a club from {@code init} with a renamed member, a shared account, two new secrets, stored options and
  *       a proof file. Its clock stood in 2024, so its last block is always long ago. The path of the validator's wallet
  *       in {@code options.properties} and {@code signing.key.pub} was made relative.
+ *   <li>a34d8bc: such a club under version 3 of the rules, with an imported deposit and its proof, credit, collected
+ *       dues, a file, a partner without a URL, and a tab until 2990 whose second cheque the till has not settled.
  * </ul>
  *
  * <p>The expected values are what that release itself reports for them.
@@ -277,6 +280,65 @@ final class ReleasedDataIT {
 
         assertThat(verified.exitCode()).as(verified.err()).isZero();
         assertThat(verified.out()).contains(RENAMED, REFERENCE, "2024-12-29T05:47:02Z");
+    }
+
+    @Test
+    void aClubContinuesWithItsBooksFileTabAndPartner() throws Exception {
+        unpack("a34d8bc");
+        try (Kindling peer = Kindling.start(directory, "peer", "--data", "me", "--json")) {
+            peer.ready();
+            ApiClient api = Kindling.api(directory.resolve("me"));
+            Patience.until(
+                    "the index is complete",
+                    () -> api.read("/v1/status").at("/index/complete").asBoolean());
+
+            assertThat(api.read("/v1/blocks/40").path("id").asText())
+                    .isEqualTo("3eb78b0a56084c7c61ed59e5f03245848bbe0e914aeb07d6303dff807ade6b3f");
+            assertThat(atPeer("wallet history Anna").path("lines"))
+                    .map(line ->
+                            line.path("received").asInt() - line.path("sent").asInt())
+                    .filteredOn(change -> change != 0)
+                    .containsExactly(-300, -2_000, -1_000, 5_000);
+            assertThat(atPeer("credit list").at("/defaultLimit/value").asInt()).isEqualTo(2_000);
+            assertThat(atPeer("dues list").findValuesAsText("state")).containsExactly("paid");
+            assertThat(atPeer("partner list").findValuesAsText("owed")).containsExactly("300");
+            atPeer("file get minutes.txt --to ~/saved");
+            assertThat(directory.resolve("saved/minutes.txt")).hasContent("The meeting was short.");
+            assertNothingWasRepaired(api);
+
+            // The mark of the deposit and the cheque in the till still count.
+            atPeer("import deposits ~/deposits.csv ~/club/founder.wallet --yes");
+            String used = Files.readString(directory.resolve("cheque.txt")).strip();
+            assertThat(command("tab accept ~/bar.wallet " + used).exitCode()).isEqualTo(4);
+            command("tab accept ~/bar.wallet "
+                            + command("tab pay ~/anna.wallet Bar=1").text())
+                    .ok();
+            atPeer("wallet send ~/club/founder.wallet --to Anna=1 --wait final");
+            atPeer("tab settle ~/bar.wallet");
+
+            assertThat(atPeer("wallet balance Anna").path("balance").asInt()).isEqualTo(1_700 + 100);
+            assertThat(atPeer("wallet balance Bar").path("balance").asInt()).isEqualTo(250 + 125 + 100);
+        }
+    }
+
+    @Test
+    void theProofOfABookingIsVerified() throws Exception {
+        unpack("a34d8bc");
+
+        CommandOutput verified = command("verify ~/deposit.proof --fingerprint "
+                + "bdca1a006bfc541b528c9ff6ff3c720335d0a4de6e237bd625c11a30dc91417e");
+
+        assertThat(verified.text()).contains("50.00 EUR", "Bank transfer of 2024-03-01");
+    }
+
+    private JsonNode atPeer(String line) throws IOException {
+        return command(line + " --data ~/me --json").json();
+    }
+
+    private CommandOutput command(String line) {
+        return CommandOutput.by(Stream.of(line.split(" ", -1))
+                .map(word -> word.startsWith("~/") ? file(word.substring(2)) : word)
+                .toArray(String[]::new));
     }
 
     private String file(String name) {

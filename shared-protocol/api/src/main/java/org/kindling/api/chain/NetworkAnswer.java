@@ -37,6 +37,41 @@ public record NetworkAnswer(
         Optional<Hash> fingerprint,
         Optional<Instant> unconfirmedTime,
         Optional<String> epoch) {
+    /** Without an unconfirmed time and an epoch. */
+    public NetworkAnswer(
+            NetworkId id,
+            String name,
+            String addressPrefix,
+            long branch,
+            long blockReward,
+            long feePerKibMin,
+            Optional<Long> blockIntervalMillis,
+            Instant genesisTime,
+            long genesisSupply,
+            Optional<AccessRules> membership,
+            Optional<Integer> rulesVersion,
+            Optional<Fork> forkOf,
+            Optional<Unit> unit,
+            Optional<Hash> fingerprint) {
+        this(
+                id,
+                name,
+                addressPrefix,
+                branch,
+                blockReward,
+                feePerKibMin,
+                blockIntervalMillis,
+                genesisTime,
+                genesisSupply,
+                membership,
+                rulesVersion,
+                forkOf,
+                unit,
+                fingerprint,
+                Optional.empty(),
+                Optional.empty());
+    }
+
     /** Without an epoch. */
     public NetworkAnswer(
             NetworkId id,

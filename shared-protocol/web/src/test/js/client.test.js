@@ -3,22 +3,10 @@ import assert from 'node:assert/strict';
 import {test} from 'node:test';
 import {KindlingError, addressOf} from 'kindling-client';
 import {key, seeded, seeds, textOf} from '../support/ledger.js';
-import {Network, URLS} from '../support/network.js';
+import {Network, URLS, problem, withTimers} from '../support/network.js';
 
 const ANNA = key(1);
 const FAULTS = ['down', 'lost-answer', 'forges', 'garbage'];
-
-/** Moves the timers of the client until a promise has settled. */
-async function withTimers(context, promise) {
-  let isSettled = false;
-  const settled = promise.finally(() => (isSettled = true));
-  settled.catch(() => undefined);
-  while (!isSettled) {
-    await new Promise(setImmediate);
-    context.mock.timers.tick(50);
-  }
-  return settled;
-}
 
 function pay(network, count) {
   const {ledger} = network;
@@ -54,7 +42,7 @@ for (const seed of seeds(6)) {
     const [network, random] = [new Network(context), seeded(seed)];
     const client = network.client(ANNA);
     const honest = URLS[random(URLS.length)];
-    const isFaulty = url => url.pathname === '/v1/txs' && url.origin !== honest;
+    const isFaulty = url => url.pathname === '/v1/txs/next' && url.origin !== honest;
     network.faultOf = url => (isFaulty(url) ? ['down', 'lost-answer', 'false-refusal'][random(3)] : undefined);
 
     const id = await client.pay(textOf(key(2)), 100);
@@ -79,12 +67,12 @@ for (const fault of [undefined, 'lost-answer', 'down']) {
   test(`concurrent payments share a request, and each is made once: ${fault}`, async context => {
     const [network, paths] = [new Network(context), []];
     const client = network.client(ANNA);
-    network.faultOf = url => (paths.push(url.pathname) && url.pathname === '/v1/txs/next' ? fault : undefined);
+    network.faultOf = url => (paths.push(url.pathname) && url.href === `${URLS[0]}/v1/txs/next` ? fault : undefined);
 
     const ids = await Promise.all(Array.from({length: 10}, () => client.pay(textOf(key(2)), 1)));
 
     assert.deepEqual([...network.waiting.keys()], ids);
-    assert.equal(paths.filter(path => /^.v1.(txs|accounts)/.test(path)).length, fault ? 12 : 2);
+    assert.equal(paths.filter(path => /^.v1.(txs|accounts)/.test(path)).length, fault ? 3 : 2);
   });
 }
 
@@ -93,7 +81,7 @@ test('payments whose nonce another program has taken do not replace its payment'
   const client = network.client(ANNA);
   const [peer] = client.peers.all;
   const json = peer.json.bind(peer);
-  const taken = {status: 409, reason: 'not-next'};
+  const taken = problem('not-next', 409);
   peer.json = async (path, body) => (path === '/v1/txs/next' ? [taken, taken] : json(path, body));
   client.peers.all = [peer];
 
@@ -106,12 +94,12 @@ test('payments whose nonce another program has taken do not replace its payment'
   assert.equal(network.waiting.size, 0);
 });
 
-test('behind a refused payment, only one that the peer has left can be made again', async context => {
+test('behind a refused payment, only one that the peer has left fails as not-next', async context => {
   const network = new Network(context);
   const client = network.client(ANNA);
   const [peer] = client.peers.all;
   const json = peer.json.bind(peer);
-  const answers = [{status: 422}, {status: 503, code: 'undecided'}, {status: 409, code: 'not-next'}];
+  const answers = [problem('balance-too-low'), problem('undecided', 503), problem('not-next', 409)];
   peer.json = async (path, body) => (path === '/v1/txs/next' ? answers : json(path, body));
   client.peers.all = [peer];
   network.faultOfBody = () => 'balance-too-low';

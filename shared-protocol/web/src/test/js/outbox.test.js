@@ -12,7 +12,7 @@ const RESEND_MILLIS = 11_000;
 const payment = reference => ({transfer: {payments: [{to: SHOP, amount: 100}], reference}});
 const referenceOf = entry => transactionOf(entry).body.transfer.reference;
 const made = network => network.ledger.final.map(({body}) => body.transfer.reference);
-const submissions = fault => url => (url.pathname === '/v1/txs' ? fault : undefined);
+const submissions = fault => url => (url.pathname === '/v1/txs/next' ? fault : undefined);
 
 /** An outbox with a synchronous store. */
 function device(network, entries = []) {
@@ -130,7 +130,7 @@ test('a payment that a peer keeps without funds is cancelled, so that no deposit
   await phone.outbox.flush();
 
   network.faultOfBody = body => isLarge(body) && 'balance-too-low';
-  network.faultOf = url => (url.pathname === '/v1/txs' ? 'swallows' : 'holds');
+  network.faultOf = url => (url.pathname === '/v1/txs/next' ? 'swallows' : 'holds');
   network.pass(11_000);
   await phone.outbox.flush();
   assert.deepEqual(phone.read().map(isBeingCancelled), [true]);

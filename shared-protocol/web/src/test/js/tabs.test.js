@@ -315,7 +315,6 @@ for (const trouble of ['refused', 'never final']) {
     const {club, id, book, till} = await atTheBar(context);
     await till.accept(await book.pay(id, 10));
     club.faultOfBody = body => (trouble === 'refused' && body.pledging.free ? 'free-claims-used-up' : undefined);
-    club.routes[`/v1/accounts/${textOf(BAR)}`] = () => ({nextNonce: club.waiting.size});
     await till.sync({all: true});
     if (trouble === 'never final') {
       club.pass(600_000);
@@ -335,7 +334,7 @@ test('an outbox opens a tab once, although an answer is lost', async context => 
   const outbox = new Outbox(club.client(ANNA), ANNA, {read: () => stored, write: next => (stored = next)});
   const terms = {payer: ANNA.publicKey, payee: addressOf(BAR.publicKey), amount: 5, untilMillis: Date.now() + DAY};
   outbox.add(openTab(terms));
-  club.faultOf = url => (url.pathname === '/v1/txs' ? 'lost-answer' : undefined);
+  club.faultOf = url => (url.pathname === '/v1/txs/next' ? 'lost-answer' : undefined);
   await assert.rejects(outbox.flush(), {code: 'unreachable'});
   club.faultOf = () => undefined;
 

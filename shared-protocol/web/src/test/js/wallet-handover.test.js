@@ -134,7 +134,7 @@ test('a copied payment is known to wait for a nonce that none has', context => {
 test('a copied repetition is not taken for the payment of another device by a phone that is behind', async context => {
   const network = new Network(context);
   const [phone, laptop] = [device(network), device(network)];
-  network.faultOf = url => (url.pathname === '/v1/txs' ? 'false-refusal' : undefined);
+  network.faultOf = url => (url.pathname === '/v1/txs/next' ? 'false-refusal' : undefined);
   phone.outbox.add(payment('coffee'));
   await phone.outbox.flush();
   network.faultOf = () => undefined;

@@ -12,6 +12,7 @@ export async function shop(saved: Saved, key: Key, store: Store, body: Message):
   const client = new Client(saved, {key});
   const outbox = new Outbox(client, key, store);
   await outbox.add(body, key.publicKey, 'ticket');
+  await outbox.add(body, {id: (await client.payOnce('refund-17', 'address', 1)).id});
   await outbox.flush((final: ProvenTransaction) => final.cursor.length);
   await client.submit(await signedAsync({body}, key));
   for await (const {id} of client.watch({after: '0', signal: new AbortController().signal})) id satisfies string;

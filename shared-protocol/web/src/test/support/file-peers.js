@@ -21,7 +21,7 @@ export class FilePeers {
       const url = new URL(text);
       if (url.pathname.startsWith('/v1/file')) return this.#answer(url, options, this.faultOf(url));
       const answer = await others(text, options);
-      if (url.pathname === '/v1/txs') network.produce();
+      if (url.pathname === '/v1/txs/next') network.produce();
       return answer;
     };
   }

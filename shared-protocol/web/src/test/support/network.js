@@ -1,5 +1,16 @@
 // Public listeners in front of a ledger, reached through a replaced `fetch`, with a clock that only the test moves.
-import {Client, decode, encode, fromBase64, hex, parseAddress, transactionId} from 'kindling-client';
+import {
+  Client,
+  addressOf,
+  addressText,
+  base64,
+  decode,
+  encode,
+  fromBase64,
+  hex,
+  parseAddress,
+  transactionId
+} from 'kindling-client';
 import {Ledger} from './ledger.js';
 
 /** @typedef {Record<string, any>} Message */
@@ -16,10 +27,31 @@ const SECOND_MILLIS = 1_000;
 /** @type {(reason: string, status?: number) => Response} */
 export const refusal = (reason, status = 422) => Response.json({reason, detail: reason}, {status});
 
+/** An element of the answer to a submission. */
+export const problem = (fault, status = 422) => ({title: 'Refused', status, detail: fault, fault, reason: fault});
+
+const idOf = body => hex(transactionId(body));
+const senderOf = body => addressText('kd', addressOf(body.sender));
+
+/** Moves the timers of the client until a promise has settled. */
+export async function withTimers(context, promise, onTick = () => undefined) {
+  let isSettled = false;
+  const settled = promise.finally(() => (isSettled = true));
+  settled.catch(() => undefined);
+  while (!isSettled) {
+    await new Promise(setImmediate);
+    context.mock.timers.tick(50);
+    onTick();
+  }
+  return settled;
+}
+
 export class Network {
+  /** Whether the peers agree on the next nonce; otherwise any of them may keep a rival. */
+  isInStep = false;
   /** Transactions that a validator may still include, by id. @type {Map<string, Message>} */
   waiting = new Map();
-  /** Decides about each request, and may hold it back. @type {(url: URL) => Fault | undefined | Promise<any>} */
+  /** May hold a request back, or replace its answer. @type {(url: URL) => Fault | Response | void | Promise<any>} */
   faultOf = () => undefined;
   /** The reason for which a transaction has become invalid. @type {(body: Message) => string | undefined} */
   faultOfBody = () => undefined;
@@ -42,8 +74,8 @@ export class Network {
   }
 
   /** @param {import('kindling-client').Key} [key] */
-  client(key) {
-    return new Client(this.ledger.saved(URLS), {key, timeoutMillis: 0});
+  client(key, timeoutMillis = 0) {
+    return new Client(this.ledger.saved(URLS), {key, timeoutMillis});
   }
 
   /** @param {number} millis */
@@ -58,10 +90,15 @@ export class Network {
     this.ledger.append(admitted[choose(admitted.length || 1)]);
   }
 
+  includeAll() {
+    while ([...this.waiting.values()].some(body => this.ledger.admits(body) && !this.faultOfBody(body))) this.produce();
+  }
+
   /** @type {(url: URL, options: RequestInit) => Promise<Response>} */
   async #fetch(url, options) {
     if (url.pathname === '/v1/session') return Response.json({challenge: ''});
     if (url.pathname === '/v1/wallets') return Response.json({urls: URLS});
+    if (url.pathname === '/v1/network') return Response.json({addressPrefix: 'kd', epoch: '1'});
     const fault = await this.faultOf(url);
     if (fault === 'no-history' && url.pathname.endsWith('/history')) return refusal('history-missing', 503);
     if (fault === 'private') return refusal('private-debts', 403);
@@ -69,42 +106,67 @@ export class Network {
     if (fault === 'garbage') return new Response('<h1>Welcome to the hotel</h1>');
     const answer = this.#answer(url, options, fault);
     if (fault === 'lost-answer') throw new TypeError('fetch failed');
-    return fault === 'false-refusal' && options.body ? refusal('balance-too-low') : answer;
+    if (fault instanceof Response) return fault;
+    if (fault !== 'false-refusal' || !options.body) return answer;
+    return Response.json(JSON.parse(options.body).map(() => problem('balance-too-low')));
   }
 
   /** @type {(url: URL, options: RequestInit, fault?: Fault) => Response} */
   #answer({pathname, searchParams: query}, {body}, fault) {
-    if (pathname === '/v1/txs') return fault === 'swallows' ? Response.json({}) : this.#submit(String(body));
-    if (pathname === '/v1/txs/next') {
+    if (pathname === '/v1/txs' || pathname === '/v1/txs/next') {
       const bodies = JSON.parse(String(body)).map(item => decode('Transaction', fromBase64(item.transaction)).body);
-      for (const each of bodies) this.waiting.set(hex(transactionId(each)), each);
-      return Response.json(bodies.map(each => ({id: hex(transactionId(each))})));
+      const refused = each => (fault === 'swallows' ? undefined : this.#submit(each));
+      return Response.json(bodies.map(each => refused(each) ?? {id: idOf(each), level: 'logged'}));
     }
+    if (pathname === '/v1/marks') return this.#marks(query);
     if (pathname.startsWith('/v1/txs/')) return Response.json(fault === 'holds' ? {obstacle: 'balance-too-low'} : {});
     if (pathname === '/v1/members') return Response.json({members: this.members});
     if (pathname === '/v1/proof') return this.#proof(query, fault);
     const ids = fault === 'withholds' ? [] : this.ledger.final.map(({id}) => ({id}));
     if (pathname === '/v1/events/final') return this.#stream(fault === 'forges' ? '0' : query.get('after'));
-    if (!pathname.endsWith('/history')) return Response.json({nextNonce: fault === 'forges' ? 77 : 0});
+    const [address, part, nonce] = pathname.split('/').slice(3);
+    if (!part) return Response.json({nextNonce: fault === 'forges' ? 77 : this.#nextNonce(address)});
+    if (part === 'nonces') return this.isInStep ? Response.json(ids[nonce] ?? {}) : refusal('unknown-path', 404);
     const end = Number(query.get('before') ?? ids.length);
     const start = Math.max(0, end - PAGE_LINES);
     return Response.json({lines: ids.slice(start, end).reverse(), next: start ? String(start) : undefined});
   }
 
-  /** @param {string} request */
-  #submit(request) {
-    const {body} = decode('Transaction', fromBase64(JSON.parse(request).transaction));
-    const id = hex(transactionId(body));
+  #nextNonce(address) {
+    const taken = [...this.waiting.values()].filter(body => senderOf(body) === address).map(body => body.nonce);
+    let next = this.ledger.final.filter(({body}) => senderOf(body) === address).length;
+    while (taken.includes(next)) next++;
+    return next;
+  }
+
+  /** @param {Message} body @returns the problem, if it is not accepted */
+  #submit(body) {
+    const id = idOf(body);
     if (this.faultOfBody(body)) {
       this.waiting.delete(id);
-      return refusal(this.faultOfBody(body));
+      return problem(this.faultOfBody(body));
     }
-    if (this.waiting.has(id)) return Response.json({});
-    if (body.nonce < this.ledger.nonceOf(body.sender)) return refusal('nonce-used');
-    const hasRival = [...this.waiting.values()].some(other => other.nonce === body.nonce);
-    // Peers may differ in which of two rivals they keep.
-    this.waiting.set(id, body);
-    return hasRival ? refusal('conflicting-transaction') : Response.json({});
+    if (this.waiting.has(id)) return undefined;
+    if (body.nonce < this.ledger.nonceOf(body.sender)) return problem('nonce-used');
+    if (body.booking?.once && this.#use(hex(body.booking.once)).transaction) return problem('already-booked');
+    const isNext = body.nonce === this.#nextNonce(senderOf(body));
+    if (isNext || !this.isInStep) this.waiting.set(id, body);
+    return isNext ? undefined : problem('not-next', 409);
+  }
+
+  #use(mark) {
+    const hasMark = body => hex(body.booking?.once ?? []) === mark;
+    const final = this.ledger.final.map(each => each.body).find(hasMark);
+    const live = [...this.waiting.values()].filter(each => each.nonce >= this.ledger.nonceOf(each.sender));
+    const body = final ?? live.find(hasMark);
+    if (!body) return {mark, state: 'unused'};
+    return {mark, state: final ? 'final' : 'pending', transaction: base64(encode('Transaction', {body}))};
+  }
+
+  #marks(query) {
+    const [next, marks] = [this.#nextNonce(query.get('account')), query.get('marks').split(',')];
+    const hasGap = [...this.waiting.values()].some(body => body.nonce > next);
+    return Response.json({missingNonce: hasGap ? next : undefined, marks: marks.map(mark => this.#use(mark))});
   }
 
   /** @type {(query: URLSearchParams, fault?: Fault) => Response} */

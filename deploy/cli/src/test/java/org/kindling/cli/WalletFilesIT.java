@@ -268,7 +268,7 @@ final class WalletFilesIT {
         anna.page.close();
         List<String> repeated = new ArrayList<>();
         phone.onRequest(request -> {
-            if (request.url().equals(sent) || request.url().endsWith("/v1/txs")) {
+            if (request.url().equals(sent) || request.url().endsWith("/v1/txs/next")) {
                 repeated.add(request.url());
             }
         });

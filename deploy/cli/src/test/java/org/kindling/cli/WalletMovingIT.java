@@ -51,7 +51,7 @@ final class WalletMovingIT {
         Phone old = withMoney(phone().join(Treasurer.invitation(club, "Anna", "member")));
         AtomicBoolean isCut = new AtomicBoolean();
         old.page.route("**/v1/**", route -> {
-            if (route.request().url().endsWith("/v1/txs") && !isCut.getAndSet(true)) {
+            if (route.request().url().endsWith("/v1/txs/next") && !isCut.getAndSet(true)) {
                 route.fetch(
                         new Route.FetchOptions().setUrl(route.request().url().replace("club.test", "127.0.0.1")));
             }

@@ -159,7 +159,7 @@ final class WalletTabsIT {
         joinWithMoney();
         Files.writeString(directory.resolve("words.txt"), anna.words());
         club.run("wallet restore ~/anna.wallet --words-file ~/words.txt").ok();
-        anna.page.route("**/v1/txs", Route::abort);
+        anna.page.route("**/v1/txs/next", Route::abort);
         pay(anna, "bill-of-phone");
         anna.sees("is on and can be reached");
 

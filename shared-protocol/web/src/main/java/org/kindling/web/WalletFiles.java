@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.kindling.protocol.Bytes;
@@ -21,9 +22,10 @@ public final class WalletFiles {
     private static final String OWN = PAGE + " wallet.css manifest.json icon.svg";
     private static final String WORKER = "worker.js";
     private static final String PACKAGE =
-            "addresses books bytes client codec curve errors file-records files index keys mail members messages outbox"
-                    + " partners payloads peers pledges proofs requests schedules schema state stores tabs text till"
-                    + " validators waiting wordlist words";
+            "addresses books bytes client codec curve drafts errors file-records files index keys mail marks members"
+                    + " messages once outbox outbox-ids outcomes partners payloads peers pledges proofs requests"
+                    + " schedules schema sending state stores submissions tabs text till validators waiting wordlist"
+                    + " words";
     private static final String WALLET =
             "asking attachments books camera chart cheques contents cosign creation database decisions deeds documents"
                     + " dom fields files frames handover home language main migration modules more navigation origin"
@@ -34,7 +36,6 @@ public final class WalletFiles {
     /** By path; the page loads its libraries from its own host. */
     private static final Map<String, String> LIBRARIES = new TreeMap<>(Map.of(
             "kindling/libraries.js", "browser/libraries.js",
-            "kindling/sending.js", "browser/sending.js",
             "lib/nacl.js", WEBJARS + "tweetnacl/0.14.5/nacl-fast.min.js",
             "lib/sha256.js", WEBJARS + "js-sha256/0.11.1/build/sha256.min.js",
             "lib/sha256-license.txt", WEBJARS + "js-sha256/0.11.1/LICENSE.txt",
@@ -47,6 +48,9 @@ public final class WalletFiles {
             "js", "text/javascript; charset=utf-8",
             "json", "application/manifest+json",
             "svg", "image/svg+xml");
+
+    /** A comment with which a line begins; no text in our scripts has such a line. */
+    private static final Pattern COMMENT_LINES = Pattern.compile("(?m)^ *+(?://.*|/\\*\\*(?s:.*?)\\*/)");
 
     private WalletFiles() {}
 
@@ -62,9 +66,20 @@ public final class WalletFiles {
                         Stream.of(OWN.split(" ")), modules("kindling", PACKAGE), modules("wallet", WALLET))
                 .flatMap(paths -> paths);
         List<Entry> files = Stream.concat(own, LIBRARIES.keySet().stream())
-                .map(path -> new Entry(path, read(LIBRARIES.getOrDefault(path, path))))
+                .map(path -> new Entry(path, content(path)))
                 .toList();
         return Stream.concat(files.stream(), Stream.of(worker(files))).toList();
+    }
+
+    /** Our scripts go without their comments, which saves a phone a sixth of the bytes. Line numbers stay. */
+    private static Bytes content(String path) {
+        if (LIBRARIES.containsKey(path) || !path.endsWith(".js")) {
+            return read(LIBRARIES.getOrDefault(path, path));
+        }
+        String script = COMMENT_LINES
+                .matcher(new String(read(path).toArray(), StandardCharsets.UTF_8))
+                .replaceAll(comment -> "\n".repeat((int) comment.group().lines().count() - 1));
+        return Bytes.wrap(script.getBytes(StandardCharsets.UTF_8));
     }
 
     /** The service worker changes with any file, which makes browsers store them all anew. */

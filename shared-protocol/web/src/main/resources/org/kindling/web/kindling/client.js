@@ -1,17 +1,25 @@
 // A client that verifies what peers answer, and moves to another one when a peer dies, lies or lags.
-import {addressOf, addressText, entries, parseAddress} from './addresses.js';
-import {base64, equal, fromBase64, fromHex, hex} from './bytes.js';
+import {addressText, entries, parseAddress} from './addresses.js';
+import {base64, fromBase64, fromHex, hex} from './bytes.js';
 import {decode, encode, present} from './codec.js';
+import {draftFor} from './drafts.js';
 import {KindlingError, check} from './errors.js';
-import {credentialOf, parseLink, transactionId} from './messages.js';
+import {marked} from './marks.js';
+import {credentialOf, parseLink} from './messages.js';
+import {OnceCalls, OncePayer} from './once.js';
+import {failureOf, findOutcomes, unanswered, withOutcome} from './outcomes.js';
 import {Peers, isRefusal} from './peers.js';
 import {TRUSTING_PERIOD_MILLIS, slotMillis, verifyProof} from './proofs.js';
-import {sendInTurn} from './sending.js';
-import {accountIn, hasFeature, stateOf} from './state.js';
+import {Sender, deliver} from './sending.js';
+import {accountIn, stateOf} from './state.js';
+import {idOf} from './submissions.js';
 import {checkedReference} from './text.js';
 import {pause, unlessAborted, within} from './waiting.js';
 
 /** @import {Fields} from './schema.js' */
+/** @import {Signable} from './messages.js' */
+/** @import {Paid} from './once.js' */
+/** @typedef {{evenIfOld?: boolean, marks?: Uint8Array[]}} ProofOptions */
 /** @typedef {import('./peers.js').Peer} Peer */
 /** @typedef {import('./proofs.js').Proven} Proven */
 /** @typedef {import('./proofs.js').ProvenTransaction} ProvenTransaction */
@@ -28,7 +36,6 @@ import {pause, unlessAborted, within} from './waiting.js';
 export const ACCOUNTS_MAX = 63;
 export const TRANSACTIONS_MAX = 32;
 const TIMEOUT_MILLIS = 30_000;
-export const VALID_MILLIS = 7 * 86_400_000;
 const CLOCK_ERROR_MILLIS = 120_000;
 const LAG_CHECKPOINTS = 16;
 const ADMIN = 3;
@@ -48,9 +55,6 @@ export function compareCursors(a, b) {
 export const proofPath = query =>
   `/v1/proof?${new URLSearchParams({...query, with: 'evidence,books', time: String(Date.now())})}`;
 
-/** The payloads that need no fee, and that the key of their sender signs. */
-const FREE = /** @type {const} */ (['join', 'memberChange', 'rename', 'recoverKeys', 'collect', 'configure', 'cosign']);
-
 /** @param {Options} options */
 const timeoutOf = options => options.timeoutMillis ?? options.patienceMillis ?? TIMEOUT_MILLIS;
 
@@ -59,6 +63,8 @@ export class Client {
   #trust;
   #comparedMillis = 0;
   #version = 0;
+  /** @type {{plain: Sender, once: OnceCalls} | undefined} */
+  #queues;
 
   /**
    * Continues with what {@link Client#save} gave; needs no connection.
@@ -132,12 +138,13 @@ export class Client {
    * Proves accounts and transactions as of one recent final block. Transactions that are not final are left out.
    * @param {Uint8Array[]} addresses at most {@link ACCOUNTS_MAX}
    * @param {string[]} [ids] at most {@link TRANSACTIONS_MAX}
-   * @param {{evenIfOld?: boolean}} [options] also takes the last state of a stopped network, which then `isOld`
+   * @param {ProofOptions} [options] `evenIfOld` also takes the last state of a stopped network, which then `isOld`;
+   *     under private debts, the entries of own `marks` are proven only if these are named
    */
-  async prove(addresses, ids = [], {evenIfOld = false} = {}) {
+  async prove(addresses, ids = [], options = {}) {
     checkPeriod(this.charter, this.#trust.slot);
     await this.#compare();
-    return this.ask(peer => this.#proveAt(peer, addresses, ids, evenIfOld));
+    return this.ask(peer => this.#proveAt(peer, addresses, ids, options));
   }
 
   /** The version of the rules, as of the latest proof. */
@@ -179,8 +186,8 @@ export class Client {
     await within(COMPARISON_WAIT_MILLIS, () => compared).catch(() => undefined);
   }
 
-  /** @type {(peer: Peer, addresses: Uint8Array[], ids: string[], evenIfOld?: boolean) => Promise<Proven>} */
-  async #proveAt(peer, addresses, ids, evenIfOld) {
+  /** @type {(peer: Peer, addresses: Uint8Array[], ids: string[], options?: ProofOptions) => Promise<Proven>} */
+  async #proveAt(peer, addresses, ids, {evenIfOld, marks} = {}) {
     const {charter} = this;
     const trust = this.#trust;
     const idle = entries.idleMillis();
@@ -188,7 +195,8 @@ export class Client {
       since: String(trust.slot),
       electorate: trust.electorate,
       accounts: [...addresses, idle].map(address => this.addressText(address)).join(),
-      ...(ids.length && {transactions: ids.join()})
+      ...(ids.length && {transactions: ids.join()}),
+      ...(marks && {marks: marks.map(hex).join()})
     });
     const proven = await verifyProof(await peer.bytes(path), this.fingerprint, {charter, trust});
     check(
@@ -242,57 +250,73 @@ export class Client {
    * @returns {Promise<Fields<'Body'>>} its nonce is the next one by the word of a peer
    */
   async draft(payload, sender) {
-    return (await this.#drafter(sender))(payload);
-  }
-
-  /** @type {import('./sending.js').Drafter} */
-  async #drafter(sender) {
-    const {header} = await this.prove([]);
-    const account = await this.ask(peer => peer.json(`/v1/accounts/${this.addressText(addressOf(sender))}`));
-    return payload => {
-      const {network, rules} = this.charter;
-      const isFree = FREE.some(kind => payload[kind]) || payload.pledging?.free;
-      const signers = account.keys && {needed: account.keys.needed, keys: account.keys.signers.map(fromHex)};
-      const isOwn = !signers || (signers.keys.length === 1 && equal(signers.keys[0], sender));
-      const interval = rules.proofOfWork?.blockIntervalMillis ?? present(rules.voting).slotMillis;
-      const body = {
-        ...payload,
-        network,
-        branch: rules.branch,
-        sender,
-        nonce: account.nextNonce,
-        expiry: hasFeature(header.version, 'expiry-by-time')
-          ? Date.now() + VALID_MILLIS
-          : header.height + Math.ceil(VALID_MILLIS / interval),
-        signers: isFree || isOwn ? undefined : signers
-      };
-      const signatures = body.signers ? 102 * signers.needed : 66;
-      // Room for the fee, a longer nonce, and the length of the body.
-      const size = encode('Body', body).length + signatures + 24;
-      return {...body, fee: isFree ? 0 : rules.feePerKibMin * Math.ceil(size / 1024)};
-    };
+    return (await draftFor(this, sender)).body(payload);
   }
 
   /**
-   * Hands a signed transaction to a peer, which answers once it is on its disk. Repeating that is safe.
-   * @param {import('./messages.js').Signable} transaction
+   * Hands a signed transaction to a peer, which answers once it is on its disk. It can replace a waiting one with the
+   * same nonce; {@link Client#repeat} cannot.
+   * @param {Signable} transaction
    */
-  async submit(transaction) {
-    await this.ask(peer => peer.json('/v1/txs', {transaction: base64(encode('Transaction', transaction))}));
-    return hex(transactionId(transaction.body));
+  submit(transaction) {
+    return this.#deliver(transaction, true);
   }
 
   /**
-   * Signs once and submits. An `Outbox` also survives restarts and lost answers.
+   * Hands over a transaction that may have been sent before. That is always safe.
+   * @param {Signable} transaction
+   */
+  repeat(transaction) {
+    return this.#deliver(transaction, false).catch(async error => {
+      const outcome = isRefusal(error) && error.outcome === 'unknown' ? await this.outcome(transaction) : error.outcome;
+      if (outcome !== 'made') throw failureOf(error, transaction, outcome);
+      return idOf(transaction);
+    });
+  }
+
+  /** @param {Signable} transaction @param {boolean} mayReplace */
+  async #deliver(transaction, mayReplace) {
+    const failures = await deliver(this, [transaction], {timeoutMillis: timeoutOf(this.#options), mayReplace});
+    if (failures.size) throw failures.get(transaction);
+    return idOf(transaction);
+  }
+
+  /**
+   * What is proven of a transaction now; `made` means final.
+   * @type {(transaction: Signable) => Promise<import('./outcomes.js').Outcome>}
+   */
+  async outcome(transaction) {
+    return (await findOutcomes(this, [transaction]).catch(unanswered))?.[0].outcome ?? 'unknown';
+  }
+
+  /**
+   * Signs and submits, and signs anew only if another transaction is final with the nonce. A failure has an `outcome`.
    * @param {Partial<Fields<'Body'>>} payload a vote or the end of a partnership is sent by the key itself, all else by
    *     its account
    * @returns {Promise<string>} the id
    */
   async send(payload) {
+    return beforeSigning(() => this.#sending().plain.send(payload));
+  }
+
+  /**
+   * Makes a transfer or a booking once for its id, from any machine, and waits until it is final.
+   * @type {(id: string, payload: Partial<Fields<'Body'>>) => Promise<Paid>}
+   */
+  async sendOnce(id, payload) {
+    return beforeSigning(() => this.#sending().once.send(id, marked(id, payload)));
+  }
+
+  #sending() {
     const {key, account} = this.#options;
     check(key, 'no-key', 'Connect with a key in order to send.');
-    const options = {key, account, timeoutMillis: timeoutOf(this.#options), drafter: this.#drafter.bind(this)};
-    return sendInTurn(this, options, payload);
+    if (!this.#queues) {
+      const [sender, timeoutMillis] = [account ?? key.publicKey, timeoutOf(this.#options)];
+      const plain = new Sender(this, key, timeoutMillis);
+      const payer = new OncePayer(this, key, sender, task => plain.inTurn(sender, task));
+      this.#queues = {plain, once: new OnceCalls(payer, timeoutMillis)};
+    }
+    return this.#queues;
   }
 
   /** Makes the key a member by the invitation in the wallet link. */
@@ -303,8 +327,19 @@ export class Client {
 
   /** @type {(to: string, units: number, reference?: string) => Promise<string>} */
   pay(to, units, reference = '') {
-    const payments = [{to: this.parseAddress(to), amount: units}];
-    return this.send({transfer: {payments, reference: checkedReference(reference)}});
+    return this.send(this.#transfer(to, units, reference));
+  }
+
+  /** @type {(id: string, to: string, units: number, reference?: string) => Promise<Paid>} */
+  async payOnce(id, to, units, reference = '') {
+    return this.sendOnce(id, this.#transfer(to, units, reference));
+  }
+
+  /** @param {string} to @param {number} amount @param {string} reference */
+  #transfer(to, amount, reference) {
+    return beforeSigning(() => ({
+      transfer: {payments: [{to: this.parseAddress(to), amount}], reference: checkedReference(reference)}
+    }));
   }
 
   /**
@@ -366,6 +401,15 @@ export class Client {
       check(transactions.map(each => each.id).join() === ids.join(), 'incomplete', 'The peer cannot prove an event.');
       return transactions;
     }, 0);
+  }
+}
+
+/** @type {<T>(step: () => T) => T} */
+function beforeSigning(step) {
+  try {
+    return step();
+  } catch (error) {
+    throw withOutcome(error, {outcome: 'not-made'});
   }
 }
 

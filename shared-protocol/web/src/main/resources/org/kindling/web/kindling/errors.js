@@ -12,6 +12,14 @@ export class KindlingError extends Error {
     this.status = status;
     /** The numbers in the message, for a translation. @type {Record<string, number>} */
     this.values = {};
+    /** Of a failed payment or other transaction. @type {'not-made' | 'unknown' | undefined} */
+    this.outcome = undefined;
+    /** The id of the signed transaction, or that which the caller gave the payment. @type {string | undefined} */
+    this.id = undefined;
+    /** For `Client#outcome` and `Client#repeat`. @type {import('./messages.js').Signable | undefined} */
+    this.transaction = undefined;
+    /** With `id-reused`, the id of the transaction that has used it. @type {string | undefined} */
+    this.first = undefined;
   }
 }
 

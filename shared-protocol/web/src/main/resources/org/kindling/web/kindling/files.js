@@ -4,6 +4,7 @@ import {hashFile, hex} from './bytes.js';
 import {present} from './codec.js';
 import {KindlingError, check} from './errors.js';
 import {describe, hashOf, idOf, payloadOf, recordIn} from './file-records.js';
+import {withOutcome} from './outcomes.js';
 import {pause} from './waiting.js';
 
 /** @import {Change, FileEntry} from './file-records.js' */
@@ -280,7 +281,9 @@ export async function get(client, id, {onProgress, signal, bytesMax = MEMORY_BYT
 async function settle(client, record, patience) {
   const id = await client.send(payloadOf(record));
   const late = `The transaction ${id} is not final yet; it may still take effect.`;
-  await until(async () => (await client.transactions([id]))[0], patience, late);
+  await until(async () => (await client.transactions([id]))[0], patience, late).catch(error => {
+    throw withOutcome(error, {outcome: 'unknown', id});
+  });
 }
 
 /**

@@ -66,9 +66,11 @@ export {keyOfWords, newWords, parseWords} from './words.js';
 /** @typedef {import('./file-records.js').FileRecord} FileRecord */
 /** @typedef {import('./files.js').ProvenFile} ProvenFile */
 /** @typedef {import('./members.js').Member} Member */
+/** @typedef {import('./once.js').Paid} Paid */
 /** @typedef {import('./outbox.js').Entry} Entry */
 /** @typedef {import('./outbox.js').SharedStore} SharedStore */
 /** @typedef {import('./outbox.js').Store} Store */
+/** @typedef {import('./outcomes.js').Outcome} Outcome */
 /** @typedef {import('./proofs.js').Proven} Proven */
 /** @typedef {import('./proofs.js').ProvenTransaction} ProvenTransaction */
 /** @typedef {import('./requests.js').ProvenRequest} ProvenRequest */

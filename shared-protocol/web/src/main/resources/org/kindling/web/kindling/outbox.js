@@ -1,20 +1,24 @@
 // Transactions that are not final yet. Each is stored before it is sent, and gets another nonce only once another
 // transaction is final with its first one. So none is made twice; see docs/decisions/0033.
 import {addressOf} from './addresses.js';
-import {base64, equal, fromBase64, fromHex, hex, random} from './bytes.js';
-import {TRANSACTIONS_MAX} from './client.js';
+import {base64, fromBase64, fromHex, hex, random} from './bytes.js';
 import {decode, encode} from './codec.js';
+import {draftFor} from './drafts.js';
 import {KindlingError} from './errors.js';
-import {missingSignatures, signedAsync, transactionId} from './messages.js';
+import {marked} from './marks.js';
+import {missingSignatures, signedAsync} from './messages.js';
+import {OnceEntries} from './outbox-ids.js';
+import {failureOf, findOutcomes, sentBy} from './outcomes.js';
 import {KINDS} from './payloads.js';
 import {isRefusal} from './peers.js';
 import {depositOf} from './pledges.js';
-import {accountIn, expiryOf, isPast} from './state.js';
+import {accountIn, expiryOf} from './state.js';
+import {idOf, mustWait, offer} from './submissions.js';
 
 /** @import {Fields} from './schema.js' */
 /** @import {Message} from './codec.js' */
 /** @typedef {import('./proofs.js').ProvenTransaction} ProvenTransaction */
-/** @typedef {(transaction: ProvenTransaction) => unknown} OnFinal */
+/** @typedef {(transaction: ProvenTransaction, paid?: import('./once.js').Paid) => unknown} OnFinal */
 /**
  * @typedef {object} Entry plain JSON
  * @property {string} ticket names it, whatever id it gets
@@ -25,6 +29,7 @@ import {accountIn, expiryOf, isPast} from './state.js';
  *     nonce, but no peer proves which transaction did, or this key may no longer read the account; `expired`: it was
  *     not made, and never will be
  * @property {string} [id] once it is signed
+ * @property {string} [paymentId] the ledger makes such an entry count once, so its signatures and `id` are not stored
  * @property {number} [sentMillis] when a peer last accepted it
  * @property {string} [reason] of a refusal, by the word of the peers
  * @property {string} [code] the same for programs: that of the peer's refusal, or a key of {@link REASONS}
@@ -38,6 +43,7 @@ import {accountIn, expiryOf, isPast} from './state.js';
  * @property {boolean} [isVoid] whether a refused one can no longer take effect
  * @property {boolean} [isHidden] see {@link Outbox#hide}
  */
+/** @typedef {{id: string, sender?: Uint8Array, ticket?: string}} WithId */
 /** @typedef {{read: () => Entry[], write: (entries: Entry[]) => void}} Store durable and synchronous; for one outbox */
 /**
  * @typedef {object} SharedStore for several outboxes at a time, as in the tabs of a browser
@@ -48,9 +54,6 @@ import {accountIn, expiryOf, isPast} from './state.js';
 const RESEND_MILLIS = 10_000;
 /** After so long without a signature, its member may have given up and made the payment elsewhere. */
 const WAITED_MILLIS = 5_000;
-const HISTORY_PAGES_MAX = 32;
-/** Refusals that say nothing against the payload. */
-const NOT_YET = ['conflicting-transaction', 'replaced-too-often', 'nonce-used', 'nonce-gap', 'too-many-pending'];
 /** Refusals that last, because the ledger has what the payload was meant to do, or the opposite. */
 const SETTLED = ['already-booked', 'request-closed', 'no-such-debt'];
 const REASONS = {
@@ -65,6 +68,9 @@ export const transactionOf = entry => decode('Transaction', fromBase64(entry.tra
 
 /** @param {Entry} entry */
 export const isOpen = entry => entry.state === 'waiting' || entry.state === 'pending';
+
+/** @param {Entry} entry */
+const isUnderWay = entry => isOpen(entry) && Boolean(entry.id ?? entry.isSignedHere);
 
 /** @param {Entry} entry */
 const hasFailedForGood = entry => entry.state === 'expired' || Boolean(entry.isVoid);
@@ -152,6 +158,9 @@ export class Outbox {
   #client;
   #key;
   #store;
+  #withIds;
+  /** The last proven ones, by sender. @type {Map<string, number>} */
+  #finalNonces = new Map();
 
   /**
    * @param {import('./client.js').Client} client
@@ -162,17 +171,19 @@ export class Outbox {
     this.#client = client;
     this.#key = key;
     this.#store = store;
+    this.#withIds = new OnceEntries(client, key, {read: () => store.read(), update: async next => this.#change(next)});
   }
 
   /**
    * Stores a payload; needs no connection. If it repeats a refused or unproven one that may still take effect, it takes
    * the place and the nonce of that one, so that only one of them counts.
    * @param {Partial<Fields<'Body'>>} payload
-   * @param {Uint8Array} [sender] the first key of the account
+   * @param {Uint8Array | WithId} [sender] the first key of the account, or a payment id
    * @param {string} [ticket] nothing is added while an entry has this one
    * @param {number} [seenNonce] the last known final nonce; without it, the clock tells which payments are later
    */
   add(payload, sender = this.#key.publicKey, ticket = undefined, seenNonce = undefined) {
+    if (!('length' in sender)) return this.#addWithId(payload, sender);
     const added = {...newEntry(sender, unsigned(payload)), ...(ticket && {ticket}), seenNonce};
     /** @param {Entry} entry */
     const isRepeated = entry =>
@@ -190,9 +201,21 @@ export class Outbox {
     });
   }
 
+  /** @param {Partial<Fields<'Body'>>} payload @param {WithId} options */
+  #addWithId(payload, {id, sender = this.#key.publicKey, ticket}) {
+    const transaction = unsigned({booking: marked(id, payload)});
+    const added = {...newEntry(sender, transaction), ...(ticket && {ticket}), paymentId: id};
+    /** @param {Entry} entry */
+    const isSame = entry => entry.sender === added.sender && entry.transaction === transaction;
+    return this.#change(entries => {
+      const kept = entries.filter(entry => isOpen(entry) || !isSame(entry));
+      return kept.some(entry => isSame(entry) || entry.ticket === ticket) ? entries : [...kept, added];
+    });
+  }
+
   /** @param {import('./messages.js').Signable} transaction with all its signatures */
   addSigned(transaction) {
-    const id = hex(transactionId(transaction.body));
+    const id = idOf(transaction);
     const added = {...newEntry(transaction.body.sender, base64(encode('Transaction', transaction))), id};
     return this.#change(entries =>
       entries.some(entry => entry.id === id && isOpen(entry)) ? entries : [...entries, added]
@@ -201,7 +224,7 @@ export class Outbox {
 
   /** @param {string} ticket of an entry that has failed or is not signed yet; any other stays */
   discard(ticket) {
-    return this.#change(entries => entries.filter(entry => entry.ticket !== ticket || (entry.id && isOpen(entry))));
+    return this.#change(entries => entries.filter(entry => entry.ticket !== ticket || isUnderWay(entry)));
   }
 
   /**
@@ -211,8 +234,8 @@ export class Outbox {
   hide(ticket) {
     return this.#change(entries =>
       entries.flatMap(entry => {
-        if (entry.ticket !== ticket || (entry.id && isOpen(entry))) return [entry];
-        return entry.state === 'refused' && !entry.isVoid ? [{...entry, isHidden: true}] : [];
+        if (entry.ticket !== ticket || isUnderWay(entry)) return [entry];
+        return entry.state === 'refused' && !entry.isVoid && !entry.paymentId ? [{...entry, isHidden: true}] : [];
       })
     );
   }
@@ -227,7 +250,7 @@ export class Outbox {
     if (this.#store.read().some(needsFiller)) {
       await this.#change(entries => [...entries, ...entries.filter(needsFiller).map(filler)]);
     }
-    for (const {ticket} of this.#store.read()) {
+    for (const {ticket} of this.#store.read().filter(entry => !entry.paymentId)) {
       try {
         const entry = this.#find(ticket);
         if (entry?.id && !hasFailedForGood(entry)) await this.#follow(entry, onFinal);
@@ -241,18 +264,15 @@ export class Outbox {
         else throw error;
       }
     }
+    await this.#withIds.flush(onFinal);
     if (postponed) throw postponed;
   }
 
   /** @type {(entry: Entry, onFinal?: OnFinal) => Promise<void>} */
   async #follow(entry, onFinal) {
     const {body} = transactionOf(entry);
-    const address = addressOf(body.sender);
-    const proven = await this.#client.prove([address], [String(entry.id)]);
-    const isUsed = accountIn(proven, address).nonce > body.nonce;
-    const isLate = isPast(body.expiry, proven.header.height, proven.timeMillis);
-    // A peer can leave a transaction out of a proof, so only another one with its nonce shows that it is not final.
-    const final = proven.transactions[0] ?? (isUsed && proven.isFinal ? await this.#finalWithNonce(body) : undefined);
+    const [{final, isUsed, isLate, account}] = await findOutcomes(this.#client, [{body}]);
+    this.#finalNonces.set(entry.sender, account.nonce);
     const isSame = final && hasPayloadOf(entry, final.body);
     if (final && isMadeBy(entry, final)) {
       await onFinal?.(final);
@@ -260,7 +280,7 @@ export class Outbox {
     } else if (final) {
       await this.#replace(entry, now => displaced(now, isSame), isSame ? final : undefined);
     } else if (entry.state === 'refused') {
-      if (isLate) await this.#replace(entry, now => failed(now));
+      if (isLate && !isUsed) await this.#replace(entry, now => failed(now));
       else if (isUsed) this.#leavePeer();
     } else if (isUsed) {
       await this.#replace(entry, now => (isOpen(now) ? {...now, state: 'unproven'} : now));
@@ -270,36 +290,11 @@ export class Outbox {
     } else if (Date.now() > (entry.sentMillis ?? 0) + RESEND_MILLIS) {
       // The peer that accepted it may not have passed it on.
       if (entry.sentMillis) this.#leavePeer();
-      await this.#send(entry, accountIn(proven, address).balance < costOf(body));
+      await this.#send(entry, {
+        isUncovered: account.balance < costOf(body),
+        isOverdue: Math.abs(Date.now() - entry.timeMillis) > RESEND_MILLIS
+      });
     }
-  }
-
-  /**
-   * The proven transactions of a sender, newest first. The history of a peer only says where to look.
-   * @param {Uint8Array} sender
-   * @returns {AsyncGenerator<ProvenTransaction>}
-   */
-  async *#sentBy(sender) {
-    const address = this.#client.addressText(addressOf(sender));
-    const query = new URLSearchParams({kind: 'transaction', count: String(TRANSACTIONS_MAX)});
-    for (let pages = 0; pages < HISTORY_PAGES_MAX; pages++) {
-      /** @type {{lines: {id: string, from?: string}[], next?: string}} */
-      const page = await this.#client.ask(peer => peer.json(`/v1/accounts/${address}/history?${query}`));
-      const own = page.lines.filter(line => (line.from ?? address) === address);
-      const ids = own.slice(0, TRANSACTIONS_MAX).map(line => line.id);
-      const sent = (await this.#client.transactions(ids)).filter(each => equal(each.body.sender, sender));
-      yield* sent.sort((a, b) => b.body.nonce - a.body.nonce);
-      if (!page.next) return;
-      query.set('before', page.next);
-    }
-  }
-
-  /** @param {Fields<'Body'>} body */
-  async #finalWithNonce({sender, nonce}) {
-    for await (const sent of this.#sentBy(sender)) {
-      if (sent.body.nonce <= nonce) return sent.body.nonce === nonce ? sent : undefined;
-    }
-    return undefined;
   }
 
   /**
@@ -308,7 +303,7 @@ export class Outbox {
    */
   async #yieldToTwin(entry) {
     const {seenNonce, timeMillis} = entry;
-    for await (const sent of this.#sentBy(fromHex(entry.sender))) {
+    for await (const sent of sentBy(this.#client, fromHex(entry.sender))) {
       if (seenNonce === undefined ? sent.timeMillis < timeMillis : sent.body.nonce < seenNonce) return;
       /** @param {Entry} other */
       const accountsForIt = other =>
@@ -334,20 +329,7 @@ export class Outbox {
     const signedOnes = entries => entries.filter(other => other.id && isOpen(other) && other.sender === entry.sender);
     // Another outbox may remove these as final after the proof.
     const before = signedOnes(this.#store.read());
-    // If one of them is refused after all, a later nonce would wait behind a gap.
-    const mayLeaveGap = before
-      .filter(other => nonceOf(other) < (entry.sharedNonce ?? Infinity))
-      .some(other => other.isSignedHere && (other.state === 'waiting' || canBeOvertaken(other)));
-    if (mayLeaveGap) return;
-    const finalNonce = accountIn(await this.#client.prove([address]), address).nonce;
-    const payload = transactionOf(entry).body;
-    // The clock may have been set back since.
-    const hasWaited = Math.abs(Date.now() - entry.timeMillis) > WAITED_MILLIS;
-    const isPayment = payload.transfer ?? payload.booking ?? payload.pledging?.act.send;
-    const mayHaveTwin = finalNonce > (entry.seenNonce ?? 0) && isPayment;
-    if (hasWaited && mayHaveTwin) await this.#yieldToTwin(entry);
-    const body = await this.#client.draft(payload, fromHex(entry.sender));
-    if (entry.sharedExpiry && expiryOf(body.expiry).kind === 'time') body.expiry = entry.sharedExpiry;
+    let finalNonce = this.#finalNonces.get(entry.sender) ?? Infinity;
     /** @type {(now: Entry, entries: Entry[]) => number} */
     const nonceFor = (now, entries) => {
       const taken = [...before, ...signedOnes(entries)].map(nonceOf);
@@ -355,6 +337,20 @@ export class Outbox {
       while (taken.includes(free)) free++;
       return now.sharedNonce ?? free;
     };
+    // If one of them is refused after all, a later nonce would wait behind a gap.
+    const unsure = before.filter(other => other.isSignedHere && (other.state === 'waiting' || canBeOvertaken(other)));
+    const mayLeaveGap = () => unsure.some(other => nonceOf(other) < nonceFor(entry, []));
+    if (mayLeaveGap()) return;
+    finalNonce = accountIn(await this.#client.prove([address]), address).nonce;
+    if (mayLeaveGap()) return;
+    const payload = transactionOf(entry).body;
+    // The clock may have been set back since.
+    const hasWaited = Math.abs(Date.now() - entry.timeMillis) > WAITED_MILLIS;
+    const isPayment = payload.transfer ?? payload.booking ?? payload.pledging?.act.send;
+    const mayHaveTwin = finalNonce > (entry.seenNonce ?? 0) && isPayment;
+    if (hasWaited && mayHaveTwin) await this.#yieldToTwin(entry);
+    const body = (await draftFor(this.#client, fromHex(entry.sender), {isDistinct: !entry.isHidden})).body(payload);
+    if (entry.sharedExpiry && expiryOf(body.expiry).kind === 'time') body.expiry = entry.sharedExpiry;
     // A transaction of the store cannot wait for a signature, so it drops one whose nonce was taken meanwhile.
     for (let nonce = nonceFor(entry, this.#store.read()), tried = -1; nonce !== tried;) {
       tried = nonce;
@@ -363,7 +359,7 @@ export class Outbox {
         if (missingSignatures(transaction)) return failed(now, 'several-signers');
         nonce = nonceFor(now, entries);
         if (nonce !== tried) return now;
-        const id = hex(transactionId(transaction.body));
+        const id = idOf(transaction);
         return {...now, id, transaction: base64(encode('Transaction', transaction)), isSignedHere: true};
       });
     }
@@ -373,24 +369,26 @@ export class Outbox {
 
   /**
    * @param {Entry} entry
-   * @param {boolean} [isUncovered] whether the proven balance is too low for it, as after dues or with credit
+   * @param {object} [options]
+   * @param {boolean} [options.isUncovered] whether the proven balance is too low for it, as after dues or with credit
+   * @param {boolean} [options.isOverdue]
    */
-  async #send(entry, isUncovered = false) {
-    /** @type {{code: string, reason: string} | undefined} */
-    let refusal;
-    try {
-      await this.#client.submit(transactionOf(entry));
-      if (isUncovered && entry.sentMillis) refusal = await this.#lackOfFunds(entry);
-    } catch (error) {
-      if (!isRefusal(error) || !(error instanceof KindlingError) || error.status === 403) throw error;
-      if (NOT_YET.includes(error.code) && !entry.sentMillis) return;
-      refusal = {code: error.code, reason: error.message};
-    }
+  async #send(entry, {isUncovered = false, isOverdue = false} = {}) {
+    const transaction = transactionOf(entry);
+    const [verdict] = await offer(this.#client, [transaction], {isOverdue}).catch(error => {
+      throw failureOf(error, transaction);
+    });
+    const {reading, error} = verdict;
+    const isEarly = mustWait(verdict) || error?.code === 'replaced-too-often';
+    if (isEarly && !entry.sentMillis) return;
+    // A peer that holds it as void is undecided until it drops it.
+    if (error?.status === 403 || (reading === 'unknown' && !entry.sentMillis)) throw failureOf(error, transaction);
+    let refusal = reading === 'refused' && !isEarly ? {code: error.code, reason: error.message} : undefined;
+    if (isUncovered && entry.sentMillis) refusal ??= await this.#lackOfFunds(entry);
     await this.#replace(entry, now => {
       if (!isOpen(now)) return now;
       const lasting = isUncovered ? [...SETTLED, 'balance-too-low'] : SETTLED;
-      const isOvertaken =
-        refusal && (canBeOvertaken(now) ? !NOT_YET.includes(refusal.code) : lasting.includes(refusal.code));
+      const isOvertaken = refusal && (canBeOvertaken(now) || lasting.includes(refusal.code));
       const isAccepted = !refusal || (now.sentMillis && !isOvertaken);
       return isAccepted ? {...now, state: 'pending', sentMillis: Date.now()} : {...now, state: 'refused', ...refusal};
     });
@@ -464,7 +462,7 @@ function unreadable(entry) {
 
 /**
  * An entry whose nonce another final transaction has. One with the same payload may be the same order, given twice.
- * @type {(entry: Entry, isSame: boolean) => Entry | undefined}
+ * @type {(entry: Entry, isSame?: boolean) => Entry | undefined}
  */
 function displaced(entry, isSame) {
   if (isSame) return failed(entry, 'sent-elsewhere');

@@ -28,6 +28,15 @@ const ORIGIN = /^https?:\/\/([a-z0-9.-]+|\[[0-9a-f:.]+])(:\d{1,5})?$/;
 export const isRefusal = error => error instanceof KindlingError && [400, 403, 404, 422].includes(error.status);
 
 /**
+ * Each problem of a peer has a reason; one without is that of a gateway.
+ * @type {(problem: {reason?: unknown, detail?: unknown}, status: number) => KindlingError}
+ */
+export const errorOf = ({reason, detail}, status) =>
+  typeof reason === 'string'
+    ? new KindlingError(reason, typeof detail === 'string' ? detail.slice(0, 300) : reason, status)
+    : unreachable();
+
+/**
  * Only a failed transfer means that a peer is unreachable. Any other error keeps its own words.
  * @type {<T>(transfer: Promise<T>) => Promise<T>}
  */
@@ -190,8 +199,7 @@ export class Peer {
     });
     const response = await transferred(transfer);
     if (response.ok) return response;
-    const problem = await jsonOf(response);
-    throw new KindlingError(String(problem.reason), String(problem.detail).slice(0, 300), response.status);
+    throw errorOf(await jsonOf(response), response.status);
   }
 }
 

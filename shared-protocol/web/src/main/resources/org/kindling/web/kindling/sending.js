@@ -1,119 +1,183 @@
 // The calls of `Client#send`, in their order.
-import {base64, hex} from './bytes.js';
-import {encode} from './codec.js';
-import {KindlingError, check} from './errors.js';
-import {missingSignatures, signedAsync, transactionId} from './messages.js';
-import {isRefusal} from './peers.js';
+import {equal} from './bytes.js';
+import {TRANSACTIONS_MAX} from './client.js';
+import {draftFor, signedAlone} from './drafts.js';
+import {KindlingError} from './errors.js';
+import {failureOf, findOutcomes, unanswered, withOutcome} from './outcomes.js';
+import {idOf, mustWait, offer} from './submissions.js';
 import {pause, unreachable} from './waiting.js';
 
-/** @import {Fields} from './schema.js' */
-/** @typedef {(sender: Uint8Array) => Promise<(payload: Call['payload']) => Fields<'Body'>>} Drafter */
-/** @typedef {{key: import('./keys.js').Key, account?: Uint8Array, timeoutMillis: number, drafter: Drafter}} Options */
+/** @import {Client} from './client.js' */
+/** @import {Draft} from './drafts.js' */
+/** @import {Signable} from './messages.js' */
+/** @import {Payload} from './payloads.js' */
+/** @typedef {{payload: Payload, losses: number, resolve: (id: string) => void, reject: (error: any) => void}} Call */
 
 /** Payments to one address in a request; with the longest references they fit into its body. */
 const SHARED_MAX = 64;
-const ROOM_MILLIS = 500;
-const NO_ROOM = ['too-many-pending', 'nonce-too-far', 'mempool-full'];
+const POLL_MILLIS = 500;
+/** How often a payment may lose its nonce to other programs. */
+const LOSSES_MAX = 32;
+/** By then the other peers have heard of a transaction. */
+export const SPREAD_MILLIS = 10_000;
+/** A peer keeps a void transaction for so long, so repeating it until then revives none that was dropped. */
+const REMEMBERED_MILLIS = 20_000;
 
-/** @typedef {{payload: Partial<Fields<'Body'>>, resolve: (id: string) => void, reject: (error: any) => void}} Call */
-
-/** @type {WeakMap<object, Sender>} */
-const senders = new WeakMap();
-
-/** @type {(client: import('./client.js').Client, options: Options, payload: Call['payload']) => Promise<string>} */
-export function sendInTurn(client, options, payload) {
-  const sender = senders.get(client) ?? new Sender(client, options);
-  senders.set(client, sender);
-  return sender.send(payload);
+/**
+ * Offers the same bytes until each transaction is acknowledged, refused or proven not made, or the time is over.
+ * @param {Client} client
+ * @param {Signable[]} transactions of one sender, in the order of their nonces
+ * @param {{timeoutMillis: number, mayReplace?: boolean}} options
+ * @returns {Promise<Map<Signable, KindlingError>>} the failures
+ */
+export async function deliver(client, transactions, {timeoutMillis, mayReplace = false}) {
+  const failures = new Map(transactions.map(each => [each, failureOf(unreachable(), each)]));
+  const undecided = () => transactions.filter(each => failures.get(each)?.outcome === 'unknown');
+  const doubtful = new Set();
+  for (let since = Date.now(), isStuck = false; undecided().length;) {
+    // While the first one waits, the others would only use up the allowance of the client.
+    const offered = undecided().slice(0, isStuck ? 1 : undefined);
+    const before = undecided().length;
+    const isOverdue = mayReplace || Date.now() > since + SPREAD_MILLIS;
+    const verdicts = await offer(client, offered, {mayReplace, isOverdue, doubtful}).catch(error => {
+      for (const each of undecided()) failures.set(each, failureOf(error, each));
+    });
+    if (!verdicts) break;
+    for (const [i, {error}] of verdicts.entries()) {
+      // Released programs pay again after `not-next`, so a payment that a peer may have must not fail as that.
+      const isBehind = error?.code === 'not-next' || verdicts[i - 1]?.error;
+      const cause = isBehind && doubtful.has(offered[i]) ? unreachable() : error;
+      if (error) failures.set(offered[i], failureOf(cause, offered[i]));
+      else failures.delete(offered[i]);
+    }
+    const first = verdicts.find(verdict => verdict.error);
+    if (first?.reading === 'refused' || (mayReplace && first?.error?.status === 422)) break;
+    if (first?.reading === 'out-of-turn') {
+      if (!client.charter.rules.voting && undecided().length === before) break;
+      const asked = undecided().slice(0, TRANSACTIONS_MAX);
+      const findings = await findOutcomes(client, asked).catch(unanswered);
+      findings?.forEach(({outcome, final}, i) => {
+        if (outcome === 'made') failures.delete(asked[i]);
+        if (outcome === 'not-made') failures.set(asked[i], failureOf(final ? lost() : expired(), asked[i], outcome));
+      });
+    }
+    isStuck = undecided().length === before;
+    if (!isStuck) since = Date.now();
+    else if (Date.now() >= since + timeoutMillis) break;
+    else await pause(POLL_MILLIS);
+  }
+  return failures;
 }
 
-class Sender {
-  #client;
-  #options;
-  /** The first ones are being sent. @type {Call[]} */
-  #calls = [];
+const lost = () => new KindlingError('nonce-used', 'Another transaction is final with this nonce.', 422);
+const expired = () => new KindlingError('transaction-expired', 'It has expired, and its nonce is unused.', 422);
 
-  /** @param {import('./client.js').Client} client @param {Options} options */
-  constructor(client, options) {
+export class Sender {
+  #client;
+  #key;
+  #timeoutMillis;
+  /** @type {Call[]} */
+  #calls = [];
+  #isSending = false;
+  /** @type {Promise<unknown>} */
+  #turn = Promise.resolve();
+  /** @type {{transaction: Signable, millis: number}[]} */
+  #acknowledged = [];
+
+  /** @param {Client} client @param {import('./keys.js').Key} key @param {number} timeoutMillis */
+  constructor(client, key, timeoutMillis) {
     this.#client = client;
-    this.#options = options;
+    this.#key = key;
+    this.#timeoutMillis = timeoutMillis;
   }
 
-  /** @type {(payload: Call['payload']) => Promise<string>} */
+  /** @type {(payload: Payload) => Promise<string>} */
   send(payload) {
     return new Promise((resolve, reject) => {
-      if (this.#calls.push({payload: {...payload}, resolve, reject}) === 1) this.#sendAll();
+      this.#calls.push({payload: {...payload}, losses: 0, resolve, reject});
+      if (!this.#isSending) this.#sendAll();
     });
+  }
+
+  /**
+   * Gives the next nonces of an account to one task at a time.
+   * @template T
+   * @param {Uint8Array} sender
+   * @param {(draft: Draft) => Promise<T>} task
+   */
+  inTurn(sender, task) {
+    const done = this.#turn.then(async () => task(await this.#draft(sender)));
+    this.#turn = done.catch(() => undefined);
+    return done;
+  }
+
+  /**
+   * After a change of peers, the new one may lack what was just acknowledged, and would give its nonces away.
+   * @param {Uint8Array} sender
+   */
+  async #draft(sender) {
+    const draft = await draftFor(this.#client, sender, {isDistinct: true});
+    this.#acknowledged = this.#acknowledged.filter(({millis}) => Date.now() < millis + REMEMBERED_MILLIS);
+    const unheard = this.#acknowledged
+      .map(each => each.transaction)
+      .filter(({body}) => body.nonce >= draft.nonce && equal(body.sender, sender));
+    while (unheard.length) {
+      const some = unheard.splice(0, unheard.slice(0, SHARED_MAX).every(({body}) => isShared(body)) ? SHARED_MAX : 1);
+      const verdicts = await offer(this.#client, some);
+      const end = verdicts.findIndex(verdict => verdict.error && !mustWait(verdict));
+      draft.nonce = end < 0 ? some[some.length - 1].body.nonce + 1 : some[end].body.nonce;
+      if (end < 0) continue;
+      const forgotten = [...some.slice(end), ...unheard.splice(0)];
+      this.#acknowledged = this.#acknowledged.filter(each => !forgotten.includes(each.transaction));
+    }
+    return draft;
   }
 
   /** Payments that are made while the peer is asked for the nonce share the answer, and one request. */
   async #sendAll() {
-    const {key, account, drafter} = this.#options;
-    while (this.#calls.length) {
+    for (this.#isSending = true; this.#calls.length;) {
       const [{payload}] = this.#calls;
       const isOwn = payload.cosign || payload.configure || payload.pledging?.free;
-      const sender = isOwn ? key.publicKey : (account ?? key.publicKey);
-      const [terms] = await Promise.allSettled([drafter(sender)]);
-      const first = this.#calls.slice(0, SHARED_MAX);
-      const end = first.findIndex(call => call.payload.transfer?.payments?.length !== 1);
-      const calls = end < 0 ? first : first.slice(0, end || 1);
-      if (terms.status === 'rejected') calls.forEach(call => call.reject(terms.reason));
-      else await this.#sendTogether(calls, terms.value);
-      this.#calls.splice(0, calls.length);
+      const sender = (!isOwn && this.#client.sender) || this.#key.publicKey;
+      /** @type {Call[] | undefined} */
+      let calls;
+      await this.inTurn(sender, draft => this.#sendTogether((calls = this.#takeCalls()), draft)).catch(error => {
+        const outcome = calls ? 'unknown' : 'not-made';
+        for (const call of calls ?? this.#takeCalls()) call.reject(withOutcome(error, {outcome}));
+      });
     }
+    this.#isSending = false;
   }
 
-  /**
-   * A refusal is a peer's word, so the payments behind a failed one are not signed again.
-   * @param {Call[]} calls
-   * @param {(payload: Call['payload']) => Fields<'Body'>} draft
-   */
+  #takeCalls() {
+    const end = this.#calls.slice(0, SHARED_MAX).findIndex(call => !isShared(call.payload));
+    return this.#calls.splice(0, end < 0 ? SHARED_MAX : end || 1);
+  }
+
+  /** @param {Call[]} calls @param {Draft} draft */
   async #sendTogether(calls, draft) {
-    /** @type {(Call & {transaction: import('./messages.js').Signable})[]} */
-    const signed = [];
+    /** @type {Map<Signable, Call>} */
+    const signed = new Map();
     for (const call of calls) {
       try {
-        const body = draft(call.payload);
-        const transaction = await signedAsync({body: {...body, nonce: body.nonce + signed.length}}, this.#options.key);
-        check(!missingSignatures(transaction), 'wrong-signers', 'Several keys must sign for this account.');
-        signed.push({...call, transaction});
+        signed.set(await signedAlone(draft.body(call.payload), draft.nonce + signed.size, this.#key), call);
       } catch (error) {
-        call.reject(error);
+        call.reject(withOutcome(error, {outcome: 'not-made'}));
       }
     }
-    const items = signed.map(each => ({transaction: base64(encode('Transaction', each.transaction))}));
-    // A peer of an earlier release refuses the route. What is not accepted here goes alone.
-    const shared = items.length > 1 ? this.#client.peers.all[0].json('/v1/txs/next', items) : Promise.resolve([]);
-    const answers = await shared.catch(error => isRefusal(error) && []);
-    /** @type {{error: unknown} | undefined} */
-    let failure;
-    for (const [index, {transaction, resolve, reject}] of signed.entries()) {
-      const id = hex(transactionId(transaction.body));
-      if (answers[index]?.id === id) resolve(id);
-      // Sent alone, it could replace the payment of another program.
-      else if (answers[0]?.reason === 'not-next' && answers[index]?.reason === 'not-next') {
-        reject(new KindlingError('not-next', 'Another program has paid with this key meanwhile.'));
-      } else if (failure) {
-        // Without a verdict the peer may have taken it.
-        const isLeft = answers && (!answers.length || answers[index]?.status < 500) && isRefusal(failure.error);
-        reject(isLeft ? new KindlingError('not-next', 'The payment before this one was refused.') : unreachable());
-      } else {
-        await this.#submitPatiently(transaction).then(resolve, error => {
-          reject(error);
-          failure = {error};
-        });
-      }
+    const failures = await deliver(this.#client, [...signed.keys()], {timeoutMillis: this.#timeoutMillis});
+    const again = [];
+    for (const [transaction, call] of signed) {
+      const failure = failures.get(transaction);
+      if (!failure) {
+        this.#acknowledged.push({transaction, millis: Date.now()});
+        call.resolve(idOf(transaction));
+      } else if (failure.outcome === 'not-made' && ++call.losses < LOSSES_MAX) again.push(call);
+      else call.reject(failure);
     }
-  }
-
-  /** Waits for a block while the peers have no room. @param {import('./messages.js').Signable} transaction */
-  async #submitPatiently(transaction) {
-    for (const end = Date.now() + this.#options.timeoutMillis; ; await pause(ROOM_MILLIS)) {
-      try {
-        return await this.#client.submit(transaction);
-      } catch (error) {
-        if (!(error instanceof KindlingError && NO_ROOM.includes(error.code)) || Date.now() >= end) throw error;
-      }
-    }
+    this.#calls.unshift(...again);
   }
 }
+
+/** @param {Payload} payload */
+const isShared = payload => payload.transfer?.payments?.length === 1;

@@ -6,6 +6,7 @@ import {Key} from './keys.js';
 import {signedAsync} from './messages.js';
 import {isRefusal} from './peers.js';
 import {accountIn} from './state.js';
+import {offer} from './submissions.js';
 import {
   NOTICE_MILLIS,
   changeTab,
@@ -48,7 +49,7 @@ const MARGIN_MILLIS = 3 * DAY_MILLIS;
 /** After so long a claim that is not final is sent in another way. */
 const PATIENCE_MILLIS = 600_000;
 /** Refusals that mean that another claim of the tab has come first. */
-const OVERTAKEN = ['conflicting-transaction', 'replaced-too-often', 'nonce-used', 'claim-outdated', 'pledge-closed'];
+const OVERTAKEN = ['replaced-too-often', 'claim-outdated', 'pledge-closed'];
 
 /** The refusal of a cheque whose total is too low. */
 export class ChequeRefusal extends KindlingError {
@@ -281,7 +282,9 @@ export class Till {
     const {network, rules} = this.#client.charter;
     const expiry = (Math.floor(Date.now() / DAY_MILLIS) + 2) * DAY_MILLIS;
     const body = {...claim, network, branch: rules.branch, sender, nonce, fee: 0, expiry};
-    await this.#client.submit(await signedAsync({body}, collector));
+    const [{reading, error}] = await offer(this.#client, [await signedAsync({body}, collector)]);
+    // The next `sync` finds what the rival has settled.
+    if (error && reading !== 'out-of-turn') throw error;
   }
 
   /**

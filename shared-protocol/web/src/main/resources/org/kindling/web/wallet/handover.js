@@ -1,6 +1,6 @@
 // The code with which a wallet moves, and the rules by which its copies make a payment once; see docs/decisions/0037.
 import {base64Url, concat, equal, tagged, utf8} from '../kindling/bytes.js';
-import {VALID_MILLIS} from '../kindling/client.js';
+import {VALID_MILLIS} from '../kindling/drafts.js';
 import {fromBase64, isOpen, transactionOf} from '../kindling/index.js';
 import {candidates} from '../kindling/mail.js';
 import {t} from './language.js';

@@ -59,7 +59,7 @@ function progress({failure, validators, client, stored}, entry) {
   if (state === 'unproven') return t(code === 'no-access' ? 'unseen' : 'unproven');
   if (isBeingCancelled(entry)) return t('beingCancelled');
   if (state === 'refused' || state === 'expired') {
-    return `${t(state === 'refused' ? 'refused' : 'notMade')}${code ? ` ${sentenceOf(code)}` : ''}`;
+    return `${t(state === 'refused' && !entry.isVoid ? 'refused' : 'notMade')}${code ? ` ${sentenceOf(code)}` : ''}`;
   }
   const forValidators = t(validators > 1 ? 'waitsForComputers' : 'waitsForComputer');
   if (hasCode(failure, 'unreachable')) return t(navigator.onLine ? 'waitsForReach' : 'waitsForConnection');

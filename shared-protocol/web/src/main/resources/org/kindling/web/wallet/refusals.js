@@ -24,7 +24,7 @@ export const CODES = {
   badAmount: 'bad-amount amount-overflow out-of-range wrong-price',
   badAddress: 'bad-address',
   badName: 'bad-name',
-  badReference: 'bad-reference',
+  badReference: 'bad-reference bad-id',
   unknownMember: 'unknown-member',
   ambiguousMember: 'ambiguous-member',
   toFormer: 'former-member',
@@ -44,7 +44,7 @@ export const CODES = {
   badSignature: 'transaction-forged faulty-signature',
   notInRules:
     'rules-too-old membership-unknown no-finality not-private not-inherited not-awaited bad-uses ' +
-    'no-validators other-unit child-ledger',
+    'no-validators other-unit child-ledger no-payment-ids',
   recoveryNotChosen: 'recovery-not-chosen',
   approvalsMissing: 'approvals-missing',
   changedSince: 'member-changed-since keys-changed-since file-unchanged',
@@ -63,7 +63,7 @@ export const CODES = {
   noTreasury: 'no-treasury',
   treasuryNamed: 'treasury-named',
   wrongDirection: 'wrong-direction not-a-party pledge-of-others',
-  alreadyBooked: 'already-booked pledge-exists claim-outdated',
+  alreadyBooked: 'already-booked id-reused pledge-exists claim-outdated',
   requestClosed: 'request-closed unknown-request not-due',
   noSuchDebt: 'no-such-debt',
   noAccess: 'no-access',
@@ -127,6 +127,8 @@ export function sentence(error) {
   if (!(error instanceof KindlingError))
     return t('failed', {reason: error instanceof Error ? error.message : `${error}`});
   if (error.code === 'unreachable' && globalThis.navigator?.onLine === false) return t('offline');
+  // The answer may be that of a gateway, and the wallet goes on sending.
+  if (error.outcome === 'unknown' && error.code !== 'unreachable') return t('outOfOrder');
   const {values = {}} = error;
   if (error.code === 'bad-words' && 'count' in values) return t('wordCount', values);
   if (error.code === 'bad-words' && 'position' in values) return t('unknownWord', values);

@@ -99,7 +99,7 @@ export default {
   waitsForNext: 'Wird nach deiner nächsten Zahlung ausgeführt',
   waitsForComputers: 'Wartet, bis genug Computer des Vereins laufen',
   waiting: 'Wartet',
-  refused: 'Abgelehnt.',
+  refused: 'Bisher nicht angenommen. Es kann noch ausgeführt werden: Wiederhole es nur in dieser Wallet.',
   beingCancelled: 'Das Guthaben reicht nicht mehr. Die Zahlung wird storniert: Zahle noch nicht auf anderem Weg.',
   notMade: 'Nicht ausgeführt.',
   unproven: 'Nicht bestätigt. Sieh auf dein Guthaben, bevor du es wiederholst.',

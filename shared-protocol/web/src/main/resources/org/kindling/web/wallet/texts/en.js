@@ -93,7 +93,7 @@ export default {
   waitsForNext: 'Is made after your next payment',
   waitsForComputers: 'Waits until enough of the club’s computers are on',
   waiting: 'Waiting',
-  refused: 'Refused.',
+  refused: 'Not accepted so far. It may still be made, so repeat it only in this wallet.',
   beingCancelled: 'Your balance became too low. This is being cancelled: do not pay in another way yet.',
   notMade: 'Not made.',
   unproven: 'Not confirmed. Look at your balance before you repeat it.',

@@ -97,7 +97,7 @@ export default {
   waitsForNext: 'Se hará después de tu próximo pago',
   waitsForComputers: 'Espera a que haya suficientes ordenadores del club encendidos',
   waiting: 'En espera',
-  refused: 'Rechazado.',
+  refused: 'No aceptado por ahora. Aún puede realizarse: repítelo solo en este monedero.',
   beingCancelled: 'El saldo ya no alcanza. Se está anulando: no pagues aún de otra forma.',
   notMade: 'No realizado.',
   unproven: 'Sin confirmar. Mira tu saldo antes de repetirlo.',

@@ -99,7 +99,7 @@ export default {
   waitsForNext: 'Sera effectué après votre prochain paiement',
   waitsForComputers: 'Attend qu’assez d’ordinateurs du club soient allumés',
   waiting: 'En attente',
-  refused: 'Refusé.',
+  refused: 'Pas accepté pour l’instant. Cela peut encore aboutir : ne recommencez que dans ce portefeuille.',
   beingCancelled: 'Le solde ne suffit plus. Annulation en cours : ne payez pas encore autrement.',
   notMade: 'Non effectué.',
   unproven: 'Non confirmé. Regardez votre solde avant de recommencer.',

@@ -3,6 +3,7 @@ package org.kindling.localnet;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import com.sun.net.httpserver.HttpExchange;
@@ -22,6 +23,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
@@ -31,6 +33,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -39,6 +42,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.kindling.api.PeerRoutes;
 import org.kindling.api.event.PeerEvent;
+import org.kindling.api.json.Json;
 import org.kindling.api.ledger.HistoryAnswer;
 import org.kindling.api.ledger.SubmitAllRequest;
 import org.kindling.api.ledger.SubmitAnswer;
@@ -53,11 +57,17 @@ import org.kindling.client.OutcomeUnknownException;
 import org.kindling.client.PeerDirectory;
 import org.kindling.client.Receipt;
 import org.kindling.client.RefusedException;
+import org.kindling.client.SignedPayload;
+import org.kindling.client.SigningTerms;
 import org.kindling.client.Subscription;
+import org.kindling.client.TransactionSender;
 import org.kindling.client.TransactionSigner;
 import org.kindling.client.WaitTarget;
 import org.kindling.client.http.ProblemException;
 import org.kindling.client.http.UnreachableException;
+import org.kindling.client.payment.IdReusedException;
+import org.kindling.client.payment.Outcome;
+import org.kindling.client.payment.Paid;
 import org.kindling.client.wallet.Wallet;
 import org.kindling.client.wallet.WalletFile;
 import org.kindling.protocol.Bytes;
@@ -67,6 +77,8 @@ import org.kindling.protocol.ledger.AccountKeys;
 import org.kindling.protocol.ledger.Amount;
 import org.kindling.protocol.ledger.Payload;
 import org.kindling.protocol.ledger.PayloadV2;
+import org.kindling.protocol.ledger.PaymentId;
+import org.kindling.protocol.ledger.Purpose;
 import org.kindling.protocol.ledger.Signers;
 import org.kindling.protocol.ledger.Transaction;
 
@@ -419,6 +431,123 @@ final class KindlingClientIT {
         Wallet wallet = Wallet.generate();
         client.awaitFinal(client.pay(alice, client.address(wallet), units).id());
         return wallet;
+    }
+
+    @Test
+    void aRefusedPaymentStaysRefusedIfItsRequestComesAgainEvenAfterARestart() throws Exception {
+        Wallet poor = Wallet.generate();
+        SubmitAllRequest refused;
+        try (LossyProxy proxy = new LossyProxy(1)) {
+            assertThat(Outcome.of(catchThrowable(() -> proxy.client().pay(poor, bob, 5))))
+                    .isEqualTo(Outcome.NOT_MADE);
+            refused = Json.read(proxy.submitted.get(0), SubmitAllRequest.class);
+        }
+        client.awaitFinal(client.pay(alice, client.address(poor), 100).id());
+
+        assertThat(codeOf(refused)).isEqualTo("balance-too-low");
+        network.peer(0).stop();
+        network.peer(0).restart();
+        assertThat(codeOf(refused)).isEqualTo("other-epoch");
+    }
+
+    private String codeOf(SubmitAllRequest request) throws IOException {
+        SubmitResult result = client.peer()
+                .call(PeerRoutes.SUBMIT_NEXT.at(), request)
+                .results()
+                .get(0);
+        return ((SubmitResult.Refused) result).problem().code();
+    }
+
+    @Test
+    void theSameBytesOfTwoProgramsCountForOneOfThem() throws Exception {
+        SigningTerms terms = SigningTerms.STANDARD;
+        SignedPayload signed = terms.sign(
+                terms.next(client.peer(), client.network(), alice),
+                new Payload.Notarisation(Hash.ZERO),
+                Optional.empty());
+        TransactionSender sender = new TransactionSender(client.peer(), Duration.ofSeconds(30));
+
+        sender.sendNew(signed);
+
+        assertThatExceptionOfType(ProblemException.class)
+                .isThrownBy(() -> sender.sendNew(signed))
+                .matches(TransactionSender::isOutOfTurn);
+    }
+
+    @Test
+    void aWrongTokenIsFoundBeforeAnythingIsSent() {
+        assertThatExceptionOfType(ProblemException.class)
+                .isThrownBy(() -> KindlingClient.connect(network.peer(0).apiUrl(), "wrong")
+                        .pay(alice, bob, 1))
+                .matches(problem -> problem.code().equals("token"));
+    }
+
+    @Test
+    void aReplacedPaymentIsDroppedOnlyOnceItsRivalIsFinal() throws Exception {
+        Wallet wallet = funded(100);
+        TransactionSigner behindAGap = SigningTerms.STANDARD
+                .next(client.peer(), client.network(), wallet)
+                .withNonce(1);
+        Payload payload = new Payload.Notarisation(Hash.ZERO);
+        Transaction first = behindAGap.sign(payload, Amount.of(10));
+        Transaction rival = behindAGap.sign(payload, Amount.of(20));
+        client.submit(first);
+        client.submit(rival);
+
+        assertThat(Outcome.of(catchThrowable(() -> client.await(first.id(), new WaitTarget.Final(), Duration.ZERO))))
+                .isEqualTo(Outcome.UNKNOWN);
+        assertThat(client.outcome(first)).isEqualTo(Outcome.UNKNOWN);
+
+        client.pay(wallet, bob, 1);
+        assertThat(Outcome.of(catchThrowable(() -> client.awaitFinal(first.id()))))
+                .isEqualTo(Outcome.NOT_MADE);
+        assertThat(List.of(client.outcome(first), client.outcome(rival)))
+                .containsExactly(Outcome.NOT_MADE, Outcome.MADE);
+    }
+
+    @Test
+    void anIdCountsOnceAlsoWhenTheFundsAreGone() throws Exception {
+        Wallet wallet = funded(100);
+        assertThatExceptionOfType(ProblemException.class)
+                .isThrownBy(() -> client.payOnce(wallet, "refund-17", bob, 900));
+
+        Paid first = client.payOnce(wallet, "refund-17", bob, 90, "Refund");
+        Paid again = network.peer(0).client().payOnce(wallet, "refund-17", bob, 90, "Refund");
+
+        assertThat(first.isRepetition()).isFalse();
+        assertThat(again).isEqualTo(new Paid("refund-17", first.transaction(), true));
+        assertThatExceptionOfType(IdReusedException.class)
+                .isThrownBy(() -> client.payOnce(wallet, "refund-17", bob, 1, "Refund"))
+                .matches(reused -> first.transaction().equals(Optional.of(reused.first())));
+        assertThat(client.balance(bob)).isEqualTo(90);
+    }
+
+    @Test
+    void idsShareRequests() throws Exception {
+        try (LossyProxy proxy = new LossyProxy(1)) {
+            KindlingClient counted = proxy.client();
+            List<CompletableFuture<Paid>> all = alice.exclusively(() -> IntStream.range(0, 201)
+                    .mapToObj(i -> counted.payOnceAsync(alice, bob + i % 200, bob, 1))
+                    .toList());
+
+            assertThat(all.stream().map(paid -> paid.join().transaction()).distinct())
+                    .hasSize(200);
+            assertThat(client.balance(bob)).isEqualTo(200);
+            assertThat(proxy.submitted).hasSizeLessThan(60);
+        }
+    }
+
+    @Test
+    void anIdBehindAMissingNonceIsReleased() throws Exception {
+        Wallet wallet = funded(100);
+        Payload.Booking booking = Payload.Booking.to(alice.address(), Amount.of(5), Purpose.NONE);
+        SigningTerms terms = SigningTerms.STANDARD;
+        Hash stuck = client.submit(terms.sign(
+                        terms.next(client.peer(), client.network(), wallet).withNonce(2),
+                        booking.onlyOnce(new PaymentId("a").mark())))
+                .id();
+
+        assertThat(client.sendOnce(wallet, "a", booking).transaction()).contains(stuck);
     }
 
     @Test

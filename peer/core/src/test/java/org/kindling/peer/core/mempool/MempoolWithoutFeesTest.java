@@ -98,6 +98,15 @@ final class MempoolWithoutFeesTest {
     }
 
     @Test
+    void aMemberOfACommunityWhoseRemovalWaitsIsRefused() {
+        start(Access.COMMUNITY, 100);
+        include(club.admit(ADMIN, 0, ALICE, 0));
+        submit(club.revoke(ADMIN, 1, ALICE, 1));
+
+        assertThat(submit(club.record(ALICE, 0, 10)).refusal()).contains(Fault.NOT_A_MEMBER);
+    }
+
+    @Test
     void theRecordsOfARemovedMemberOfACommunityLeave() {
         start(Access.COMMUNITY, 100);
         include(club.admit(ADMIN, 0, ALICE, 0));

@@ -200,8 +200,12 @@ public final class Simulation {
 
     /** Submits a transaction to a running peer, as its HTTP API does. */
     public void submit(LabPeer peer, Transaction transaction) {
+        submit(peer, transaction, /* mayReplace= */ true);
+    }
+
+    public void submit(LabPeer peer, Transaction transaction, boolean mayReplace) {
         hasFiles = hasFiles || FileRecord.in(transaction).isPresent();
-        peer.deliver(new Event.Submitted(new Token(SUBMISSIONS_FROM + submissions++), transaction));
+        peer.deliver(new Event.Submitted(new Token(SUBMISSIONS_FROM + submissions++), transaction, mayReplace));
     }
 
     /** Gives a running peer an instruction of its operator. */

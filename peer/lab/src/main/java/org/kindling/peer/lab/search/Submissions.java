@@ -63,7 +63,7 @@ final class Submissions implements StepListener {
     }
 
     boolean submit(LabPeer machine, Transaction transaction) {
-        club.simulation().submit(machine, transaction);
+        club.simulation().submit(machine, transaction, /* mayReplace= */ false);
         club.simulation().runUntil(() -> verdicts.containsKey(transaction.id()), POLL, ANSWER_MAX);
         Verdict verdict = verdicts.remove(transaction.id());
         club.note(describe(transaction) + " at " + machine + ": " + (verdict == null ? "no answer" : verdict.code()));

@@ -54,6 +54,7 @@ import org.kindling.peer.shell.api.route.Stakes;
 import org.kindling.peer.shell.api.route.WriteHandlers;
 import org.kindling.peer.shell.api.statement.StatementRoutes;
 import org.kindling.peer.shell.api.submission.Attempts;
+import org.kindling.peer.shell.api.submission.FirstSync;
 import org.kindling.peer.shell.api.submission.MarksRoute;
 import org.kindling.peer.shell.api.submission.SubmissionRoutes;
 import org.kindling.protocol.identity.CapsuleFile;
@@ -86,6 +87,7 @@ final class Routes {
     Routes(Vertx vertx, Context loop, PeerAccess peer, ApiOptions options, ConnectionLimiter connections) {
         this.router = Router.router(vertx);
         this.peer = peer;
+        FirstSync firstSync = new FirstSync(vertx, peer);
         this.paths = new PathMethods(router);
         this.gate = new Gate(
                 vertx,
@@ -110,11 +112,12 @@ final class Routes {
         router.route().failureHandler(ApiHttp::ignoreClosed);
         // First, because /v1/txs/{id} also matches a path, and because the router tries one route after the other.
         submissions(PeerRoutes.SUBMIT, new SubmissionRoutes(peer, attempts));
-        submissions(PeerRoutes.SUBMIT_NEXT, SubmissionRoutes.ofNextOnly(peer, attempts));
+        submissions(PeerRoutes.SUBMIT_NEXT, SubmissionRoutes.ofNextOnly(peer, attempts, firstSync));
         paths.answerOthers();
         reads(new ReadHandlers(peer, finalityTimes));
         members(new MemberRoutes(peer));
         books(new BooksRoutes(peer));
+        serve(PeerRoutes.MARKS, context -> new MarksRoute(peer, firstSync).marks(context, Visibility.ALL));
         pledges(new PledgeRoutes(peer));
         letters(new LetterRoutes(peer));
         statements(new StatementRoutes(peer));
@@ -207,7 +210,7 @@ final class Routes {
         serve(PeerRoutes.NOTARISATIONS, reads::notarisations);
         serve(PeerRoutes.ACCOUNT, reads::account);
         serve(PeerRoutes.NONCE, context -> reads.nonce(context, Visibility.ALL));
-        serve(PeerRoutes.MARKS, context -> new MarksRoute(peer).marks(context, Visibility.ALL));
+
         serve(PeerRoutes.HISTORY, reads::history);
         serve(PeerRoutes.MEMPOOL, reads::mempool);
         serve(PeerRoutes.ACTIVITY, context -> activity.samples());

@@ -286,6 +286,15 @@ final class ApiIT {
         assertThat(get("/v1/txs/{id}", one).json().getString("status")).isEqualTo("available");
         String rich = "/v1/accounts/" + Address.of(RICH.publicKey()).text("kl");
         assertThat(get("/v1/accounts/{address}", rich).json().getLong("nonce")).isEqualTo(1);
+        String nonces = "/v1/accounts/{address}/nonces/{nonce}";
+        assertThat(get(nonces, rich + "/nonces/0").json().getString("id"))
+                .isEqualTo(payment.id().hex());
+        assertThat(get(nonces, rich + "/nonces/1").json().getString("reason")).isEqualTo("unused-nonce");
+        assertThat(get(nonces, rich + "/nonces/-1").status()).isEqualTo(400);
+        assertThat(get("/v1/marks", "/v1/marks?account=" + POOR.text("kl"))
+                        .json()
+                        .getString("reason"))
+                .isEqualTo("no-finality");
         JsonObject all =
                 get("/v1/accounts/{address}/history", rich + "/history").json();
         String first = all.getJsonArray("lines").getJsonObject(0).getString("cursor");

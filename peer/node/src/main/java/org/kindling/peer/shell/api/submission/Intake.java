@@ -73,6 +73,11 @@ final class Intake {
         submit(items).onComplete(judged -> waitForRoom());
     }
 
+    /** In place of {@link #start}. */
+    void fail(Throwable failure) {
+        items.forEach(item -> item.verdict().fail(failure));
+    }
+
     private void waitForRoom() {
         items.removeIf(item -> !item.isOpen());
         if (!items.isEmpty()) {

@@ -27,7 +27,7 @@ import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Transaction;
 
 /** Tells which transactions have used marks of an account. Only used marks cost a query of the index. */
-public record MarksRoute(PeerAccess peer) {
+public record MarksRoute(PeerAccess peer, FirstSync firstSync) {
     /** What the peer knows between two steps. */
     private record Seen(Address account, Hash head, List<Hash> booked, List<Transaction> waiting, long nextNonce) {}
 
@@ -41,7 +41,9 @@ public record MarksRoute(PeerAccess peer) {
         if (!peer.spec().voting().isOn()) {
             throw ApiError.NO_FINALITY.rejection();
         }
-        return peer.ask(view -> seen(view, account, marks))
+        return firstSync
+                .await()
+                .compose(heard -> peer.ask(view -> seen(view, account, marks)))
                 .compose(seen -> booked(seen).map(booked -> {
                     Map<Hash, Entry> entries = new LinkedHashMap<>();
                     marks.forEach(mark -> entries.put(mark, entry(mark, State.UNUSED, Optional.empty())));
@@ -70,7 +72,7 @@ public record MarksRoute(PeerAccess peer) {
         List<Hash> booked =
                 marks.stream().filter(mark -> state.isBooked(account, mark)).toList();
         PeerView.Sync sync = view.sync();
-        if (booked.size() < marks.size() && !sync.isCaughtUp()) {
+        if (booked.size() < marks.size() && FirstSync.isBehind(view)) {
             throw ApiError.SYNCING.rejection(
                     sync.height().value(), sync.target().value());
         }

@@ -60,22 +60,24 @@ public final class SubmissionRoutes {
 
     private final PeerAccess peer;
     private final Attempts attempts;
+    private final @Nullable FirstSync firstSync;
     private final @Nullable Set<Address> undecided;
     private final TransactionLookup lookup;
 
     public SubmissionRoutes(PeerAccess peer, Attempts attempts) {
-        this(peer, attempts, /* isNextOnly= */ false);
+        this(peer, attempts, null);
     }
 
     /** Takes only the transactions that continue the nonces of their senders. One serves a whole listener. */
-    public static SubmissionRoutes ofNextOnly(PeerAccess peer, Attempts attempts) {
-        return new SubmissionRoutes(peer, attempts, /* isNextOnly= */ true);
+    public static SubmissionRoutes ofNextOnly(PeerAccess peer, Attempts attempts, FirstSync firstSync) {
+        return new SubmissionRoutes(peer, attempts, firstSync);
     }
 
-    private SubmissionRoutes(PeerAccess peer, Attempts attempts, boolean isNextOnly) {
+    private SubmissionRoutes(PeerAccess peer, Attempts attempts, @Nullable FirstSync firstSync) {
+        this.firstSync = firstSync;
         this.attempts = attempts;
         this.peer = peer;
-        this.undecided = isNextOnly ? new HashSet<>() : null;
+        this.undecided = firstSync != null ? new HashSet<>() : null;
         this.lookup = new TransactionLookup(peer, IndexAnswer.NEWEST_BLOCKS_MAX);
     }
 
@@ -149,7 +151,11 @@ public final class SubmissionRoutes {
         List<Submission> all = items.stream()
                 .map(item -> submitOne(context, item, intake, lookups, visibility))
                 .toList();
-        intake.start();
+        if (firstSync == null) {
+            intake.start();
+        } else {
+            firstSync.await().onSuccess(heard -> intake.start()).onFailure(intake::fail);
+        }
         // Future.timeout would run on a thread of its own, because a join has no context.
         Promise<Void> ended = Promise.promise();
         long timer = context.vertx().setTimer(SETTLING_MILLIS, late -> ended.tryComplete());

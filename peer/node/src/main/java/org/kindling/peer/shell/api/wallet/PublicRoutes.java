@@ -44,6 +44,7 @@ import org.kindling.peer.shell.api.route.MemberRoutes;
 import org.kindling.peer.shell.api.route.ReadHandlers;
 import org.kindling.peer.shell.api.statement.StatementRoutes;
 import org.kindling.peer.shell.api.submission.Attempts;
+import org.kindling.peer.shell.api.submission.FirstSync;
 import org.kindling.peer.shell.api.submission.MarksRoute;
 import org.kindling.peer.shell.api.submission.SubmissionRoutes;
 import org.kindling.protocol.ledger.Address;
@@ -80,6 +81,7 @@ final class PublicRoutes {
 
     PublicRoutes(Vertx vertx, PeerAccess peer, ClientLimits limits, WalletSessions sessions, FinalStreams streams) {
         this.router = Router.router(vertx);
+        FirstSync firstSync = new FirstSync(vertx, peer);
         this.paths = new PathMethods(router);
         this.limits = limits;
         this.sessions = sessions;
@@ -97,14 +99,14 @@ final class PublicRoutes {
         LetterRoutes letters = new LetterRoutes(peer);
         letters(letters);
         router.route("/v1/*").handler(this::admitMember);
-        SubmissionRoutes next = SubmissionRoutes.ofNextOnly(peer, attempts);
+        SubmissionRoutes next = SubmissionRoutes.ofNextOnly(peer, attempts, firstSync);
         // First, because /v1/txs/{id} also matches its path.
         forMembers(PeerRoutes.SUBMIT_NEXT, FROM_MEMORY).handler(context -> next.submit(context, visibility(context)));
         paths.answerOthers();
         reads(new ReadHandlers(peer, finalityTimes));
         members(new MemberRoutes(peer));
         books(new BooksRoutes(peer));
-        serveMembers(PeerRoutes.MARKS, FROM_DISK, new MarksRoute(peer)::marks);
+        serveMembers(PeerRoutes.MARKS, FROM_DISK, new MarksRoute(peer, firstSync)::marks);
         pledges(new PledgeRoutes(peer), letters);
         statements(new StatementRoutes(peer));
         files(files);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.kindling.peer.boundary.DropReason;
@@ -11,6 +12,7 @@ import org.kindling.peer.boundary.storage.DroppedTransaction;
 import org.kindling.protocol.Fault;
 import org.kindling.protocol.MalformedException;
 import org.kindling.protocol.crypto.Hash;
+import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Height;
 
 final class DroppedFileTest {
@@ -54,7 +56,12 @@ final class DroppedFileTest {
             Fault fault = List.of(Fault.values()).get(random.nextInt(Fault.values().length));
             list.add(new DroppedTransaction(
                     Hash.sha256(seed),
-                    new DropReason(fault, random.nextLong(1L << 50), Height.of(random.nextLong(1L << 50)))));
+                    new DropReason(
+                            fault,
+                            random.nextLong(1L << 50),
+                            Height.of(random.nextLong(1L << 50)),
+                            Optional.of(new Address(Hash.sha256(seed).bytes().slice(0, Address.SIZE)))
+                                    .filter(any -> random.nextBoolean()))));
         }
         return list;
     }

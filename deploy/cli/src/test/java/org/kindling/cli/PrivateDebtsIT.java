@@ -25,6 +25,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -37,6 +38,8 @@ import org.kindling.api.file.FileAnswer;
 import org.kindling.api.ledger.SubmitAllRequest;
 import org.kindling.api.ledger.SubmitRequest;
 import org.kindling.api.ledger.SubmitResult;
+import org.kindling.api.wallet.Cursor;
+import org.kindling.api.wallet.FinalEvent;
 import org.kindling.api.wallet.SessionRequest;
 import org.kindling.client.KindlingClient;
 import org.kindling.client.PeerClient;
@@ -46,6 +49,8 @@ import org.kindling.client.file.FileSigner;
 import org.kindling.client.file.LocalFile;
 import org.kindling.client.file.SharedFiles;
 import org.kindling.client.http.ProblemException;
+import org.kindling.client.light.FinalWatch;
+import org.kindling.client.light.UnprovablePaymentException;
 import org.kindling.client.light.VerifiedBooks;
 import org.kindling.client.light.VerifiedClient;
 import org.kindling.client.wallet.Wallet;
@@ -135,15 +140,21 @@ final class PrivateDebtsIT {
 
             assertThat(ask(PeerRoutes.STATEMENT_PROOF.at(), phone).text()).contains("administrators-only");
             earlierReleasesGetOnlyWhatTheyCanDecode(phone);
-            try (Stream<String> early = stream(PeerRoutes.FINAL_EVENTS.at().with("with", "books"), phone)) {
+            try (Stream<String> early = stream(PeerRoutes.FINAL_EVENTS.at().with("with", "books"), phone);
+                    Stream<String> ofBen =
+                            stream(PeerRoutes.FINAL_EVENTS.at().with("address", operator.address(ben)), phone)) {
                 send(founder, Payload.Configure.of(Setting.PRIVATE_DEBTS, 1));
                 foreign.add(send(anna, Payload.Booking.to(ben.address(), Amount.of(7), SECRET)));
                 own.add(send(anna, Payload.Transfer.to(cleo.address(), Amount.of(1))));
                 operator.awaitFinal(last(own));
                 assertNothingForeign(until(last(own), early.iterator()));
+                assertThat(ofBen.limit(10).toList())
+                        .as("a stream that has lost its access ends")
+                        .hasSizeLessThan(10);
             }
 
             routesShowNothingForeign(phone);
+            aPaymentToSeveralShowsOnlyItsOwnPart(phone);
             proofsShowNothingForeign(phone);
             submissionsTellNothingForeign(phone);
             filesShowNothingForeign(phone);
@@ -304,6 +315,44 @@ final class PrivateDebtsIT {
                     .contains(own.get(0).hex())
                     .doesNotContain(shared.get(0).hex(), shared.get(1).hex());
         }
+    }
+
+    private void aPaymentToSeveralShowsOnlyItsOwnPart(String phone) throws IOException {
+        try (Stream<String> events =
+                stream(PeerRoutes.FINAL_EVENTS.at().with("after", 0).with("with", "movements"), phone)) {
+            String all = until(last(own), events.iterator());
+            assertNothingForeign(all);
+            assertThat(all)
+                    .contains(
+                            shared.get(0).hex(), "\"amount\":300", "\"nonce\":0,\"fee\":0,\"expiry\":0,\"sizeBytes\":0")
+                    .containsOnlyOnce("\"partial\":true")
+                    .doesNotContain(shared.get(1).hex(), operator.address(ben));
+        }
+        assertThat(read(PeerRoutes.HISTORY.at(operator.address(cleo)), phone)).doesNotContain(operator.address(ben));
+        assertThat(ask(
+                                PeerRoutes.FINAL_EVENTS
+                                        .at()
+                                        .with("after", 0)
+                                        .with("with", "books")
+                                        .with("kind", "payment"),
+                                phone)
+                        .text())
+                .as("the stream of the JavaScript library of a34d8bc")
+                .contains("unprovable-payment");
+
+        VerifiedClient client = VerifiedClient.connect(link, cleo);
+        FinalWatch watch =
+                FinalWatch.ofMovements(List.of(), Set.of(FinalEvent.Kind.PAYMENT), Optional.of(Cursor.endOf(0)));
+        List<Hash> seen = new ArrayList<>();
+        Predicate<VerifiedClient.Final> handler =
+                proven -> seen.add(proven.body().id()) && !seen.contains(last(own));
+        assertThatThrownBy(() -> client.watch(watch, handler)).isInstanceOf(UnprovablePaymentException.class);
+        client.watch(
+                watch,
+                handler,
+                part -> seen.add(part.transaction().orElseThrow().id()));
+        assertThat(seen)
+                .isEqualTo(Stream.concat(Stream.of(shared.get(0)), own.stream()).toList());
     }
 
     private void proofsShowNothingForeign(String phone) throws Exception {
@@ -635,6 +684,7 @@ final class PrivateDebtsIT {
         return HttpRequest.newBuilder(URI.create(url.text() + target.uri()))
                 .method(target.route().method().name(), HttpRequest.BodyPublishers.noBody())
                 .header("Authorization", "Bearer " + token)
+                .header("User-Agent", "Mozilla/5.0")
                 .build();
     }
 

@@ -78,6 +78,8 @@ public final class WatchCommand implements Runnable {
     @Mixin
     private Printer printer;
 
+    private boolean hasNamedMovements;
+
     @Override
     @SuppressWarnings("try") // the watch acts by itself
     public void run() {
@@ -87,7 +89,8 @@ public final class WatchCommand implements Runnable {
                                 ExitCode.USAGE,
                                 "--after is '" + text + "', which is no cursor such as 120.3, nor a height")));
         LedgerWords words = LedgerWords.of(peer);
-        FinalWatch watch = new FinalWatch(accounts.stream().map(words::address).toList(), Set.copyOf(kinds), start);
+        FinalWatch watch =
+                FinalWatch.ofMovements(accounts.stream().map(words::address).toList(), Set.copyOf(kinds), start);
         try (ReaderWatch reader = ReaderWatch.exiting(ExitCode.OK)) {
             follow(watch, words);
         }
@@ -114,7 +117,12 @@ public final class WatchCommand implements Runnable {
         }
     }
 
+    /** From the payload, because earlier peers send no movements. */
     private static Stream<PayloadSummary.Payment> payments(TransactionSummary transaction) {
+        if (transaction.payload() instanceof PayloadSummary.Collect order) {
+            return Stream.of(new PayloadSummary.Payment(
+                    order.collects().to(), order.collects().amount()));
+        }
         return transaction.payload() instanceof PayloadSummary.Pledging act
                 ? act.pledge().moves().stream().map(move -> new PayloadSummary.Payment(move.to(), move.amount()))
                 : transaction.payments().stream();
@@ -123,6 +131,12 @@ public final class WatchCommand implements Runnable {
     private boolean print(FinalEvent event, LedgerWords words) {
         TransactionSummary transaction = event.transaction().orElseThrow();
         if (printer.isJson()) {
+            if (event.paysWithoutTransfer() && !hasNamedMovements) {
+                hasNamedMovements = true;
+                printer.message("warning: a script that reads only .transaction.payments misses the payment at "
+                        + event.cursor() + " and later ones; read .movements"
+                        + (event.movements().isPresent() ? "" : ", after an update of the peer"));
+            }
             printer.jsonLine(event);
         } else {
             String paid = payments(transaction)

@@ -148,7 +148,8 @@ final class WalletHistoryCommand implements Runnable {
             long indexedTo,
             List<Answer<Line>> lines,
             Optional<String> next,
-            Optional<List<String>> omitted) {}
+            Optional<List<String>> omitted,
+            Optional<Long> opening) {}
 
     /** The balance less the debt after the block at this height. */
     private record Balance(long height, long units) {}
@@ -315,14 +316,21 @@ final class WalletHistoryCommand implements Runnable {
             lines.addAll(page.answer().parts(page.lines()));
         }
         if (hasParties) {
-            return new History(address, indexedTo, lines, page.answer().value().next(), Optional.empty());
+            return new History(
+                    address,
+                    indexedTo,
+                    lines,
+                    page.answer().value().next(),
+                    Optional.empty(),
+                    page.answer().value().opening());
         }
         return new History(
                 address,
                 indexedTo,
                 lines.subList(0, Math.min(wanted, lines.size())),
                 Optional.empty(),
-                Optional.of(List.of("from", "to", "reference")));
+                Optional.of(List.of("from", "to", "reference")),
+                Optional.empty());
     }
 
     private HistoryPage page(String address, HistoryQuery query) {

@@ -28,6 +28,22 @@ public record TransactionSummary(
         Optional<Instant> expiresAt,
         Optional<List<PublicKey>> signedBy,
         Optional<BookingSummary> booking) {
+    /** A transaction without a booking. */
+    @SuppressWarnings("OptionalUsedAsFieldOrParameterType")
+    public TransactionSummary(
+            Hash id,
+            String sender,
+            long nonce,
+            long fee,
+            long expiry,
+            int sizeBytes,
+            PayloadSummary payload,
+            Optional<String> reference,
+            Optional<Instant> expiresAt,
+            Optional<List<PublicKey>> signedBy) {
+        this(id, sender, nonce, fee, expiry, sizeBytes, payload, reference, expiresAt, signedBy, Optional.empty());
+    }
+
     /** The payments of a transfer; none for any other payload. */
     public List<PayloadSummary.Payment> payments() {
         return payload instanceof PayloadSummary.Transfer transfer ? transfer.payments() : List.of();

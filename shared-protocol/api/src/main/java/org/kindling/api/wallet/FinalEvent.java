@@ -1,7 +1,9 @@
 package org.kindling.api.wallet;
 
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
+import org.kindling.api.ledger.MovementSummary;
 import org.kindling.api.ledger.TransactionSummary;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.internal.PayloadKind;
@@ -12,6 +14,9 @@ import org.kindling.protocol.ledger.PledgeAct;
  * A final transaction, or without one the position up to which a stream has sent all.
  *
  * @param cursor {@code HEIGHT.INDEX}, or {@code HEIGHT} for the end of a block; the same at every peer
+ * @param movements all that the transaction moves, whatever its payload; absent from earlier peers
+ * @param partial true if private debts hide the transaction. The event then has only the reader's own movements, and
+ *     cannot be proven; nonce, fee, expiry and size are 0
  */
 public record FinalEvent(
         String cursor,
@@ -19,7 +24,31 @@ public record FinalEvent(
         Optional<Hash> block,
         Optional<Instant> time,
         Optional<Kind> kind,
-        Optional<TransactionSummary> transaction) {
+        Optional<TransactionSummary> transaction,
+        Optional<List<MovementSummary>> movements,
+        Optional<Boolean> partial) {
+    /** An event without movements. */
+    @SuppressWarnings("OptionalUsedAsFieldOrParameterType")
+    public FinalEvent(
+            String cursor,
+            long height,
+            Optional<Hash> block,
+            Optional<Instant> time,
+            Optional<Kind> kind,
+            Optional<TransactionSummary> transaction) {
+        this(cursor, height, block, time, kind, transaction, Optional.empty(), Optional.empty());
+    }
+
+    /** Whether it is a payment that {@link TransactionSummary#payments} leaves out. */
+    public boolean paysWithoutTransfer() {
+        return kind.equals(Optional.of(Kind.PAYMENT))
+                && transaction.filter(paid -> paid.payments().isEmpty()).isPresent();
+    }
+
+    public boolean isPartial() {
+        return partial.orElse(false);
+    }
+
     /** What a transaction does. */
     public enum Kind {
         PAYMENT,

@@ -11,7 +11,8 @@ import java.util.Optional;
 
 /** Reads server-sent events (WHATWG HTML) whose data has one line, as those of peers have. */
 final class EventLines {
-    static final int LINE_BYTES_MAX = 256 << 10;
+    /** The largest event is a part of a fork, with up to 3,000 movements. */
+    static final int LINE_BYTES_MAX = 1 << 20;
 
     private static final String DATA = "data:";
 

@@ -25,6 +25,9 @@ public final class FinalWatch {
     private final Set<FinalEvent.Kind> kinds;
     private Optional<Cursor> cursor;
 
+    /** Whether the program may know only transfers, and has not been warned. */
+    private boolean needsWarning = true;
+
     /** Gets transactions in the order of the chain. */
     @FunctionalInterface
     public interface Batches {
@@ -33,6 +36,8 @@ public final class FinalWatch {
     }
 
     /**
+     * Logs a warning at the first payment that is no transfer; {@link #ofMovements} does not.
+     *
      * @param addresses empty for all
      * @param kinds empty for all
      * @param after empty to begin with the next final block
@@ -43,6 +48,26 @@ public final class FinalWatch {
         this.cursor = after;
     }
 
+    /** As the constructor, for a program that reads the movements of each transaction, and not its payload. */
+    public static FinalWatch ofMovements(List<String> addresses, Set<FinalEvent.Kind> kinds, Optional<Cursor> after) {
+        FinalWatch watch = new FinalWatch(addresses, kinds, after);
+        watch.needsWarning = false;
+        return watch;
+    }
+
+    /** Programs of e06d6fb know no other payment than a transfer, and those of a34d8bc rely on the true payload. */
+    void warnOfOtherPayment(String at) {
+        if (needsWarning) {
+            needsWarning = false;
+            System.getLogger(FinalWatch.class.getName())
+                    .log(
+                            System.Logger.Level.WARNING,
+                            "the payment at " + at
+                                    + " is no transfer, so a program that reads only transfers misses it and later"
+                                    + " ones; read movements(), and watch with FinalWatch.ofMovements");
+        }
+    }
+
     /** After the last batch that was taken; empty until a stream has been opened. */
     public Optional<Cursor> cursor() {
         return cursor;
@@ -50,6 +75,19 @@ public final class FinalWatch {
 
     /** Reads from one peer until the batches want no more. After a failure the next call continues, at any peer. */
     public void read(PeerClient peer, Batches batches) throws IOException {
+        readInPlace(peer, events -> {
+            boolean goesOn = batches.take(events);
+            cursor = Cursor.parse(events.get(events.size() - 1).cursor());
+            return goesOn;
+        });
+    }
+
+    void moveTo(Cursor handled) {
+        cursor = Optional.of(handled);
+    }
+
+    /** As {@link #read}, with batches that move the cursor themselves. */
+    void readInPlace(PeerClient peer, Batches batches) throws IOException {
         List<FinalEvent> batch = new ArrayList<>();
         try (EventReader<FinalEvent> stream = open(peer)) {
             while (!Thread.currentThread().isInterrupted()) {
@@ -61,9 +99,11 @@ public final class FinalWatch {
                 }
                 event.filter(any -> !isPosition).ifPresent(batch::add);
                 if (batch.size() == LedgerProof.TRANSACTIONS_MAX || isPosition && !batch.isEmpty()) {
-                    Cursor end = end(batch);
+                    requireOrder(batch);
+                    batch.stream()
+                            .filter(FinalEvent::paysWithoutTransfer)
+                            .forEach(other -> warnOfOtherPayment(other.cursor()));
                     boolean goesOn = batches.take(List.copyOf(batch));
-                    cursor = Optional.of(end);
                     batch.clear();
                     if (!goesOn) {
                         return;
@@ -77,7 +117,7 @@ public final class FinalWatch {
     /** A peer of an earlier release refuses the parameter. */
     private EventReader<FinalEvent> open(PeerClient peer) throws IOException {
         try {
-            return peer.stream(target().with("with", "books"));
+            return peer.stream(target().with("with", "books,movements"));
         } catch (ProblemException refused) {
             if (refused.status() != 400) {
                 throw refused;
@@ -86,7 +126,7 @@ public final class FinalWatch {
         }
     }
 
-    private Cursor end(List<FinalEvent> batch) throws IOException {
+    private void requireOrder(List<FinalEvent> batch) throws IOException {
         Cursor last = cursor.orElse(Cursor.endOf(0));
         for (FinalEvent event : batch) {
             Cursor before = last;
@@ -95,7 +135,6 @@ public final class FinalWatch {
                     .orElseThrow(() ->
                             new UnreachableException("the peer repeats a transaction", /* isUnsent= */ false, null));
         }
-        return last;
     }
 
     private ApiRoute.Target<Void, FinalEvent> target() {

@@ -108,6 +108,7 @@ final class PublicPeers {
     private static boolean isRefusal(IOException failure) {
         return failure instanceof RefusedException
                 || failure instanceof FileException
+                || failure instanceof UnprovablePaymentException
                 || failure instanceof ProblemException problem
                         && Set.of(400, 403, 404, 422).contains(problem.status());
     }

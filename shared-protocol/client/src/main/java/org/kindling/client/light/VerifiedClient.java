@@ -3,8 +3,6 @@ package org.kindling.client.light;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.temporal.ChronoUnit;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -44,6 +42,7 @@ import org.kindling.protocol.internal.EntryKind;
 import org.kindling.protocol.internal.Feature;
 import org.kindling.protocol.ledger.Account;
 import org.kindling.protocol.ledger.Address;
+import org.kindling.protocol.ledger.Movement;
 import org.kindling.protocol.ledger.Payload;
 import org.kindling.protocol.ledger.Transaction;
 import org.kindling.protocol.ledger.TransactionBody;
@@ -81,6 +80,11 @@ public final class VerifiedClient {
 
     /** A proven transaction, with the cursor from which to continue after it. */
     public record Final(Cursor cursor, Instant time, TransactionBody body) {
+        /** All that it moves, whatever its payload. */
+        public List<Movement> movements() {
+            return Movement.all(body);
+        }
+
         static Final of(Inclusion proven) {
             return new Final(
                     new Cursor(proven.header().height().value(), proven.index()),
@@ -290,34 +294,18 @@ public final class VerifiedClient {
      * interrupted. A peer can withhold a transaction, but cannot invent or repeat one.
      *
      * @param watch a new one for each call
+     * @throws UnprovablePaymentException under private debts, at a payment that also pays others
      */
     public void watch(FinalWatch watch, Predicate<Final> handler) throws IOException {
-        peers.any(ChronoUnit.FOREVER.getDuration(), peer -> {
-            watch.read(peer, events -> proven(peer, events).stream().allMatch(handler));
-            return watch;
-        });
+        new ProvenWatch(this, watch, handler, ProvenWatch::refusePayment).follow(peers);
     }
 
-    private List<Final> proven(PeerClient peer, List<FinalEvent> events) throws IOException {
-        List<Hash> ids = events.stream()
-                .map(event -> event.transaction().orElseThrow().id())
-                .toList();
-        try {
-            Trust.Proven proven = prove(peer, List.of(), ids);
-            List<Final> all = new ArrayList<>();
-            for (int i = 0; i < ids.size(); i++) {
-                String claimed = events.get(i).cursor();
-                all.add(find(proven, ids.get(i))
-                        .filter(found -> found.cursor().toString().equals(claimed))
-                        .orElseThrow(() -> new ProofRefused(ProofRefused.Reason.INCOMPLETE)));
-            }
-            return all;
-        } catch (ProofRefused | MalformedException e) {
-            throw new IOException(peer.url() + ": " + e.getMessage(), e);
-        }
+    /** @param unproven gets each {@link FinalEvent#partial} event in its turn; that is the word of a peer */
+    public void watch(FinalWatch watch, Predicate<Final> handler, Predicate<FinalEvent> unproven) throws IOException {
+        new ProvenWatch(this, watch, handler, unproven::test).follow(peers);
     }
 
-    private static Optional<Final> find(Trust.Proven proven, Hash id) {
+    static Optional<Final> find(Trust.Proven proven, Hash id) {
         return proven.transactions().stream()
                 .filter(found -> found.body().id().equals(id))
                 .findFirst()

@@ -581,7 +581,7 @@ public sealed interface Payload
      * One method per kind of payload.
      *
      * <p>Programs written for earlier versions get the kinds that they do not know as an {@link Inscription} of their
-     * encoding.
+     * encoding, or as a {@link Transfer} if they pay. Its payer need not be the sender; {@link Movement} names it.
      */
     interface Cases<R> {
         R transfer(Transfer transfer);
@@ -631,7 +631,7 @@ public sealed interface Payload
         }
 
         default R booking(Booking payload) {
-            return inscription(PayloadWriter.asInscription(payload));
+            return asEarlierKind(payload);
         }
 
         default R ask(Ask payload) {
@@ -639,11 +639,11 @@ public sealed interface Payload
         }
 
         default R answer(Answer payload) {
-            return inscription(PayloadWriter.asInscription(payload));
+            return asEarlierKind(payload);
         }
 
         default R collect(Collect payload) {
-            return inscription(PayloadWriter.asInscription(payload));
+            return asEarlierKind(payload);
         }
 
         default R configure(Configure payload) {
@@ -655,7 +655,12 @@ public sealed interface Payload
         }
 
         default R pledging(Pledging payload) {
-            return inscription(PayloadWriter.asInscription(payload));
+            return asEarlierKind(payload);
+        }
+
+        private R asEarlierKind(Payload payload) {
+            Optional<Transfer> paid = Movement.asTransfer(payload);
+            return paid.isPresent() ? transfer(paid.get()) : inscription(PayloadWriter.asInscription(payload));
         }
 
         /**

@@ -14,7 +14,6 @@ import io.vertx.ext.web.RoutingContext;
 import io.vertx.ext.web.handler.BodyHandler;
 import java.security.SecureRandom;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Function;
 import org.kindling.api.ApiRoute;
 import org.kindling.api.PeerRoutes;
@@ -127,9 +126,7 @@ final class Routes {
         changes(changes, new BanRoutes(peer));
         probes();
         route(PeerRoutes.EVENTS).handler(events::open);
-        route(PeerRoutes.FINAL_EVENTS)
-                .handler(context ->
-                        finalStreams.open(context, () -> Future.succeededFuture(Optional.of(Visibility.ALL))));
+        route(PeerRoutes.FINAL_EVENTS).handler(finalStreams::open);
         proofs(new ProofRoutes(peer, attachments));
         route(PeerRoutes.DESCRIPTION).handler(StaticDocument.description()::answer);
         route(PeerRoutes.PAGE).handler(StaticDocument.status()::answer);

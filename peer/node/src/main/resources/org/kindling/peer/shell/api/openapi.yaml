@@ -647,11 +647,12 @@ paths:
         - {name: address, in: query, description: "Only transactions of these addresses, at most 16, separated by commas", schema: {type: string}}
         - {name: kind, in: query, description: "Only these kinds, separated by commas", schema: {type: string}}
         - {name: after, in: query, description: "The id of an event, or a height; by default the last final block", schema: {type: string}}
-        - {name: with, in: query, description: "`books` adds the transactions of version 3 of the rules; clients of e06d6fb cannot prove them", schema: {type: string}}
+        - {name: with, in: query, description: "Separated by commas: `books` keeps `collects` and `pledge` of a payment, in place of `payments`; `movements` says that the client is no library of an earlier release", schema: {type: string}}
       responses:
         "200": {description: "id: the cursor; event: transaction, or position after each batch; data: the schema FinalEvent", content: {text/event-stream: {schema: {type: string}}}}
         "400": {$ref: "#/components/responses/Problem"}
         "404": {$ref: "#/components/responses/Problem"}
+        "422": {$ref: "#/components/responses/Problem"}
         "503": {$ref: "#/components/responses/Problem"}
   /v1/proof:
     get:
@@ -830,6 +831,18 @@ components:
         time: {type: string, format: date-time}
         kind: {type: string, enum: [payment, notarisation, inscription, stake, keys, administration, request]}
         transaction: {$ref: "#/components/schemas/Transaction"}
+        movements: {type: array, items: {$ref: "#/components/schemas/Movement"}, description: "all that the transaction moves, whatever its payload"}
+        partial: {type: boolean, description: "true if private debts hide the transaction: the event has only the reader's own movements, and cannot be proven; the sender is their payer, and nonce, fee, expiry and size are 0"}
+      additionalProperties: false
+    Movement:
+      type: object
+      required: [kind, amount]
+      properties:
+        kind: {type: string, description: "payment, fee, stake, stake-returned, reward, inherited or inherited-debt"}
+        payer: {type: string, description: "absent if the units come from no account"}
+        payee: {type: string, description: "absent if the units go to no account"}
+        amount: {$ref: "#/components/schemas/Amount"}
+        reference: {type: string, maxLength: 140}
       additionalProperties: false
     Files:
       type: object
@@ -1763,10 +1776,10 @@ components:
         nonce: {type: integer, minimum: 0}
         fee: {$ref: "#/components/schemas/Amount"}
         expiry: {$ref: "#/components/schemas/Height"}
-        sizeBytes: {type: integer, minimum: 1}
+        sizeBytes: {type: integer, minimum: 0, description: "0 in a partial event"}
         payments:
           type: array
-          description: "of a transfer"
+          description: "of a transfer, a booking or a paid request; in a final event without with=books, of every payment"
           items:
             type: object
             required: [to, amount]
@@ -2203,6 +2216,7 @@ components:
       properties:
         address: {type: string}
         indexedTo: {type: integer, description: "height up to which the history is complete"}
+        opening: {type: integer, minimum: 0, description: "the balance at genesis, which has no line"}
         next: {type: string, description: "cursor for the next page; absent on the last one. With a filter, a page may be short or empty and still have it"}
         lines:
           type: array
@@ -2225,6 +2239,7 @@ components:
               cursor: {type: string, description: "position in the chain, for before"}
               booking: {$ref: "#/components/schemas/Booking"}
               pledge: {$ref: "#/components/schemas/Pledge"}
+              movements: {type: array, items: {$ref: "#/components/schemas/Movement"}, description: "those of which this address is the payer or the payee"}
             additionalProperties: false
       additionalProperties: false
     Stake:

@@ -1,9 +1,13 @@
 package org.kindling.peer.shell.api.answer;
 
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiFunction;
+import java.util.function.Function;
 import org.kindling.api.books.BookingSummary;
 import org.kindling.api.chain.Assessment;
 import org.kindling.api.chain.Confirmation;
@@ -11,6 +15,7 @@ import org.kindling.api.chain.FinalityTime;
 import org.kindling.api.ledger.AccountAnswer;
 import org.kindling.api.ledger.HistoryAnswer;
 import org.kindling.api.ledger.KeysSummary;
+import org.kindling.api.ledger.MovementSummary;
 import org.kindling.api.ledger.TransactionAnswer;
 import org.kindling.api.ledger.TransactionSummary;
 import org.kindling.api.pledge.PledgeSummary;
@@ -27,6 +32,7 @@ import org.kindling.protocol.internal.Payloads;
 import org.kindling.protocol.ledger.Account;
 import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Height;
+import org.kindling.protocol.ledger.Movement;
 import org.kindling.protocol.ledger.NetworkSpec;
 import org.kindling.protocol.ledger.Payload;
 import org.kindling.protocol.ledger.PaymentReference;
@@ -34,14 +40,14 @@ import org.kindling.protocol.ledger.Transaction;
 
 /** Transactions and accounts, with the addresses of one network. */
 public final class LedgerAnswers {
-    private final String addressPrefix;
+    private final NetworkSpec spec;
 
     public LedgerAnswers(NetworkSpec spec) {
-        this.addressPrefix = spec.addressPrefix();
+        this.spec = spec;
     }
 
-    String address(Address address) {
-        return address.text(addressPrefix);
+    public String address(Address address) {
+        return address.text(spec.addressPrefix());
     }
 
     /** @param reference what the payment is for */
@@ -145,12 +151,37 @@ public final class LedgerAnswers {
     }
 
     public HistoryAnswer history(Address address, HistoryPage page) {
-        String owner = address(address);
+        // A page names few accounts, each several times.
+        Map<Address, String> written = new HashMap<>();
+        Function<Address, String> text = account -> written.computeIfAbsent(account, this::address);
+        long opening = spec.allocations().stream()
+                .filter(first -> first.owner().equals(address))
+                .mapToLong(first -> first.amount().units())
+                .sum();
         return new HistoryAnswer(
-                owner,
+                text.apply(address),
                 page.indexedTo().value(),
-                page.lines().stream().map(line -> line(address, owner, line)).toList(),
-                page.next().map(LedgerAnswers::cursor));
+                page.lines().stream().map(line -> line(address, text, line)).toList(),
+                page.next().map(LedgerAnswers::cursor),
+                Optional.of(opening));
+    }
+
+    private static List<MovementSummary> movements(Address account, Function<Address, String> text, HistoryLine line) {
+        // Under version 1 of the rules a reference is another transaction, which only the index knows.
+        Optional<String> apart = line.transaction().filter(Payloads::isTransfer).flatMap(any -> line.reference());
+        List<MovementSummary> own = new ArrayList<>(2);
+        for (Movement movement : line.transaction()
+                .map(transaction -> Movement.all(transaction.body()))
+                .orElseGet(() -> List.of(Movement.reward(account, line.received())))) {
+            if (movement.concerns(account::equals) && !movement.amount().isZero()) {
+                MovementSummary summary = MovementSummary.of(movement, text);
+                own.add(
+                        movement.kind() == Movement.Kind.PAYMENT
+                                ? apart.map(summary::withReference).orElse(summary)
+                                : summary);
+            }
+        }
+        return own;
     }
 
     private static String cursor(ChainPosition position) {
@@ -171,7 +202,8 @@ public final class LedgerAnswers {
                                 .toList()));
     }
 
-    private HistoryAnswer.Line line(Address account, String owner, HistoryLine line) {
+    private HistoryAnswer.Line line(Address account, Function<Address, String> text, HistoryLine line) {
+        String owner = text.apply(account);
         HistoryAnswer.Kind kind = switch (line.kind()) {
             case REWARD -> HistoryAnswer.Kind.REWARD;
             case TRANSACTION -> HistoryAnswer.Kind.TRANSACTION;
@@ -182,7 +214,7 @@ public final class LedgerAnswers {
                         .filter(move -> move.from().equals(owner))
                         .map(PledgeSummary.Move::to)
                         .distinct())
-                .orElseGet(() -> line.to().stream().map(to -> to.equals(account) ? owner : address(to)))
+                .orElseGet(() -> line.to().stream().map(text))
                 .toList();
         Optional<String> ofMove = pledge.filter(own -> own.moves().size() == 1)
                 .flatMap(own -> own.moves().get(0).reference());
@@ -195,7 +227,7 @@ public final class LedgerAnswers {
                 line.sent().units(),
                 line.received().units(),
                 Optional.of(cursor(line.position())),
-                line.from().map(this::address),
+                line.from().map(text),
                 pledge.isPresent() ? ofMove : stored.map(PaymentReference::text).or(line::reference),
                 stored.map(PaymentReference::payment),
                 recipients.isEmpty() ? Optional.empty() : Optional.of(recipients),
@@ -204,6 +236,7 @@ public final class LedgerAnswers {
                         .filter(Payload.Notarisation.class::isInstance)
                         .map(payload -> ((Payload.Notarisation) payload).document()),
                 line.transaction().map(Transaction::body).flatMap(BookingSummary::of),
-                pledge);
+                pledge,
+                Optional.of(movements(account, text, line)));
     }
 }

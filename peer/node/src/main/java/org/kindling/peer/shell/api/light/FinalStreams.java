@@ -48,6 +48,9 @@ public final class FinalStreams {
     private static final long RETRY_MILLIS = 250;
     private static final long KEEP_ALIVE_MILLIS = 10_000;
 
+    /** How long the status may wait for the first transaction of a stream; clients wait 6 s for it. */
+    private static final long STATUS_MILLIS = 4_000;
+
     private final Vertx vertx;
     private final PeerAccess peer;
     private final Consumer<HttpConnection> listens;
@@ -67,6 +70,7 @@ public final class FinalStreams {
     private record Last(long height, Hash block) {}
 
     private static final class Reader {
+        private final RoutingContext context;
         private final HttpConnection connection;
         private final HttpServerResponse response;
         private final FinalScan scan;
@@ -79,11 +83,20 @@ public final class FinalStreams {
                 FinalScan scan,
                 Supplier<Future<Optional<Visibility>>> visibility,
                 Cursor cursor) {
+            this.context = context;
             this.connection = context.request().connection();
             this.response = context.response();
             this.scan = scan;
             this.visibility = visibility;
             this.cursor = cursor;
+        }
+
+        /** Sends the status, unless that is done. */
+        void begin() {
+            if (!response.headWritten() && !response.closed()) {
+                EventReaders.asStream(response);
+                response.setChunked(true).write(": final transactions\n\n");
+            }
         }
     }
 
@@ -105,15 +118,28 @@ public final class FinalStreams {
         return Parameters.addresses(context, "address", peer.spec().addressPrefix(), ADDRESSES_MAX);
     }
 
-    /** @param visibility asked before each batch, so that the stream follows roles and settings; empty ends it */
+    /** A stream of the operator's API. */
+    public void open(RoutingContext context) {
+        open(context, /* isPublic= */ false, () -> Future.succeededFuture(Optional.of(Visibility.ALL)));
+    }
+
+    /**
+     * A stream of the public listener.
+     *
+     * @param visibility asked before each batch, so that the stream follows roles and settings; empty ends it
+     */
     public void open(RoutingContext context, Supplier<Future<Optional<Visibility>>> visibility) {
+        open(context, /* isPublic= */ true, visibility);
+    }
+
+    private void open(RoutingContext context, boolean isPublic, Supplier<Future<Optional<Visibility>>> visibility) {
         FinalScan scan = new FinalScan(
                 new LedgerAnswers(peer.spec()),
                 Set.copyOf(addresses(context)),
                 Parameters.words(context, "kind").stream()
                         .map(FinalStreams::kind)
                         .collect(Collectors.toSet()),
-                KnownPayloads.of(context));
+                StreamClient.of(context, isPublic));
         Optional<Cursor> after = Optional.ofNullable(context.request().getHeader("Last-Event-ID"))
                 .or(() -> Optional.ofNullable(context.queryParams().get("after")))
                 .map(text -> Cursor.parse(text)
@@ -160,13 +186,18 @@ public final class FinalStreams {
                     .answer(context);
             return;
         }
-        EventReaders.asStream(reader.response);
         if (context.request().method().equals(HttpMethod.HEAD)) {
+            EventReaders.asStream(reader.response);
             reader.response.end();
             return;
         }
         listens.accept(reader.connection);
-        reader.response.setChunked(true).write(": final transactions\n\n");
+        if (reader.scan.client().ofUnprovable() == StreamClient.Delivery.REFUSE) {
+            // Only a status makes such a client stop with an error.
+            vertx.setTimer(STATUS_MILLIS, timer -> reader.begin());
+        } else {
+            reader.begin();
+        }
         reader.response.closeHandler(closed -> remove(reader));
         reader.response.drainHandler(drained -> wake(reader));
         announced = readers.isEmpty() ? last.height() : announced;
@@ -245,7 +276,10 @@ public final class FinalStreams {
         return reader.visibility
                 .get()
                 .compose(visibility -> {
-                    if (visibility.isEmpty()) {
+                    // Otherwise a reader that has lost access to an account would wait for its payments in vain.
+                    if (visibility.isEmpty()
+                            || !reader.scan.addresses().stream().allMatch(visibility.get()::shows)) {
+                        reader.begin();
                         remove(reader);
                         reader.response.end();
                         return Future.succeededFuture(Optional.of(new FinalScan.Batch(List.of(), after)));
@@ -271,13 +305,25 @@ public final class FinalStreams {
         StringBuilder text = new StringBuilder();
         batch.events().forEach(event -> append(text, "transaction", event));
         reader.cursor = batch.end();
-        if (batch.end().nextHeight() <= until.height()) {
+        boolean isBehind = batch.end().nextHeight() <= until.height();
+        if (isBehind) {
             due.add(reader);
         }
-        if (!text.isEmpty() || !reader.hasPosition) {
+        if (!text.isEmpty() || !reader.hasPosition && (!isBehind || reader.response.headWritten())) {
+            reader.begin();
             reader.hasPosition = true;
             append(text, "position", FinalEvent.position(batch.end()));
             reader.response.write(text.toString());
+        }
+        batch.refused().ifPresent(payment -> refuse(reader, payment));
+    }
+
+    private void refuse(Reader reader, Cursor payment) {
+        remove(reader);
+        if (reader.response.headWritten()) {
+            reader.response.end();
+        } else {
+            ApiReply.failure(reader.context, ApiError.UNPROVABLE_PAYMENT.rejection(payment.toString()));
         }
     }
 
@@ -293,7 +339,7 @@ public final class FinalStreams {
 
     private void keepAlive() {
         List.copyOf(readers).stream()
-                .filter(reader -> !reader.response.writeQueueFull())
+                .filter(reader -> reader.response.headWritten() && !reader.response.writeQueueFull())
                 .forEach(reader -> reader.response.write(":\n\n"));
     }
 

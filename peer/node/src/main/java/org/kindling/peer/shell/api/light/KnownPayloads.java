@@ -9,8 +9,7 @@ import org.kindling.protocol.ledger.Transaction;
 /**
  * The payloads that a client has said it can decode, by {@code with=books} in its query.
  *
- * <p>Rationale: a client refuses a whole proof for one unknown field, and ends a stream for one event that it cannot
- * prove.
+ * <p>Rationale: a client refuses a whole proof for one unknown field.
  */
 record KnownPayloads(boolean hasBooks) {
     static KnownPayloads of(RoutingContext context) {

@@ -23,9 +23,9 @@ public final class WalletFiles {
     private static final String WORKER = "worker.js";
     private static final String PACKAGE =
             "addresses books bytes client codec curve drafts errors file-records files index keys mail marks members"
-                    + " messages once outbox outbox-ids outcomes partners payloads peers pledges proofs requests"
-                    + " schedules schema sending state stores submissions tabs text till validators waiting wordlist"
-                    + " words";
+                    + " messages movements once outbox outbox-ids outcomes partners payloads peers pledges proofs"
+                    + " requests schedules schema sending state stores submissions tabs text till validators waiting"
+                    + " watching wordlist words";
     private static final String WALLET =
             "asking attachments books camera chart cheques contents cosign creation database decisions deeds documents"
                     + " dom fields files frames handover home language main migration modules more navigation origin"

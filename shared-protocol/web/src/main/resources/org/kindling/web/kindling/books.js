@@ -1,12 +1,13 @@
-// What transactions move, and the proven totals, credit and signers of a club.
+// The proven totals, credit and signers of a club.
 import {addressOf, entries} from './addresses.js';
 import {fromHex, hex} from './bytes.js';
 import {ACCOUNTS_MAX} from './client.js';
 import {decode} from './codec.js';
 import {check} from './errors.js';
-import {ACTIONS} from './payloads.js';
-import {partnershipId, pledgeAddress, pledgeMovements} from './pledges.js';
+import {partnershipId, pledgeAddress} from './pledges.js';
 import {accountIn, hasFeature, stateOf, wordsOf} from './state.js';
+
+export {movements} from './movements.js';
 
 /** @import {Fields} from './schema.js' */
 /** @typedef {import('./client.js').Client} Client */
@@ -45,28 +46,6 @@ const KEY_BYTES = 32;
 
 /** A treasury is named once. @type {WeakMap<Client, Uint8Array>} */
 const treasuries = new WeakMap();
-
-/**
- * The rows of a statement that a transaction makes, as in `Movement` of Java. Fees, stakes and rewards are none.
- * @type {(body: Fields<'Body'>) => Movement[]}
- */
-export function movements({sender, transfer, booking, answer, collect, inherit, pledging}) {
-  const own = addressOf(sender);
-  if (pledging) return pledgeMovements(own, pledging.act);
-  const request = collect?.order ?? answer?.request;
-  if (request) {
-    const periods = collect?.periods ?? Number(ACTIONS[answer?.action ?? 0] === 'accept' && !request.schedule.months);
-    const {payer, payee, amount, purpose, corrects} = request;
-    return periods ? [{from: addressOf(payer), to: payee, amount: amount * periods, purpose, corrects}] : [];
-  }
-  const purpose = booking?.purpose ?? {kind: 0, category: '', reference: transfer?.reference ?? ''};
-  /** @type {Fields<'Payment'>[][]} */
-  const [paid, owed] = [(transfer ?? booking)?.payments ?? inherit?.part.balances ?? [], inherit?.part.debts ?? []];
-  return [
-    ...paid.map(({to, amount}) => ({from: own, to, amount, purpose, corrects: booking?.corrects})),
-    ...owed.map(({to, amount}) => ({from: to, to: own, amount, purpose}))
-  ];
-}
 
 /** The first key of the club's account, if it has one. @param {Client} client */
 export async function treasuryOf(client) {

@@ -3,9 +3,10 @@ import {addressText, entries, parseAddress} from './addresses.js';
 import {base64, fromBase64, fromHex, hex} from './bytes.js';
 import {decode, encode, present} from './codec.js';
 import {draftFor} from './drafts.js';
-import {KindlingError, check} from './errors.js';
+import {check} from './errors.js';
 import {marked} from './marks.js';
 import {credentialOf, parseLink} from './messages.js';
+import {withMovements} from './movements.js';
 import {OnceCalls, OncePayer} from './once.js';
 import {failureOf, findOutcomes, unanswered, withOutcome} from './outcomes.js';
 import {Peers, isRefusal} from './peers.js';
@@ -14,7 +15,8 @@ import {Sender, deliver} from './sending.js';
 import {accountIn, stateOf} from './state.js';
 import {idOf} from './submissions.js';
 import {checkedReference} from './text.js';
-import {pause, unlessAborted, within} from './waiting.js';
+import {within} from './waiting.js';
+import {watchFinal} from './watching.js';
 
 /** @import {Fields} from './schema.js' */
 /** @import {Signable} from './messages.js' */
@@ -240,7 +242,7 @@ export class Client {
     for (let from = 0; from < ids.length; from += TRANSACTIONS_MAX) {
       all.push(...(await this.prove([], ids.slice(from, from + TRANSACTIONS_MAX))).transactions);
     }
-    return all;
+    return all.map(each => withMovements(this, each));
   }
 
   /**
@@ -345,53 +347,10 @@ export class Client {
   /**
    * Final transactions, verified, each once and in order, across the loss of peers. A peer can withhold one, but cannot
    * invent or repeat one.
-   * @param {object} [filter]
-   * @param {string[]} [filter.addresses]
-   * @param {string[]} [filter.kinds] `payment`, `notarisation`, `inscription`, `stake`, `keys`, `administration`,
-   *     `request`
-   * @param {string} [filter.after] the cursor of the last handled transaction, or a height; by default from now on
-   * @param {AbortSignal} [filter.signal] ends the iteration
-   * @returns {AsyncGenerator<ProvenTransaction>}
+   * @param {import('./watching.js').Filter} [filter]
    */
-  async *watch({addresses = [], kinds = [], after, signal} = {}) {
-    /** @type {string} */
-    let cursor;
-    try {
-      cursor = after ?? String((await unlessAborted(this.prove([]), signal)).header.height);
-    } catch (error) {
-      if (signal?.aborted) return;
-      throw error;
-    }
-    for (let failures = 1; !signal?.aborted; failures++) {
-      const peer = this.peers.all[0];
-      const query = new URLSearchParams({
-        after: cursor,
-        with: 'books',
-        ...(addresses.length && {address: addresses.join()}),
-        ...(kinds.length && {kind: kinds.join()})
-      });
-      try {
-        await unlessAborted(this.#compare(), signal);
-        for await (const events of peer.events(`/v1/events/final?${query}`, signal)) {
-          const ids = events.flatMap(event => (event.transaction ? [String(event.transaction.id)] : []));
-          while (ids.length) {
-            for (const transaction of await unlessAborted(this.#allFinal(ids.splice(0, TRANSACTIONS_MAX)), signal)) {
-              check(compareCursors(transaction.cursor, cursor) > 0, 'forged', 'The peer repeats a transaction.');
-              cursor = transaction.cursor;
-              failures = 0;
-              yield transaction;
-              if (signal?.aborted) return;
-            }
-          }
-        }
-      } catch (error) {
-        if (signal?.aborted) return;
-        const isLasting = isRefusal(error) || !(error instanceof KindlingError);
-        if (isLasting && failures >= this.peers.all.length) throw error;
-        this.peers.leave(peer);
-        await pause(Math.min(100 * failures, 3_000), signal);
-      }
-    }
+  watch(filter = {}) {
+    return watchFinal(this, {compare: () => this.#compare(), allFinal: ids => this.#allFinal(ids)}, filter);
   }
 
   /** @param {string[]} ids */

@@ -58,6 +58,7 @@ function write(type, message) {
   const parts = [];
   for (const field of FIELDS[type]) {
     const given = message[field.name];
+    if (given?.isView) continue; // see `watched` in movements.js
     for (const value of field.isList ? (given ?? []) : given ? [given] : []) {
       parts.push(varint(field.tag));
       if (field.type === 'uint') {

@@ -67,6 +67,8 @@ export {keyOfWords, newWords, parseWords} from './words.js';
 /** @typedef {import('./files.js').ProvenFile} ProvenFile */
 /** @typedef {import('./members.js').Member} Member */
 /** @typedef {import('./once.js').Paid} Paid */
+/** @typedef {import('./movements.js').FinalTransaction} FinalTransaction */
+/** @typedef {import('./movements.js').MovementSummary} MovementSummary */
 /** @typedef {import('./outbox.js').Entry} Entry */
 /** @typedef {import('./outbox.js').SharedStore} SharedStore */
 /** @typedef {import('./outbox.js').Store} Store */

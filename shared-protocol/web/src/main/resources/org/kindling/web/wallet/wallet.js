@@ -370,7 +370,8 @@ export class Wallet {
         const after = String((await this.client.prove([])).header.height);
         // What became final before the stream begins.
         this.refresh();
-        for await (const transaction of this.client.watch({addresses, after, signal: stream.signal})) {
+        const onUnproven = () => this.refresh();
+        for await (const transaction of this.client.watch({addresses, after, onUnproven, signal: stream.signal})) {
           // The history shows what concerns the own account; a peer's list tells that.
           if (addresses.length === 1) await this.#keep([transaction]);
           this.refresh();
@@ -506,7 +507,12 @@ export class Wallet {
 }
 
 /** @type {(line: ProvenTransaction | storage.Stored['history'][0]) => storage.Stored['history'][0]} */
-const kept = line => ({...line, body: typeof line.body === 'string' ? line.body : base64(encode('Body', line.body))});
+const kept = ({id, cursor, timeMillis, body}) => ({
+  id,
+  cursor,
+  timeMillis,
+  body: typeof body === 'string' ? body : base64(encode('Body', body))
+});
 
 /** @param {import('../kindling/outbox.js').Entry} entry */
 const isJoin = entry => Boolean(transactionOf(entry).body.join);

@@ -113,6 +113,17 @@ test('a transaction is not made only once its rival is final and proven', async 
   assert.equal(await client.repeat(rival), idOf(rival));
 });
 
+test('a rival is found in a page of the history that is longer than was asked for', async context => {
+  const network = new Network(context);
+  const client = network.client(ANNA);
+  const own = await signedBy(client, 1);
+  for (let nonce = 0; nonce < 34; nonce++) network.ledger.append({...own.body, ...payment(2), nonce});
+  const lines = network.ledger.final.map(({id}) => ({id})).reverse();
+  network.faultOf = url => url.pathname.endsWith('/history') && Response.json({lines});
+
+  assert.equal(await client.outcome(own), 'not-made');
+});
+
 test('two programs with one key get all their payments made, also equal ones of one millisecond', async context => {
   const network = inStep(context);
   const paying = [3, 5].flatMap(count => {

@@ -21,6 +21,7 @@ import {unreachable} from './waiting.js';
  */
 
 const HISTORY_PAGES_MAX = 32;
+const PAGE_LINES_MAX = 8_192;
 /** More nonces cost less of a public listener's allowance if they are looked up in the history. */
 const SINGLE_LOOKUPS_MAX = 8;
 
@@ -62,9 +63,11 @@ export async function* sentBy(client, sender) {
       return answer;
     });
     const own = page.lines.filter(line => isId(line?.id) && (line.from ?? address) === address);
-    const ids = own.slice(0, TRANSACTIONS_MAX).map(line => line.id);
-    const sent = (await client.transactions(ids)).filter(each => equal(each.body.sender, sender));
-    yield* sent.sort((a, b) => b.body.nonce - a.body.nonce);
+    // A page ends with a whole block, so it can be longer than was asked for.
+    for (const ids = own.slice(0, PAGE_LINES_MAX).map(line => line.id); ids.length;) {
+      const proven = await client.transactions(ids.splice(0, TRANSACTIONS_MAX));
+      yield* proven.filter(each => equal(each.body.sender, sender)).sort((a, b) => b.body.nonce - a.body.nonce);
+    }
     if (!page.next) return;
     query.set('before', page.next);
   }

@@ -54,7 +54,7 @@ export async function deliver(client, transactions, {timeoutMillis, mayReplace =
     if (first?.reading === 'refused' || (mayReplace && first?.error?.status === 422)) break;
     if (first?.reading === 'out-of-turn') {
       if (!client.charter.rules.voting && undecided().length === before) break;
-      const asked = undecided().slice(0, TRANSACTIONS_MAX);
+      const asked = undecided().slice(0, isStuck ? 1 : TRANSACTIONS_MAX);
       const findings = await findOutcomes(client, asked).catch(unanswered);
       findings?.forEach(({outcome, final}, i) => {
         if (outcome === 'made') failures.delete(asked[i]);

@@ -68,7 +68,7 @@ export const CODES = {
   noSuchDebt: 'no-such-debt',
   noAccess: 'no-access',
   signerRemoved: 'signer-removed',
-  keptPrivate: 'private-debts',
+  keptPrivate: 'private-debts unprovable-payment',
   noFiles: 'no-files',
   notStoring: 'not-storing',
   shareFull: 'share-full',

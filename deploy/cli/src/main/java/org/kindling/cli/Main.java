@@ -4,16 +4,18 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.IntSupplier;
 import org.kindling.cli.lifecycle.Failures;
-import org.kindling.cli.lifecycle.ReaderWatch;
 import org.kindling.cli.lifecycle.Service;
 import org.kindling.cli.lifecycle.ShutdownSignal;
 import org.kindling.cli.settings.Settings;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.ExitCode;
 import org.kindling.cli.support.IgnoredOption;
+import org.kindling.cli.support.Mixins;
 import org.kindling.cli.support.Printer;
 import org.kindling.cli.support.Redaction;
+import org.kindling.cli.transaction.journal.Continuation;
 import org.kindling.protocol.crypto.NativeTls;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -59,7 +61,7 @@ public final class Main implements Commands {
         System.getProperties().putIfAbsent("io.netty.jfr.enabled", "false");
         int exitCode = run(args);
         ShutdownSignal.stopIfEnding();
-        if (System.out.checkError() && exitCode == ExitCode.OK.code() && !ReaderWatch.isPiped()) {
+        if (exitCode == ExitCode.OK.code() && Failures.hasLostOutput()) {
             exitCode = Failures.ofProcess(
                     new CommandFailed(ExitCode.FAILED, "could not write all output to stdout"), List.of());
         }
@@ -140,7 +142,12 @@ public final class Main implements Commands {
             Logging.setLevel(settings.logLevel().orElse(isService ? "info" : "warn"));
         }
         IgnoredOption.warnOfParents(command.getCommandSpec());
-        int exitCode = new CommandLine.RunLast().execute(parsed);
+        IntSupplier body = () -> new CommandLine.RunLast().execute(parsed);
+        boolean isHelp =
+                commands.stream().anyMatch(each -> each.isUsageHelpRequested() || each.isVersionHelpRequested());
+        Optional<Continuation> writing =
+                isHelp ? Optional.empty() : Mixins.find(command.getCommandSpec(), Continuation.class);
+        int exitCode = writing.isPresent() ? writing.get().around(command.getCommandSpec(), body) : body.getAsInt();
         if (!command.isUsageHelpRequested()) {
             IgnoredOption.warnAfter(command.getCommandSpec());
         }

@@ -1,5 +1,6 @@
 package org.kindling.cli;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
@@ -7,11 +8,8 @@ import java.io.OutputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
-import java.util.Base64;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.kindling.api.json.Json;
-import org.kindling.api.ledger.SubmitRequest;
 import org.kindling.protocol.MalformedException;
 import org.kindling.protocol.ledger.LedgerReader;
 
@@ -19,6 +17,9 @@ import org.kindling.protocol.ledger.LedgerReader;
 public final class CannedResponses implements AutoCloseable {
     /** Stands for the id of the submitted transaction in the answer to it. */
     static final String SUBMITTED_ID = "SUBMITTED_ID";
+
+    /** Stands for the last part of the path, such as an id or an address. */
+    static final String ASKED = "ASKED";
 
     private final HttpServer server;
     private final AtomicInteger submissions = new AtomicInteger();
@@ -39,7 +40,8 @@ public final class CannedResponses implements AutoCloseable {
                 }
             }
             String filled = text.contains(SUBMITTED_ID) ? text.replace(SUBMITTED_ID, submittedId(exchange)) : text;
-            byte[] answer = filled.getBytes(StandardCharsets.UTF_8);
+            String asked = exchange.getRequestURI().getPath().replaceFirst(".*/", "");
+            byte[] answer = filled.replace(ASKED, asked).getBytes(StandardCharsets.UTF_8);
             exchange.sendResponseHeaders(200, answer.length);
             try (OutputStream body = exchange.getResponseBody()) {
                 body.write(answer);
@@ -49,11 +51,12 @@ public final class CannedResponses implements AutoCloseable {
     }
 
     private static String submittedId(HttpExchange exchange) throws IOException {
-        SubmitRequest request = Json.read(exchange.getRequestBody().readAllBytes(), SubmitRequest.class);
+        byte[] signed = new ObjectMapper()
+                .readTree(exchange.getRequestBody())
+                .findValue("transaction")
+                .binaryValue();
         try {
-            return LedgerReader.transaction(Base64.getDecoder().decode(request.transaction()))
-                    .id()
-                    .hex();
+            return LedgerReader.transaction(signed).id().hex();
         } catch (MalformedException e) {
             throw new IOException(e);
         }

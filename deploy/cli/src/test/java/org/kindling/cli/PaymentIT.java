@@ -63,8 +63,12 @@ final class PaymentIT {
 
             for (CommandOutput output : List.of(sent, asked)) {
                 assertThat(output.exitCode()).as(output.err()).isEqualTo(ExitCode.FAILED.code());
-                assertThat(output.err()).contains("dropped: its nonce was used by another");
             }
+            assertThat(asked.err()).contains("dropped: its nonce was used by another");
+            assertThat(sent.err())
+                    .as("no final rival is known")
+                    .contains("its nonce was used by another", "may count")
+                    .doesNotContain("dropped");
             assertThat(asked.failure().path("reason").asText()).isEqualTo("nonce-used");
             assertThat(asked.failure().path("exitCode").asInt()).isEqualTo(ExitCode.FAILED.code());
         }
@@ -113,7 +117,7 @@ final class PaymentIT {
             assertThat(output.exitCode()).isEqualTo(ExitCode.NOT_READY.code());
             assertThat(output.err())
                     .containsPattern("transaction [0-9a-f]{64} may still have been accepted")
-                    .containsPattern("before you repeat the command, look at: kindling tx [0-9a-f]{64}");
+                    .contains("the same command continues this one");
         }
     }
 
@@ -244,15 +248,18 @@ final class PaymentIT {
         answers.put(
                 "/v1/finality",
                 SampleJson.text("{'state':'" + finality + "','words':'it is " + finality + "'}", FinalityAnswer.class));
-        answers.put("/v1/accounts/", SampleJson.text("{}", AccountAnswer.class));
+        answers.put(
+                "/v1/accounts/", SampleJson.text("{'address':'" + CannedResponses.ASKED + "'}", AccountAnswer.class));
         answers.put("/v1/head", SampleJson.text("{'height':7}", HeadAnswer.class));
         answers.put(
                 "/v1/status",
                 SampleJson.text(
                         "{'links':" + links + ",'sync':{'caughtUp':true},'discovery':{'known':3}}",
                         StatusAnswer.class));
-        answers.put("/v1/txs", "{\"id\":\"" + CannedResponses.SUBMITTED_ID + "\",\"level\":\"logged\"}");
-        answers.put("/v1/txs/", transaction);
+        answers.put(
+                "/v1/txs/next",
+                "[{\"id\":\"" + CannedResponses.SUBMITTED_ID + "\",\"level\":\"logged\",\"status\":202}]");
+        answers.put("/v1/txs/", transaction.replaceFirst(ID, CannedResponses.ASKED));
         return new CannedResponses(answers, lost);
     }
 }

@@ -10,6 +10,7 @@ import org.kindling.cli.support.ExitCode;
 import org.kindling.cli.transaction.Actor;
 import org.kindling.cli.transaction.Club;
 import org.kindling.cli.transaction.Dispatch;
+import org.kindling.cli.transaction.IdOption;
 import org.kindling.cli.transaction.PurposeOption;
 import org.kindling.cli.transaction.Sending;
 import org.kindling.cli.transaction.WalletParameter;
@@ -44,29 +45,30 @@ final class TreasuryBookings {
         private PurposeOption purpose;
 
         @Mixin
-        private AgainOption again;
+        private Dispatch dispatch;
 
         @Mixin
-        private Dispatch dispatch;
+        private IdOption id;
 
         void book(Purpose.Kind kind) {
             Purpose stated = purpose.of(kind);
             Club club = dispatch.club("a booking");
             Actor treasury = wallet.ofTreasury(club);
+            id.book(treasury, club, dispatch, first -> booking(stated, club, first.isPresent()));
+        }
+
+        private Payload.Booking booking(Purpose stated, Club club, boolean isPaid) {
             List<Payment> all = payments.stream()
-                    .map(text -> club.words().payment(text, club::recipient))
+                    .map(text -> club.words().payment(text, isPaid ? club::anyRecipient : club::recipient))
                     .toList();
-            Sending.confirmRecipients(all, club.words(), dispatch.printer());
-            all.forEach(payment -> dispatch.printer()
-                    .message("this credits "
-                            + club.name(payment.to().text(club.network().addressPrefix())) + " with "
-                            + club.text(payment.amount().units())));
-            dispatch.book(
-                    treasury,
-                    Sending.checked(() -> new Payload.Booking(all, stated, Optional.empty(), Optional.empty())),
-                    club,
-                    again.isGiven());
-            dispatch.finish();
+            if (!isPaid) {
+                Sending.confirmRecipients(all, club.words(), dispatch.printer());
+                all.forEach(payment -> dispatch.printer()
+                        .message("this credits "
+                                + club.name(payment.to().text(club.network().addressPrefix())) + " with "
+                                + club.text(payment.amount().units())));
+            }
+            return Sending.checked(() -> new Payload.Booking(all, stated, Optional.empty(), Optional.empty()));
         }
     }
 
@@ -129,16 +131,28 @@ final class TreasuryBookings {
         private PurposeOption purpose;
 
         @Mixin
-        private AgainOption again;
+        private Dispatch dispatch;
 
         @Mixin
-        private Dispatch dispatch;
+        private IdOption id;
 
         @Override
         public void run() {
             Purpose stated = purpose.of(Purpose.Kind.WRITE_OFF);
             Club club = dispatch.club("a write-off");
             Actor treasury = wallet.ofTreasury(club);
+            id.book(
+                    treasury,
+                    club,
+                    dispatch,
+                    first -> first.map(made -> Payload.Booking.to(
+                                    Address.of(club.key(debtor)),
+                                    amount == null ? made.units() : club.positive(amount),
+                                    stated))
+                            .orElseGet(() -> booking(stated, treasury, club)));
+        }
+
+        private Payload.Booking booking(Purpose stated, Actor treasury, Club club) {
             PublicKey key = club.key(debtor);
             club.awaitBlock(treasury.sender());
             long debt = club.account(key).debt().orElse(0L);
@@ -156,9 +170,7 @@ final class TreasuryBookings {
                                 + " ledger, and the club then owes it");
             }
             dispatch.printer().message("this writes off " + club.text(units) + " that " + club.name(key) + " owes");
-            dispatch.book(
-                    treasury, Payload.Booking.to(Address.of(key), Amount.of(units), stated), club, again.isGiven());
-            dispatch.finish();
+            return Payload.Booking.to(Address.of(key), Amount.of(units), stated);
         }
     }
 }

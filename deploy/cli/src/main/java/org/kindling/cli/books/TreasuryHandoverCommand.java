@@ -226,7 +226,8 @@ final class TreasuryHandoverCommand implements Runnable {
             }
             club.awaitBlock(club.treasury().key());
             if (!club.signers(club.treasury().key()).equals(plan.signers().get())) {
-                throw new CommandFailed(ExitCode.FAILED, "the change of the signers was dropped; repeat the command");
+                throw new CommandFailed(
+                        ExitCode.FAILED, "the change of the signers is in no block; repeat the command");
             }
         }
         return plan.demotion().isEmpty() || assign(club, own, plan.demotion().get());

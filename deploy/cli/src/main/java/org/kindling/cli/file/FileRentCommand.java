@@ -14,7 +14,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.kindling.api.PeerRoutes;
@@ -34,8 +33,8 @@ import org.kindling.cli.transaction.ActorOption;
 import org.kindling.cli.transaction.Club;
 import org.kindling.cli.transaction.FeeOption;
 import org.kindling.cli.transaction.Sending;
+import org.kindling.cli.transaction.journal.Continuation;
 import org.kindling.client.KindlingClient;
-import org.kindling.client.SignedPayload;
 import org.kindling.client.file.FileQuery;
 import org.kindling.client.wallet.NodeKey;
 import org.kindling.client.wallet.Wallet;
@@ -54,7 +53,6 @@ import org.kindling.protocol.ledger.Payload;
 import org.kindling.protocol.ledger.Pledge;
 import org.kindling.protocol.ledger.PledgeAct;
 import org.kindling.protocol.ledger.Tab;
-import org.kindling.protocol.ledger.Transaction;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -103,8 +101,8 @@ final class FileRentCommand implements Runnable {
     @Option(names = "--keep-running", description = "Pay again and again, until Ctrl-C or the last day.")
     private boolean keepsRunning;
 
-    @Option(names = "--another", description = "Open a tab even if the holder has a running one for rent.")
-    private boolean isAnother;
+    @Mixin
+    private Continuation continuation;
 
     @Mixin
     private FeeOption fee;
@@ -285,7 +283,7 @@ final class FileRentCommand implements Runnable {
                     session.printer()
                             .message("reserving " + club.text(tab.amount().units()) + " for "
                                     + club.name(holder.account()));
-                    Hash id = send(club, terms, new PledgeAct.OpenTab(tab));
+                    Hash id = send(terms, new PledgeAct.OpenTab(tab));
                     TransactionAnswer unused =
                             peer.query(client -> KindlingClient.connect(client).awaitFinal(id));
                     return peer.answer(PeerRoutes.TAB.at(tab.id().hex())).value();
@@ -317,7 +315,7 @@ final class FileRentCommand implements Runnable {
 
     /** Rationale: other terms, or another wallet of the account, would reserve again and pay the day twice. */
     private void requireFirst(Club club, Terms terms, Holder holder) {
-        for (Tab running : isAnother ? List.<Tab>of() : rentTabs(club, terms, TabAnswer.State.OPEN)) {
+        for (Tab running : continuation.isAnother() ? List.<Tab>of() : rentTabs(club, terms, TabAnswer.State.OPEN)) {
             if (running.payee().equals(Address.of(holder.account()))) {
                 throw new CommandFailed(
                                 ExitCode.REFUSED,
@@ -368,19 +366,16 @@ final class FileRentCommand implements Runnable {
     private List<Hash> giveNotice(Club club, Terms terms) {
         List<Tab> over = rentTabs(club, terms, TabAnswer.State.OVER);
         for (Tab tab : over) {
-            Hash unused = send(club, terms, new PledgeAct.Notice(tab));
+            Hash unused = send(terms, new PledgeAct.Notice(tab));
         }
         return over.stream().map(Tab::id).toList();
     }
 
-    private Hash send(Club club, Terms terms, PledgeAct act) {
+    private Hash send(Terms terms, PledgeAct act) {
         PeerOption peer = session.peer();
-        return WalletFile.exclusively(NodeKey.file(actor.wallet().file()), () -> {
-            Transaction signed = peer.query(client ->
-                    fee.terms().sign(fee.next(client, club.network(), terms.wallet()), Payload.Pledging.of(act)));
-            return Sending.send(new SignedPayload(signed, Optional.empty()), peer)
-                    .id();
-        });
+        return WalletFile.exclusively(
+                NodeKey.file(actor.wallet().file()),
+                () -> fee.send(terms.wallet(), Payload.Pledging.of(act), peer).id());
     }
 
     private void print(Result result, Club club, boolean isOver) {

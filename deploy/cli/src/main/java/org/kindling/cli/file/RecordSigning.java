@@ -22,8 +22,8 @@ import org.kindling.cli.support.Printer;
 import org.kindling.cli.transaction.ActorOption;
 import org.kindling.cli.transaction.FeeOption;
 import org.kindling.cli.transaction.Sending;
+import org.kindling.cli.transaction.journal.Continuation;
 import org.kindling.cli.wallet.send.SignatureRequest;
-import org.kindling.client.SignedPayload;
 import org.kindling.client.TransactionSigner;
 import org.kindling.client.file.FileSigner;
 import org.kindling.client.wallet.NodeKey;
@@ -34,7 +34,6 @@ import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.ledger.PartlySigned;
 import org.kindling.protocol.ledger.Payload;
-import org.kindling.protocol.ledger.Transaction;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
@@ -45,6 +44,9 @@ final class RecordSigning implements IgnoredOption.Source {
 
     @Mixin
     private FeeOption price;
+
+    @Mixin
+    private Continuation continuation;
 
     @Mixin
     private WaitTargetOption waiting;
@@ -129,9 +131,12 @@ final class RecordSigning implements IgnoredOption.Source {
             begun = peer.query(client -> price.terms(fee).begin(next, record));
             return Optional.empty();
         }
-        Transaction signed = peer.query(client -> price.terms(fee).sign(next, record));
-        return Optional.of(
-                Sending.send(new SignedPayload(signed, Optional.empty()), peer).id());
+        return Optional.of(continuation
+                .send(
+                        wallet.publicKey(),
+                        record,
+                        client -> price.terms(fee).sign(price.next(client, network, wallet), record, Optional.empty()))
+                .id());
     }
 
     /** If a record waits for other signers, prints it as the result of the command, and returns true. */

@@ -8,11 +8,15 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import org.kindling.api.json.Json;
+import org.kindling.api.json.JsonInline;
 import org.kindling.cli.settings.OptionOrigin;
 import org.kindling.cli.settings.Settings;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.ExitCode;
+import org.kindling.cli.support.WriteReport;
 import org.kindling.client.wallet.WalletException;
 import org.kindling.files.FileFailure;
 import org.kindling.localnet.process.NotReady;
@@ -44,7 +48,10 @@ public final class Failures {
     /** Whether the command of this process has {@code --json}; for what ends it from outside. */
     private static volatile boolean isProcessJson;
 
-    private record Interruption(String reason, String detail) {}
+    /** Of the command of this process, if that writes to the ledger. */
+    private static volatile @Nullable Supplier<WriteReport> processEffect;
+
+    private record Interruption(String reason, @JsonInline Optional<WriteReport> effect, String detail) {}
 
     private Failures() {}
 
@@ -59,11 +66,27 @@ public final class Failures {
         isProcessJson = isJson(command);
     }
 
+    /** Called before a command runs that writes to the ledger. */
+    public static void expect(Supplier<WriteReport> effect) {
+        processEffect = effect;
+    }
+
     /** With {@code --json}, says that the process was asked to end before its command had finished. */
     public static void interrupted() {
+        Optional<WriteReport> effect = Optional.ofNullable(processEffect).map(Supplier::get);
+        effect.map(WriteReport::transactions)
+                .filter(ids -> !ids.isEmpty())
+                .ifPresent(ids -> System.err.println("kindling: interrupted; transaction "
+                        + ids.get(ids.size() - 1).hex() + " may count; the same command continues this one"));
         if (isProcessJson) {
-            System.err.println(Json.write(new Interruption("interrupted", "stopped before the command had finished")));
+            System.err.println(
+                    Json.write(new Interruption("interrupted", effect, "stopped before the command had finished")));
         }
+    }
+
+    /** Whether stdout has failed for another reason than a reader that has ended. */
+    public static boolean hasLostOutput() {
+        return System.out.checkError() && !ReaderWatch.isPiped();
     }
 
     /** A failure outside of a command, or an {@link Error} in it. */
@@ -109,7 +132,7 @@ public final class Failures {
     }
 
     /** Empty for a defect of this program. */
-    private static Optional<CommandFailed> explained(Throwable thrown) {
+    public static Optional<CommandFailed> explained(Throwable thrown) {
         if (thrown instanceof CommandFailed failure) {
             return Optional.of(failure);
         }

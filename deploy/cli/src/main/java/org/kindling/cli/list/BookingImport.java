@@ -151,7 +151,7 @@ final class BookingImport {
             if (states.contains(RowState.NEW)) {
                 throw new CommandFailed(
                                 ExitCode.FAILED,
-                                RowState.counts(states) + ": the ledger has dropped the new ones; repeat the command,"
+                                RowState.counts(states) + ": the new ones are in no block; repeat the command,"
                                         + " which books nothing twice")
                         .because("dropped");
             }

@@ -20,9 +20,11 @@ import org.kindling.cli.option.PeerOption;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.ExitCode;
 import org.kindling.cli.support.Memberships;
+import org.kindling.cli.support.Mixins;
 import org.kindling.cli.support.ShellWord;
 import org.kindling.cli.transaction.Actor;
 import org.kindling.cli.transaction.Club;
+import org.kindling.cli.transaction.journal.Continuation;
 import org.kindling.client.PeerClient;
 import org.kindling.client.wallet.NodeKey;
 import org.kindling.client.wallet.WalletFile;
@@ -33,6 +35,7 @@ import org.kindling.protocol.crypto.KeyPair;
 import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.identity.Capsule;
 import org.kindling.protocol.internal.Feature;
+import org.kindling.protocol.internal.Payloads;
 import org.kindling.protocol.ledger.Amount;
 import org.kindling.protocol.ledger.Height;
 import org.kindling.protocol.ledger.LedgerReader;
@@ -92,7 +95,7 @@ public final class AdminOption {
             requireMembers(peer);
             for (Path file : files) {
                 KeyPair key = reader.apply(file);
-                if (!isAdmin(key.publicKey(), peer)) {
+                if (!isAdmin(key.publicKey(), peer) && !hasResigned(key.publicKey(), peer)) {
                     throw new CommandFailed(
                             ExitCode.REFUSED,
                             "the key in '" + file + "' is no administrator of this network; nothing was changed");
@@ -101,6 +104,14 @@ public final class AdminOption {
             }
         }
         return keys;
+    }
+
+    /** Whether an earlier run of this command has changed the role of the key. */
+    private static boolean hasResigned(PublicKey key, PeerOption peer) {
+        return Mixins.find(peer.command(), Continuation.class).stream()
+                .flatMap(continuation -> continuation.earlier().stream())
+                .flatMap(step -> Payloads.decision(step).stream())
+                .anyMatch(change -> change.content().member().equals(key));
     }
 
     private static boolean isAdmin(PublicKey key, PeerOption peer) {

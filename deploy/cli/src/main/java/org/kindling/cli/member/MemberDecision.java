@@ -26,6 +26,7 @@ import org.kindling.cli.transaction.Club;
 import org.kindling.cli.transaction.Dispatch;
 import org.kindling.cli.transaction.FeeOption;
 import org.kindling.cli.transaction.ValidatorChange;
+import org.kindling.cli.transaction.journal.Continuation;
 import org.kindling.client.PeerClient;
 import org.kindling.peer.boundary.Forecast.Objection;
 import org.kindling.protocol.Fault;
@@ -36,8 +37,10 @@ import org.kindling.protocol.crypto.KeyPair;
 import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.crypto.SignatureRule;
 import org.kindling.protocol.identity.NodeId;
+import org.kindling.protocol.internal.Payloads;
 import org.kindling.protocol.ledger.Payload;
 import org.kindling.protocol.ledger.Recovery;
+import org.kindling.protocol.ledger.Transaction;
 import org.kindling.protocol.membership.MemberChange;
 import org.kindling.protocol.membership.MemberRole;
 import org.kindling.protocol.membership.MembershipCodec;
@@ -61,6 +64,9 @@ public final class MemberDecision {
 
     @Mixin
     private FeeOption price;
+
+    @Mixin
+    private Continuation continuation;
 
     @Mixin
     private WaitTargetOption waiting;
@@ -135,7 +141,11 @@ public final class MemberDecision {
     void decide(String member, Optional<MemberRole> role, boolean isWrittenOff) {
         Roster roster = prepare();
         MemberNames names = new MemberNames(roster, /* areInvitationsMeant= */ role.isEmpty());
-        PublicKey key = names.resolve(member);
+        PublicKey key = continuation.earlier().stream()
+                .flatMap(step -> Payloads.decision(step).stream())
+                .map(change -> change.content().member())
+                .findFirst()
+                .orElseGet(() -> names.resolve(member));
         if (role.isPresent() && roster.invitation(key).isPresent()) {
             throw new CommandFailed(
                             ExitCode.REFUSED,
@@ -146,7 +156,7 @@ public final class MemberDecision {
         if (role.isPresent() && roster.role(key).isEmpty()) {
             names.confirmUnused(roster.name(key), key, 1, isForced || isDryRun, printer);
         }
-        Optional<Departure> departure = role.isEmpty() && roster.role(key).isPresent()
+        Optional<Departure> departure = role.isEmpty() && (roster.role(key).isPresent() || continuation.continues())
                 ? (isWrittenOff ? Optional.of(Club.of(peer, "a write-off")) : Club.ifAny(peer))
                         .map(club -> new Departure(club, key))
                 : Optional.empty();
@@ -224,6 +234,7 @@ public final class MemberDecision {
         step.printer = dispatch.printer();
         step.peer = dispatch.peer();
         step.price = dispatch.price();
+        step.continuation = dispatch.continuation();
         step.waiting = dispatch.waiting();
         step.admin = AdminOption.of(admins, reader);
         Roster roster = step.prepare();
@@ -273,6 +284,16 @@ public final class MemberDecision {
         Optional<Outcome> repeated = prediction.is(Objection.ALREADY_WAITING) ? repeated(prediction) : Optional.empty();
         if (repeated.isPresent()) {
             return repeated.get();
+        }
+        for (Transaction step : continuation.earlier()) {
+            Optional<MemberChange> made = Payloads.decision(step)
+                    .filter(change -> !change.content().isNotice()
+                            && change.content().member().equals(prediction.key())
+                            && change.content().role().equals(prediction.role()));
+            if (made.isPresent() && prediction.before().equals(prediction.role())) {
+                return new Outcome(
+                        prediction, made.map(MemberDecision::text), 0, /* isRepeated= */ true, Optional.of(step.id()));
+            }
         }
         if (prediction.isStillLeaving() && waiting.needsFinality() && !isDryRun) {
             printer.message("this was decided before, so nothing was signed; the validator is still needed");

@@ -23,6 +23,7 @@ import org.kindling.cli.transaction.Club;
 import org.kindling.cli.transaction.FeeOption;
 import org.kindling.cli.transaction.Sending;
 import org.kindling.cli.transaction.SignersOption;
+import org.kindling.cli.transaction.journal.Continuation;
 import org.kindling.protocol.Fault;
 import org.kindling.protocol.MailedText;
 import org.kindling.protocol.MalformedException;
@@ -79,6 +80,9 @@ final class MemberRecoverCommand implements Runnable {
     private FeeOption price;
 
     @Mixin
+    private Continuation continuation;
+
+    @Mixin
     private WaitTargetOption waiting;
 
     @Option(names = "--dry-run", description = "State the effect and any objection; sign nothing.")
@@ -101,6 +105,23 @@ final class MemberRecoverCommand implements Runnable {
         String address = earlier.map(
                         known -> LedgerArguments.address(known.content().account(), network.addressPrefix()))
                 .orElseGet(() -> LedgerWords.of(peer).address(subject));
+        int needed = network.membership().orElseThrow().adminsNeeded();
+        if (isDryRun) {
+            approved(earlier, network, address);
+            printer.message("nothing was signed, because of --dry-run");
+            return;
+        }
+        PayloadV2.RecoverKeys planned = continuation.plan(PayloadV2.RecoverKeys.class, () -> {
+            KeyRecovery.Content content = approved(earlier, network, address);
+            return new PayloadV2.RecoverKeys(new KeyRecovery(
+                    content,
+                    admin.approvals(earlier.map(KeyRecovery::approvals).orElse(List.of()), peer, content::sign)));
+        });
+        submit(planned.recovery(), sender, address, needed);
+    }
+
+    /** What is to be approved; it must be what others have approved before. */
+    private KeyRecovery.Content approved(Optional<KeyRecovery> earlier, NetworkAnswer network, String address) {
         KeyRecovery.Content content = content(
                 network,
                 address,
@@ -110,13 +131,7 @@ final class MemberRecoverCommand implements Runnable {
             throw refusal(
                     Fault.KEYS_CHANGED_SINCE, "this recovery is for another network, or the keys have changed since");
         }
-        if (isDryRun) {
-            printer.message("nothing was signed, because of --dry-run");
-            return;
-        }
-        KeyRecovery recovery = new KeyRecovery(
-                content, admin.approvals(earlier.map(KeyRecovery::approvals).orElse(List.of()), peer, content::sign));
-        submit(recovery, sender, address, network.membership().orElseThrow().adminsNeeded());
+        return content;
     }
 
     private KeyRecovery.Content content(NetworkAnswer network, String address, Signers next) {

@@ -1,5 +1,6 @@
 package org.kindling.cli.member;
 
+import java.util.Optional;
 import org.kindling.api.PeerRoutes;
 import org.kindling.api.member.People;
 import org.kindling.cli.option.LedgerText;
@@ -10,12 +11,14 @@ import org.kindling.cli.support.ExitCode;
 import org.kindling.cli.support.Printer;
 import org.kindling.cli.transaction.FeeOption;
 import org.kindling.cli.transaction.Sending;
+import org.kindling.cli.transaction.journal.Continuation;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.KeyPair;
 import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.internal.Feature;
 import org.kindling.protocol.ledger.Payload;
 import org.kindling.protocol.ledger.PayloadV2;
+import org.kindling.protocol.ledger.Transaction;
 import org.kindling.protocol.membership.MemberName;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -52,6 +55,9 @@ final class MemberRenameCommand implements Runnable {
     private FeeOption price;
 
     @Mixin
+    private Continuation continuation;
+
+    @Mixin
     private WaitTargetOption waiting;
 
     private record Output(Hash id, PublicKey member, String name) {}
@@ -63,7 +69,10 @@ final class MemberRenameCommand implements Runnable {
         Sending.require(Feature.RENAMING, peer.read(PeerRoutes.NETWORK), "a new name");
         waiting.requireReachable(peer);
         MemberNames names = new MemberNames(roster, /* areInvitationsMeant= */ false);
-        PublicKey key = names.resolve(member);
+        Optional<Transaction> first = continuation.earlier().stream().reduce((older, newer) -> newer);
+        // The old name is gone once an earlier run has taken effect.
+        PublicKey key = first.map(step -> ((PayloadV2.Rename) step.body().payload()).member())
+                .orElseGet(() -> names.resolve(member));
         Payload payload = payload(key);
         for (PublicKey other : roster.members()) {
             if (!name.isEmpty()
@@ -81,7 +90,10 @@ final class MemberRenameCommand implements Runnable {
             printer.message("from now on pay the treasury as " + name + "; '" + People.FOUNDER
                     + "' then means the key of the first computer");
         }
-        Hash id = admin.exclusively(() -> price.send(sender, payload, peer)).id();
+        Hash id = first.filter(any -> roster.name(key).equals(name))
+                .map(Transaction::id)
+                .orElseGet(() -> admin.exclusively(() -> price.send(sender, payload, peer))
+                        .id());
         try {
             waiting.untilReported(id, peer, printer);
         } finally {

@@ -11,6 +11,7 @@ import org.kindling.cli.support.ExitCode;
 import org.kindling.cli.support.Printer;
 import org.kindling.cli.transaction.FeeOption;
 import org.kindling.cli.transaction.Sending;
+import org.kindling.cli.transaction.journal.Continuation;
 import org.kindling.protocol.Bytes;
 import org.kindling.protocol.Fault;
 import org.kindling.protocol.crypto.Hash;
@@ -47,6 +48,9 @@ final class MemberRenewSecretCommand implements Runnable {
     private FeeOption price;
 
     @Mixin
+    private Continuation continuation;
+
+    @Mixin
     private WaitTargetOption waiting;
 
     private record Output(Hash id) {}
@@ -56,10 +60,12 @@ final class MemberRenewSecretCommand implements Runnable {
         KeyPair sender = admin.keys(peer).get(0);
         Sending.require(Feature.SECRET_RENEWAL, peer.read(PeerRoutes.NETWORK), "a new secret");
         waiting.requireReachable(peer);
-        requireAllGone(Roster.of(peer, printer));
-        byte[] secret = new byte[NetworkSecret.SIZE];
-        new SecureRandom().nextBytes(secret);
-        Payload payload = new PayloadV2.RenewSecret(new NetworkSecret(Bytes.wrap(secret)));
+        Payload payload = continuation.plan(Payload.class, () -> {
+            requireAllGone(Roster.of(peer, printer));
+            byte[] secret = new byte[NetworkSecret.SIZE];
+            new SecureRandom().nextBytes(secret);
+            return new PayloadV2.RenewSecret(new NetworkSecret(Bytes.wrap(secret)));
+        });
         Hash id = admin.exclusively(() -> price.send(sender, payload, peer)).id();
         printer.message("from the next block on, trackers know the network by a new id; replace invitations that are"
                 + " still open, and allow that id at a tracker that serves only listed networks");

@@ -34,6 +34,7 @@ import org.kindling.cli.support.Printer;
 import org.kindling.cli.support.ShellWord;
 import org.kindling.cli.transaction.FeeOption;
 import org.kindling.cli.transaction.ValidatorChange;
+import org.kindling.cli.transaction.journal.Continuation;
 import org.kindling.client.KindlingClient;
 import org.kindling.client.PeerClient;
 import org.kindling.client.file.FileQuery;
@@ -98,6 +99,9 @@ public final class MoveCommand implements Runnable {
 
     @Mixin
     private FeeOption price;
+
+    @Mixin
+    private Continuation continuation;
 
     @Option(
             names = "--save",

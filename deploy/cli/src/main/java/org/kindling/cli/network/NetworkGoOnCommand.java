@@ -25,10 +25,14 @@ import org.kindling.cli.support.Printer;
 import org.kindling.cli.support.ShellWord;
 import org.kindling.cli.transaction.Club;
 import org.kindling.cli.transaction.FeeOption;
+import org.kindling.cli.transaction.journal.Continuation;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.KeyPair;
 import org.kindling.protocol.crypto.PublicKey;
+import org.kindling.protocol.internal.Payloads;
 import org.kindling.protocol.ledger.Payload;
+import org.kindling.protocol.ledger.Recovery;
+import org.kindling.protocol.ledger.Transaction;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -115,6 +119,9 @@ final class NetworkGoOnCommand implements Runnable {
     private FeeOption price;
 
     @Mixin
+    private Continuation continuation;
+
+    @Mixin
     private PeerOption peer;
 
     @Mixin
@@ -135,6 +142,15 @@ final class NetworkGoOnCommand implements Runnable {
         if (administrator.isPresent() && operator != null) {
             throw new CommandFailed(
                     ExitCode.USAGE, "--operator and --admin-key both name who signs; leave one of them out");
+        }
+        Optional<Transaction> sent = continuation.earlier().stream().findFirst();
+        if (sent.isPresent()) {
+            Recovery made = Payloads.exclusion(sent.get()).orElseThrow();
+            finish(
+                    new RecoveryStatement(made.content(), made.approvals()),
+                    sent.get().id(),
+                    printer);
+            return;
         }
         StuckNetwork stuck = StuckNetwork.seenBy(peer, administrator.map(KeyPair::publicKey));
         RecoveryStatement recoveryStatement =
@@ -194,10 +210,16 @@ final class NetworkGoOnCommand implements Runnable {
                             + " FILE --data DIR");
             return;
         }
-        Hash id = price.send(key, new Payload.GoOn(signed.recovery()), peer).id();
+        finish(
+                signed,
+                price.send(key, new Payload.GoOn(signed.recovery()), peer).id(),
+                printer);
+    }
+
+    private void finish(RecoveryStatement signed, Hash id, Printer printer) {
         printer.message("logged by the peer; blocks become final again soon after this transaction is in a block");
         printer.message("then replace the backups of the remaining validators: an earlier one lacks this exclusion");
-        printer.result(new Result(signed.document(), stuck.missing(signed), Optional.of(id)), id.hex());
+        printer.result(new Result(signed.document(), 0, Optional.of(id)), id.hex());
         waiting.untilAfterStall(id, peer, printer);
     }
 

@@ -58,6 +58,11 @@ public final class PeerOption {
     @Mixin
     private TokenOption token;
 
+    /** The command that has this option. */
+    public CommandSpec command() {
+        return command.commandLine().getCommandSpec();
+    }
+
     /** Runs requests, and converts their errors to messages and exit codes. */
     public <T> T query(Query<T> query) {
         try {
@@ -82,19 +87,28 @@ public final class PeerOption {
      * --token-file} takes precedence over the token in the data directory.
      */
     public PeerClient client() {
+        return PeerClient.of(locator());
+    }
+
+    /** Fails if a change could not even be requested. */
+    public void requireToken() {
+        query(client -> locator().locate(true));
+    }
+
+    private RouteClient.Locator locator() {
         Optional<Path> local = directory();
         local.ifPresent(DirectoryProbe::rejectFile);
         if (local.isPresent()) {
             RouteClient.Locator files = new PeerDirectory(local.get()).locator();
-            return PeerClient.of(needsToken -> {
+            return needsToken -> {
                 Optional<String> given = needsToken ? token.token() : Optional.empty();
                 return given.isPresent()
                         ? new RouteClient.Location(files.locate(false).url(), given.get())
                         : files.locate(needsToken);
-            });
+            };
         }
         String url = url();
-        return PeerClient.of(needsToken -> {
+        return needsToken -> {
             if (needsToken && token.token().isEmpty()) {
                 throw new CommandFailed(
                         ExitCode.USAGE, "the peer at " + url + " accepts this only with its token; " + TOKEN_REMEDY);
@@ -102,7 +116,7 @@ public final class PeerOption {
             // A setting may name a file that only some commands need.
             boolean isSent = needsToken || isTyped("--token-file") || token.isReadable();
             return new RouteClient.Location(url, isSent ? token.token().orElse("") : "");
-        });
+        };
     }
 
     /** The message and the exit code for an error of a client of this peer. */
@@ -112,9 +126,7 @@ public final class PeerOption {
             String id = unknown.id().hex();
             return new CommandFailed(
                     failure.exitCode(),
-                    failure.getMessage() + "; transaction " + id
-                            + " may still have been accepted: before you repeat the command, look at: kindling tx "
-                            + id,
+                    failure.getMessage() + "; transaction " + id + " may still have been accepted",
                     unknown);
         }
         if (error instanceof ProblemException refused

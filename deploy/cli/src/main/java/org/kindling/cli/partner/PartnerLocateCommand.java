@@ -52,7 +52,9 @@ final class PartnerLocateCommand implements Runnable {
                         urls.isEmpty()
                                 ? "peers will no longer call '" + other.name() + "'"
                                 : "peers will call '" + other.name() + "' at " + String.join(" ", urls));
-        dispatch.send(admin, Payload.Pledging.of(new PledgeAct.Locate(new Pledge(other.id()), contact)), club);
+        if (!dispatch.continuation().isInBlocks() || !other.urls().equals(contact.urls())) {
+            dispatch.send(admin, Payload.Pledging.of(new PledgeAct.Locate(new Pledge(other.id()), contact)), club);
+        }
         dispatch.finish();
     }
 }

@@ -43,6 +43,18 @@ final class PartnerSettleCommand implements Runnable {
         Dispatch dispatch = signing.dispatch();
         Club club = dispatch.club("a partner");
         Actor treasury = signing.treasury(club);
+        Payload payload = dispatch.continuation().plan(Payload.class, () -> settlement(treasury, club, dispatch));
+        if (dispatch.continuation().continues()) {
+            // Never a second transaction for others to sign, even if the treasury has got further signers.
+            dispatch.send(treasury, payload, club);
+            dispatch.finish();
+        } else {
+            signing.send(treasury, payload, club)
+                    .ifPresentOrElse(begun -> save.passOn(begun, signing.printer()), dispatch::finish);
+        }
+    }
+
+    private Payload settlement(Actor treasury, Club club, Dispatch dispatch) {
         club.awaitBlock(treasury.account());
         PartnerAnswer other = Side.of(dispatch.peer()).other(signing.name());
         String debt = LedgerWords.debt(other, club.words().unit());
@@ -72,10 +84,8 @@ final class PartnerSettleCommand implements Runnable {
                 .message("this books that '" + other.name() + "' has paid " + club.text(units)
                         + " by bank; it then owes " + club.text(open - units));
         dispatch.goesOn(/* isDryRun= */ false, "Has the money arrived?");
-        Payload payload = dispatch.peer()
+        return dispatch.peer()
                 .query(client -> Partners.of(client).settle(other.id().hex(), units, "Settled by bank"));
-        signing.send(treasury, payload, club)
-                .ifPresentOrElse(begun -> save.passOn(begun, signing.printer()), dispatch::finish);
     }
 
     private static CommandFailed refusal(String what, String remedy) {

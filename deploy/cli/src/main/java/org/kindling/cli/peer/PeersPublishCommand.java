@@ -18,6 +18,7 @@ import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.ExitCode;
 import org.kindling.cli.support.Printer;
 import org.kindling.cli.transaction.FeeOption;
+import org.kindling.cli.transaction.journal.Continuation;
 import org.kindling.client.PeerClient;
 import org.kindling.client.wallet.NodeKey;
 import org.kindling.client.wallet.WalletFile;
@@ -65,6 +66,9 @@ final class PeersPublishCommand implements Runnable {
     @Mixin
     private FeeOption price;
 
+    @Mixin
+    private Continuation continuation;
+
     @Option(
             names = {"--renew", "--again"},
             description = "Store another record although one exists, for example because the address has changed.")
@@ -74,8 +78,10 @@ final class PeersPublishCommand implements Runnable {
     public void run() {
         KeyPair key = passphrase.readAny(wallet);
         SubmitAnswer answer = WalletFile.exclusively(NodeKey.file(wallet), () -> {
-            PeerRecord record = peer.query(client -> unpublishedRecord(client, key));
-            Payload payload = new Payload.Inscription(AnchoredRecord.content(record));
+            Payload payload = continuation.plan(
+                    Payload.class,
+                    () -> new Payload.Inscription(
+                            AnchoredRecord.content(peer.query(client -> unpublishedRecord(client, key)))));
             return price.send(key, payload, peer);
         });
         printer.result(answer, answer.id().hex());

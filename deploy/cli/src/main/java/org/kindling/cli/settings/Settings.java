@@ -74,6 +74,8 @@ public final class Settings implements IDefaultValueProvider {
             "--recovery",
             "--again",
             "--another",
+            "--continue",
+            "--id",
             "--ask-again",
             "--on",
             "--take-over",

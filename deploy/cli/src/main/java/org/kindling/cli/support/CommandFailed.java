@@ -17,10 +17,11 @@ import org.kindling.protocol.Slug;
 public final class CommandFailed extends RuntimeException {
     private static final long serialVersionUID = 1L;
     /** Members of a problem document that concern the HTTP response, not the reason. */
-    private static final List<String> ABOUT_RESPONSE = List.of("type", "title", "status", "detail", "fault");
+    private static final List<String> ABOUT_RESPONSE = List.of("type", "title", "status", "detail", "fault", "attempt");
 
     private final ExitCode exitCode;
     private String reason;
+    private transient @Nullable WriteReport report;
 
     public CommandFailed(ExitCode exitCode, String message) {
         this(exitCode, message, null);
@@ -70,6 +71,25 @@ public final class CommandFailed extends RuntimeException {
         return this;
     }
 
+    /** The same failure of a command that writes, in other words. */
+    public CommandFailed with(String message, WriteReport effect) {
+        CommandFailed reported = new CommandFailed(exitCode, message, getCause()).because(reason);
+        reported.report = effect;
+        return reported;
+    }
+
+    public CommandFailed with(WriteReport effect) {
+        return with(String.valueOf(getMessage()), effect);
+    }
+
+    public boolean is(Fault fault) {
+        return reason.equals(fault.slug());
+    }
+
+    public boolean hasReport() {
+        return report != null;
+    }
+
     public ExitCode exitCode() {
         return exitCode;
     }
@@ -88,8 +108,13 @@ public final class CommandFailed extends RuntimeException {
                 values = Optional.of(refused.answer().without(ABOUT_RESPONSE));
             }
         }
-        return Json.write(new Report(exact, values, exitCode.code(), detail));
+        return Json.write(new Report(exact, values, Optional.ofNullable(report), exitCode.code(), detail));
     }
 
-    private record Report(String reason, @JsonInline Optional<Answer<?>> values, int exitCode, String detail) {}
+    private record Report(
+            String reason,
+            @JsonInline Optional<Answer<?>> values,
+            @JsonInline Optional<WriteReport> effect,
+            int exitCode,
+            String detail) {}
 }

@@ -23,12 +23,14 @@ import org.kindling.cli.transaction.Club;
 import org.kindling.cli.transaction.Dispatch;
 import org.kindling.cli.transaction.FeeOption;
 import org.kindling.cli.transaction.Sending;
+import org.kindling.cli.transaction.journal.Continuation;
 import org.kindling.cli.wallet.send.CosignOption;
 import org.kindling.client.tab.ChequeBook;
 import org.kindling.client.tab.HeldTab;
 import org.kindling.client.tab.Tabs;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.PublicKey;
+import org.kindling.protocol.internal.Payloads;
 import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Payload;
 import org.kindling.protocol.ledger.Payment;
@@ -76,9 +78,6 @@ final class TabOpenCommand implements Runnable {
                     + " (default: 7d).")
     private String notice = "7d";
 
-    @Option(names = "--another", description = "Open it even if an equal tab is open and unused.")
-    private boolean isAnother;
-
     @Mixin
     private TabAccount account;
 
@@ -90,6 +89,9 @@ final class TabOpenCommand implements Runnable {
 
     @Mixin
     private FeeOption price;
+
+    @Mixin
+    private Continuation continuation;
 
     @Mixin
     private WaitOption waiting;
@@ -116,7 +118,7 @@ final class TabOpenCommand implements Runnable {
         Actor actor = Actor.of(club, wallet.file(), passphrase.readAny(wallet.file()), payer);
         Payment payment = club.words().payment(with, club.words().accounts()::recipient);
         Sending.confirmRecipients(List.of(payment), club.words(), printer);
-        Tab wanted = Sending.checked(() -> new Tab(
+        Tab typed = Sending.checked(() -> new Tab(
                 payer,
                 payment.to(),
                 actor.key().publicKey(),
@@ -124,6 +126,8 @@ final class TabOpenCommand implements Runnable {
                 until.toEpochMilli(),
                 noticeMillis,
                 Tabs.newSerial()));
+        Payload opening = continuation.plan(Payload.class, () -> Payload.Pledging.of(new PledgeAct.OpenTab(typed)));
+        Tab wanted = ((PledgeAct.OpenTab) Payloads.pledgeAct(opening).orElseThrow()).tab();
         ChequeBook book = wallet.book(Address.of(payer));
         TabWords.refresh(book, club, peer);
         wallet.whileOpening(() -> openOnce(wanted, actor, book, club))
@@ -132,7 +136,8 @@ final class TabOpenCommand implements Runnable {
 
     /** Empty while others must sign. */
     private Optional<Opened> openOnce(Tab wanted, Actor actor, ChequeBook book, Club club) {
-        Optional<TabAnswer> equal = isAnother ? Optional.empty() : equal(wanted, book, club);
+        Optional<TabAnswer> equal =
+                continuation.isAnother() || continuation.continues() ? Optional.empty() : equal(wanted, book, club);
         if (equal.isPresent()) {
             printer.message("an equal tab is open and unused, so nothing was signed; for a second one, add --another");
             return Optional.of(new Opened(equal.get().id(), equal.get().transaction()));

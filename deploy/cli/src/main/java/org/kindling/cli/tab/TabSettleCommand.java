@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 import org.kindling.cli.key.PassphraseOption;
 import org.kindling.cli.key.Terminal;
 import org.kindling.cli.lifecycle.ShutdownSignal;
+import org.kindling.cli.option.DateCheck;
 import org.kindling.cli.option.PeerOption;
 import org.kindling.cli.option.WaitTargetOption;
 import org.kindling.cli.support.CommandFailed;
@@ -24,7 +25,7 @@ import org.kindling.cli.transaction.Actor;
 import org.kindling.cli.transaction.Club;
 import org.kindling.cli.transaction.Dispatch;
 import org.kindling.cli.transaction.FeeOption;
-import org.kindling.cli.transaction.Sending;
+import org.kindling.cli.transaction.journal.Continuation;
 import org.kindling.cli.wallet.send.CosignOption;
 import org.kindling.client.tab.HeldTab;
 import org.kindling.client.tab.Settlement;
@@ -114,6 +115,9 @@ final class TabSettleCommand implements Runnable {
     private FeeOption price;
 
     @Mixin
+    private Continuation continuation;
+
+    @Mixin
     private PeerOption peer;
 
     @Mixin
@@ -174,7 +178,7 @@ final class TabSettleCommand implements Runnable {
     private void round(Duration age) {
         Club club = TabAccount.club(peer);
         if (!keepsRunning) {
-            Sending.requireRightDate(peer.client());
+            DateCheck.require(peer.client());
         } else if (club.network().unconfirmedTime().isPresent()) {
             throw new CommandFailed(ExitCode.NOT_READY, "the network waits for a member to confirm the date");
         }

@@ -3,12 +3,10 @@ package org.kindling.cli.transaction;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
 import org.kindling.cli.option.PeerOption;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.ExitCode;
 import org.kindling.client.Books;
-import org.kindling.client.SignedPayload;
 import org.kindling.client.wallet.NodeKey;
 import org.kindling.client.wallet.Wallet;
 import org.kindling.client.wallet.WalletFile;
@@ -16,15 +14,17 @@ import org.kindling.protocol.Fault;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.KeyPair;
 import org.kindling.protocol.crypto.PublicKey;
+import org.kindling.protocol.identity.NetworkId;
 import org.kindling.protocol.internal.PayloadKind;
 import org.kindling.protocol.internal.Payloads;
 import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Amount;
+import org.kindling.protocol.ledger.Height;
 import org.kindling.protocol.ledger.Payload;
 import org.kindling.protocol.ledger.Payment;
 import org.kindling.protocol.ledger.Request;
 import org.kindling.protocol.ledger.Signers;
-import org.kindling.protocol.ledger.Transaction;
+import org.kindling.protocol.ledger.TransactionBody;
 
 /**
  * A wallet that acts for an account: as its first key, as a later signer, or as one of several.
@@ -144,16 +144,8 @@ public record Actor(Path file, KeyPair key, PublicKey account, Signers signers) 
     public Sent send(Payload payload, FeeOption price, PeerOption peer) {
         Wallet wallet = payload.isFree() ? Wallet.of(key) : Wallet.of(key).signingFor(Address.of(account));
         return WalletFile.exclusively(NodeKey.file(file), () -> {
-            Transaction signed =
-                    peer.query(client -> price.terms().sign(price.next(client, client.network(), wallet), payload));
             try {
-                Hash id = Sending.send(new SignedPayload(signed, Optional.empty()), peer)
-                        .id();
-                return new Sent(
-                        id,
-                        Payloads.requests(signed.body()).stream()
-                                .map(Request::id)
-                                .toList());
+                return Sent.of(price.send(wallet, payload, peer).id(), account, payload);
             } catch (CommandFailed e) {
                 throw Sending.withFunds(e, account, peer);
             }
@@ -161,7 +153,14 @@ public record Actor(Path file, KeyPair key, PublicKey account, Signers signers) 
     }
 
     /** A submitted transaction, with the requests that it opens or answers. */
-    public record Sent(Hash id, List<Hash> requests) {}
+    public record Sent(Hash id, List<Hash> requests) {
+        static Sent of(Hash id, PublicKey sender, Payload payload) {
+            TransactionBody body =
+                    new TransactionBody(new NetworkId(Hash.ZERO), 0, sender, 0, Amount.ZERO, Height.of(0), payload);
+            return new Sent(
+                    id, Payloads.requests(body).stream().map(Request::id).toList());
+        }
+    }
 
     /** Without the secret key. */
     @Override

@@ -171,6 +171,14 @@ public final class Club {
                 .orElseGet(() -> words.accounts().recipient(text));
     }
 
+    /** As {@link AccountArgument#recipient}; also a former member, whom an earlier payment may have paid. */
+    public Address anyRecipient(String text) {
+        return words.accounts()
+                .named(text)
+                .map(Address::of)
+                .orElseGet(() -> words.accounts().recipient(text));
+    }
+
     /** Empty if the ledger does not tell it: for a stranger that has never changed its keys. */
     public Optional<PublicKey> firstKey(String address) {
         return members().stream()

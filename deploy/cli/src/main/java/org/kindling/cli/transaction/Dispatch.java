@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.kindling.api.books.RequestAnswer;
 import org.kindling.cli.key.Terminal;
 import org.kindling.cli.option.PeerOption;
@@ -12,9 +13,12 @@ import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.Count;
 import org.kindling.cli.support.ExitCode;
 import org.kindling.cli.support.Printer;
+import org.kindling.cli.transaction.journal.Continuation;
 import org.kindling.client.Books;
+import org.kindling.protocol.Slug;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.PublicKey;
+import org.kindling.protocol.internal.Payloads;
 import org.kindling.protocol.ledger.Payload;
 import org.kindling.protocol.ledger.Request;
 import picocli.CommandLine.Mixin;
@@ -29,6 +33,9 @@ public final class Dispatch {
 
     @Mixin
     private FeeOption price;
+
+    @Mixin
+    private Continuation continuation;
 
     @Mixin
     private WaitTargetOption waiting;
@@ -50,6 +57,7 @@ public final class Dispatch {
         dispatch.printer = printer;
         dispatch.peer = peer;
         dispatch.price = price;
+        dispatch.continuation = Continuation.of(peer);
         dispatch.waiting = waiting;
         return dispatch;
     }
@@ -60,6 +68,10 @@ public final class Dispatch {
 
     public PeerOption peer() {
         return peer;
+    }
+
+    public Continuation continuation() {
+        return continuation;
     }
 
     public FeeOption price() {
@@ -75,6 +87,27 @@ public final class Dispatch {
         Club club = Club.of(peer, what);
         waiting.requireReachable(peer);
         return club;
+    }
+
+    /** As {@link Continuation#plans}, for acts of this actor. */
+    public <P extends Payload> List<P> plan(Actor actor, Club club, Class<P> type, Supplier<List<P>> planning) {
+        List<Payload> acts = continuation.plans(() -> List.copyOf(planning.get()));
+        // The votes for a booking have random serials, and a plan of their own.
+        continuation.requireSameSteps(acts.stream()
+                .filter(act -> !actor.isShared() || Payloads.booking(act).isEmpty())
+                .flatMap(act -> actor.payloads(act, club).stream())
+                .toList());
+        return acts.stream().map(type::cast).toList();
+    }
+
+    /** Books what the first run of the command has planned, and ends the command. */
+    public void bookPlanned(Actor actor, Club club, Supplier<Payload.Booking> planning) {
+        book(
+                actor,
+                plan(actor, club, Payload.Booking.class, () -> List.of(planning.get()))
+                        .get(0),
+                club);
+        finish();
     }
 
     /** Submits the transactions of an act. If one fails, names those that were submitted before. */
@@ -97,55 +130,69 @@ public final class Dispatch {
 
     /** As {@link #send}; one of several signers {@link #propose proposes} each payment. */
     public void book(Actor actor, Payload.Booking booking, Club club) {
-        book(actor, booking, club, /* isAnother= */ false);
-    }
 
-    /** @param isAnother as for {@link #propose} */
-    public void book(Actor actor, Payload.Booking booking, Club club, boolean isAnother) {
         if (actor.isShared()) {
             // With a new serial, what was declined can be begun again; the mark still lets it be paid only once.
             List<Request> payments = booking.payments().stream()
                     .map(payment -> withSerial(actor.proposal(booking, payment), Books.newSerial()))
                     .toList();
-            propose(actor, payments, club, isAnother);
+            propose(actor, payments, club);
         } else {
             send(actor, booking, club);
         }
     }
 
     /**
-     * Votes for payments of an account with several signers, and says what the others must do.
-     *
-     * @param isAnother if false, the vote goes to an equal request that a signer has begun, if there is one
+     * Votes for payments of an account with several signers, and says what the others must do. Without {@code
+     * --another}, a vote goes to an equal request that a signer has begun, if there is one.
      */
-    public void propose(Actor actor, List<Request> payments, Club club, boolean isAnother) {
+    public void propose(Actor actor, List<Request> payments, Club club) {
+        List<Payload> chosen = continuation.plans(() -> votes(actor, payments, club));
+        List<RequestAnswer> known =
+                club.requests(club.address(actor.account()), /* isOnlyAlive= */ !continuation.continues());
+        for (Payload vote : chosen) {
+            Hash id = ((Payload.Answer) vote).request().id();
+            Optional<RequestAnswer> request =
+                    known.stream().filter(each -> each.id().equals(id)).findFirst();
+            if (request.isPresent() && !request.get().waits()) {
+                printer.message("request " + shortId(id) + " is "
+                        + Slug.of(request.get().state()));
+                continue;
+            }
+            List<PublicKey> votes = request.flatMap(RequestAnswer::cosigned).orElse(List.of());
+            boolean hasVoted = votes.contains(actor.key().publicKey());
+            // After a change of the signers, a repeated vote completes those that are enough now.
+            if (!hasVoted || votes.size() >= actor.signers().needed()) {
+                send(actor, vote, club);
+            }
+            needsSigners(actor.signers().needed() - votes.size() - (hasVoted ? 0 : 1), id);
+        }
+    }
+
+    private List<Payload> votes(Actor actor, List<Request> payments, Club club) {
         List<RequestAnswer> begun = new ArrayList<>();
-        if (!isAnother) {
+        if (!continuation.isAnother()) {
             actor.signers().keys().forEach(club::awaitBlock);
             begun.addAll(club.begun(actor.account()));
         }
         PublicKey own = actor.key().publicKey();
+        List<Payload> votes = new ArrayList<>();
         for (Request payment : payments) {
             Optional<RequestAnswer> equal = begun.stream()
                     .filter(other ->
                             withSerial(Club.terms(other), payment.serial()).equals(payment))
                     .min(Comparator.comparing(
                             other -> other.cosigned().orElseThrow().contains(own)));
-            equal.ifPresent(begun::remove);
-            Request request = equal.map(Club::terms).orElse(payment);
-            List<PublicKey> votes = equal.flatMap(RequestAnswer::cosigned).orElse(List.of());
-            boolean hasVoted = votes.contains(own);
-            if (equal.isPresent()) {
-                printer.message(club.signerNames(votes) + " began the same as request " + shortId(request.id())
-                        + (hasVoted ? "; this wallet has signed it already" : "; this signs that one")
+            equal.ifPresent(request -> {
+                begun.remove(request);
+                List<PublicKey> signers = request.cosigned().orElseThrow();
+                printer.message(club.signerNames(signers) + " began the same as request " + shortId(request.id())
+                        + (signers.contains(own) ? "; this wallet has signed it already" : "; this signs that one")
                         + (payment.once().isEmpty() ? "; for a second one, add --another" : ""));
-            }
-            // After a change of the signers, a repeated vote completes those that are enough now.
-            if (!hasVoted || votes.size() >= actor.signers().needed()) {
-                send(actor, new Payload.Answer(request, Payload.Answer.Action.ACCEPT), club);
-            }
-            needsSigners(actor.signers().needed() - votes.size() - (hasVoted ? 0 : 1), request.id());
+            });
+            votes.add(new Payload.Answer(equal.map(Club::terms).orElse(payment), Payload.Answer.Action.ACCEPT));
         }
+        return votes;
     }
 
     private static Request withSerial(Request terms, long serial) {
@@ -175,6 +222,10 @@ public final class Dispatch {
         missing = Math.max(missing, approvals);
     }
 
+    boolean lacksApprovals() {
+        return missing > 0;
+    }
+
     /** Adds a transaction that was submitted in another way to the result. */
     public void add(Hash transaction) {
         sent.add(new Actor.Sent(transaction, List.of()));
@@ -202,6 +253,14 @@ public final class Dispatch {
 
     /** Waits if asked to, and prints the ids of the transactions, also if waiting fails. */
     public void finish() {
+        List<Hash> own = transactions();
+        sent.addAll(
+                0,
+                continuation.earlier().stream()
+                        .filter(step -> !own.contains(step.id()))
+                        .map(step -> Actor.Sent.of(
+                                step.id(), step.body().sender(), step.body().payload()))
+                        .toList());
         try {
             for (int i = 0; i < sent.size() - 1; i++) {
                 waiting.until(sent.get(i).id(), peer, printer);

@@ -9,15 +9,16 @@ import org.kindling.cli.option.LedgerArguments;
 import org.kindling.cli.option.PeerOption;
 import org.kindling.cli.support.Count;
 import org.kindling.cli.support.Durations;
+import org.kindling.cli.transaction.journal.Continuation;
 import org.kindling.client.KindlingClient;
 import org.kindling.client.PeerClient;
+import org.kindling.client.Receipt;
 import org.kindling.client.SignedPayload;
 import org.kindling.client.SigningTerms;
 import org.kindling.client.TransactionSigner;
 import org.kindling.client.wallet.Wallet;
 import org.kindling.protocol.crypto.KeyPair;
 import org.kindling.protocol.ledger.Payload;
-import org.kindling.protocol.ledger.Transaction;
 import org.slf4j.LoggerFactory;
 import picocli.CommandLine.Option;
 
@@ -41,10 +42,17 @@ public final class FeeOption {
 
     /** Signs the next transaction of this key, and submits it. */
     public SubmitAnswer send(KeyPair key, Payload payload, PeerOption peer) {
-        Transaction transaction =
-                peer.query(client -> terms().sign(next(client, client.network(), Wallet.of(key)), payload));
-        return Sending.send(new SignedPayload(transaction, Optional.empty()), peer)
-                .transaction();
+        return send(Wallet.of(key), payload, peer).transaction();
+    }
+
+    /** The same for the account that a wallet signs for. */
+    public Receipt send(Wallet wallet, Payload payload, PeerOption peer) {
+        return Continuation.of(peer)
+                .send(
+                        wallet.publicKey(),
+                        payload,
+                        client -> new SignedPayload(
+                                terms().sign(next(client, client.network(), wallet), payload), Optional.empty()));
     }
 
     /** The next transaction of the account that a wallet signs for, not signed yet. */

@@ -1,10 +1,5 @@
 package org.kindling.cli.transaction;
 
-import java.io.IOException;
-import java.time.Duration;
-import java.time.Instant;
-import java.time.LocalDate;
-import java.time.ZoneId;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -17,10 +12,6 @@ import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.ExitCode;
 import org.kindling.cli.support.Memberships;
 import org.kindling.cli.support.Printer;
-import org.kindling.client.PeerClient;
-import org.kindling.client.Receipt;
-import org.kindling.client.SignedPayload;
-import org.kindling.client.TransactionSender;
 import org.kindling.client.http.ProblemException;
 import org.kindling.protocol.Fault;
 import org.kindling.protocol.Unit;
@@ -29,41 +20,9 @@ import org.kindling.protocol.internal.Feature;
 import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Payment;
 
-/** Submits signed transactions for a command. */
+/** The checks and the refusals that commands which sign have in common. */
 public final class Sending {
     private Sending() {}
-
-    /** Does not wait for a peer that is busy or not running: its user is there to decide. */
-    public static Receipt send(SignedPayload payload, PeerOption peer) {
-        try {
-            PeerClient client = peer.client();
-            requireRightDate(client);
-            return new TransactionSender(client, Duration.ZERO).send(payload);
-        } catch (IOException e) {
-            throw peer.failure(e);
-        }
-    }
-
-    /** A validator that was off takes a transaction as a witness of its time, although it may have the same clock. */
-    public static void requireRightDate(PeerClient peer) {
-        Optional<Instant> unconfirmed;
-        try {
-            unconfirmed = peer.network().unconfirmedTime();
-        } catch (IOException reportedBySubmission) {
-            return;
-        }
-        unconfirmed.ifPresent(ofPeer -> {
-            LocalDate date = LocalDate.ofInstant(ofPeer, ZoneId.systemDefault());
-            boolean isSameDay = Duration.between(ofPeer, Instant.now()).abs().toDays() == 0;
-            if (!isSameDay || !Terminal.agrees("The network has been off for a while. Is today " + date + "?")) {
-                throw new CommandFailed(
-                                ExitCode.REFUSED,
-                                "the peer takes today for " + date
-                                        + "; nothing was sent; correct the clock that is wrong, and restart the peer")
-                        .because("time-differs");
-            }
-        });
-    }
 
     /** Refuses what the rules of a network cannot do yet. */
     public static void require(Feature feature, NetworkAnswer network, String what) {

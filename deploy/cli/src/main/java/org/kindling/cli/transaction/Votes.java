@@ -37,6 +37,14 @@ public final class Votes {
         }
     }
 
+    /** Whether an earlier run of the command has sent this vote, and no transaction of its sender still waits. */
+    private boolean isMade(Payload.Configure vote) {
+        return dispatch.continuation().earlier().stream()
+                .filter(step -> step.body().payload().equals(vote))
+                .map(step -> club.account(step.body().sender()))
+                .anyMatch(account -> account.nonce() == account.nextNonce());
+    }
+
     /** The peer knows who the arbiters are. */
     private boolean counts(PublicKey key) {
         return !Memberships.hasMembers(club.network()) || club.isAdmin(key);
@@ -59,7 +67,7 @@ public final class Votes {
                     ExitCode.REFUSED, "this network has no administrators and no arbiters who could vote");
         }
         Optional<Long> value = vote.value().stream().boxed().findFirst();
-        if (before.needed() > 1
+        if ((before.needed() > 1 || isMade(vote))
                 && before.value().equals(value)
                 && before.proposal().isEmpty()) {
             dispatch.printer().message("decided before, so nothing was signed: " + effect);

@@ -108,7 +108,11 @@ public final class TxCommand implements Runnable {
     private void print(TransactionAnswer answer) {
         printer.line("transaction " + answer.id().hex());
         if (answer.drop().isPresent()) {
-            printer.line("  status   dropped: " + answer.drop().get().reason());
+            printer.line("  status   "
+                    + (answer.drop().get().contested().isPresent()
+                            ? "replaced, but it may count until its rival is final: "
+                            : "dropped: ")
+                    + answer.drop().get().reason());
             return;
         }
         printer.line("  status   " + StatusText.ofTransaction(answer));

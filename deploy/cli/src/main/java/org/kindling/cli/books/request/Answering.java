@@ -48,7 +48,14 @@ final class Answering {
         RequestAnswer request = find(club);
         Payload.Answer answer = new Payload.Answer(Club.terms(request), action);
         Actor actor = actor(request, action, club);
-        requirePossible(request, action);
+        dispatch.plan(actor, club, Payload.Answer.class, () -> {
+            requirePossible(request, action);
+            return List.of(answer);
+        });
+        if (!dispatch.continuation().earlier().isEmpty() && !request.waits()) {
+            dispatch.finish();
+            return;
+        }
         String deed = switch (action) {
             case ACCEPT -> answer.pays() && !actor.isShared() ? "pays " : "agrees to ";
             case DECLINE -> "declines ";

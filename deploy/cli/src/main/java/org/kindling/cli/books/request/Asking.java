@@ -2,6 +2,7 @@ package org.kindling.cli.books.request;
 
 import java.time.LocalDate;
 import java.time.ZoneId;
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.kindling.cli.option.AccountArgument;
@@ -73,6 +74,16 @@ final class Asking {
         Schedule schedule = due == null ? Schedule.ONCE : Schedule.once(due, ZoneId.systemDefault());
         Club club = dispatch.club("a request");
         Actor payee = asker.actor(club);
+        dispatch.plan(
+                        payee,
+                        club,
+                        Payload.Ask.class,
+                        () -> asks(shares(isSplit, payee, club), stated, schedule, Books.newSerial()))
+                .forEach(ask -> send(payee, ask, club, dispatch));
+        dispatch.finish();
+    }
+
+    private List<Payload.Ask.Share> shares(boolean isSplit, Actor payee, Club club) {
         Amount units = club.positive(amount);
         List<PublicKey> payers = isForEveryone
                 ? club.everyone(dispatch.printer())
@@ -89,29 +100,27 @@ final class Asking {
         if (shares.isEmpty()) {
             throw new CommandFailed(ExitCode.USAGE, "no other account would be asked; nothing was signed");
         }
-        send(payee, shares, stated, schedule, Books.newSerial(), club, dispatch);
-        dispatch.finish();
+        return shares;
     }
 
-    /** Opens any number of requests, and names each. */
-    static void send(
-            Actor payee,
-            List<Payload.Ask.Share> shares,
-            Purpose purpose,
-            Schedule schedule,
-            long serial,
-            Club club,
-            Dispatch dispatch) {
+    /** As few as open any number of requests. */
+    static List<Payload.Ask> asks(List<Payload.Ask.Share> shares, Purpose purpose, Schedule schedule, long serial) {
+        List<Payload.Ask> asks = new ArrayList<>();
         int most = Payload.Transfer.PAYMENTS_MAX;
         for (int first = 0; first < shares.size(); first += most) {
             List<Payload.Ask.Share> part = shares.subList(first, Math.min(shares.size(), first + most));
-            Payload.Ask ask = Sending.checked(() -> new Payload.Ask(part, purpose, schedule, serial));
-            dispatch.send(payee, ask, club);
-            for (Request request : ask.requests(Address.of(payee.account()))) {
-                dispatch.printer()
-                        .message("request " + Dispatch.shortId(request.id()) + " asks " + club.name(request.payer())
-                                + " for " + new RequestWords(club).amount(request.amount(), schedule));
-            }
+            asks.add(Sending.checked(() -> new Payload.Ask(part, purpose, schedule, serial)));
+        }
+        return asks;
+    }
+
+    /** Opens requests, and names each. */
+    static void send(Actor payee, Payload.Ask ask, Club club, Dispatch dispatch) {
+        dispatch.send(payee, ask, club);
+        for (Request request : ask.requests(Address.of(payee.account()))) {
+            dispatch.printer()
+                    .message("request " + Dispatch.shortId(request.id()) + " asks " + club.name(request.payer())
+                            + " for " + new RequestWords(club).amount(request.amount(), ask.schedule()));
         }
     }
 }

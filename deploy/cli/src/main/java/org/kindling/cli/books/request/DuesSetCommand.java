@@ -207,14 +207,9 @@ final class DuesSetCommand implements Runnable {
                                 .add(new Payload.Ask.Share(payer, part.amount())));
             }
         });
-        batches.forEach((batch, shares) -> Asking.send(
-                treasury,
-                shares,
-                batch.terms().purpose(),
-                batch.terms().schedule(),
-                batch.serial(),
-                dues.club(),
-                dispatch));
+        batches.forEach((batch, shares) -> Asking.asks(
+                        shares, batch.terms().purpose(), batch.terms().schedule(), batch.serial())
+                .forEach(ask -> Asking.send(treasury, ask, dues.club(), dispatch)));
         return !batches.isEmpty();
     }
 

@@ -1,7 +1,6 @@
 package org.kindling.cli.books.request;
 
 import java.util.List;
-import org.kindling.cli.books.AgainOption;
 import org.kindling.cli.option.AccountArgument;
 import org.kindling.cli.transaction.Actor;
 import org.kindling.cli.transaction.ActorOption;
@@ -62,29 +61,36 @@ public final class OrderCommand {
         private PurposeOption purpose;
 
         @Mixin
-        private AgainOption again;
-
-        @Mixin
         private Dispatch dispatch;
 
         @Override
         public void run() {
             Club club = dispatch.club("a standing order");
             Actor actor = payer.actor(club);
-            Payment payment = club.words().payment(to, club.words().accounts()::recipient);
-            Sending.confirmRecipients(List.of(payment), club.words(), dispatch.printer());
-            Schedule schedule = periods.fromToday();
-            Request order = Sending.checked(() -> new Request(
-                    actor.account(), payment.to(), payment.amount(), purpose.of(kind), schedule, Books.newSerial()));
+            Request order = dispatch.plan(
+                            actor,
+                            club,
+                            Payload.Answer.class,
+                            () -> List.of(new Payload.Answer(order(actor, club), Payload.Answer.Action.ACCEPT)))
+                    .get(0)
+                    .request();
             String terms = new RequestWords(club).of(order);
             if (actor.isShared()) {
                 dispatch.printer().message("the order pays " + terms);
-                dispatch.propose(actor, List.of(order), club, again.isGiven());
+                dispatch.propose(actor, List.of(order), club);
             } else {
                 dispatch.send(actor, new Payload.Answer(order, Payload.Answer.Action.ACCEPT), club);
                 dispatch.printer().message("order " + Dispatch.shortId(order.id()) + " pays " + terms);
             }
             dispatch.finish();
+        }
+
+        private Request order(Actor actor, Club club) {
+            Payment payment = club.words().payment(to, club.words().accounts()::recipient);
+            Sending.confirmRecipients(List.of(payment), club.words(), dispatch.printer());
+            Schedule schedule = periods.fromToday();
+            return Sending.checked(() -> new Request(
+                    actor.account(), payment.to(), payment.amount(), purpose.of(kind), schedule, Books.newSerial()));
         }
     }
 

@@ -7,13 +7,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import org.kindling.cli.option.DateCheck;
 import org.kindling.cli.option.DirectoryOption;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.Count;
 import org.kindling.cli.support.ExitCode;
 import org.kindling.cli.support.Printer;
 import org.kindling.cli.support.ShellWord;
-import org.kindling.cli.transaction.Sending;
 import org.kindling.client.PeerClient;
 import org.kindling.client.http.ProblemException;
 import org.kindling.peer.shell.disk.store.LedgerSwap;
@@ -105,7 +105,7 @@ public final class NetworkConflictCommand implements Runnable {
         List<Refusal> refused = new ArrayList<>();
         if (isResending && ledgers.isConflict()) {
             PeerClient peer = PeerClient.of(data);
-            Sending.requireRightDate(peer);
+            DateCheck.require(peer);
             TransactionWords words = new TransactionWords(
                     ledgers.spec(), ledgers.there().names(), ledgers.here().names());
             for (Transaction open : ledgers.there().openOn(ledgers.here())) {

@@ -8,7 +8,6 @@ import org.kindling.cli.transaction.Actor;
 import org.kindling.cli.transaction.Club;
 import org.kindling.cli.transaction.Dispatch;
 import org.kindling.cli.transaction.FeeOption;
-import org.kindling.cli.transaction.Sending;
 import org.kindling.client.SignedPayload;
 import org.kindling.client.TransactionSigner;
 import org.kindling.client.wallet.Wallet;
@@ -40,15 +39,22 @@ public final class CosignOption {
         FeeOption price = dispatch.price();
         PeerOption peer = dispatch.peer();
         Wallet wallet = Wallet.of(actor.key()).signingFor(Address.of(actor.account()));
-        TransactionSigner next = peer.query(client -> price.next(client, club.network(), wallet));
-        PartlySigned begun = payload.isFree()
-                ? next.begin(payload, Amount.ZERO)
-                : peer.query(client -> price.terms().begin(next, payload));
+        PeerOption.Query<PartlySigned> signing = client -> {
+            TransactionSigner next = price.next(client, club.network(), wallet);
+            return payload.isFree()
+                    ? next.begin(payload, Amount.ZERO)
+                    : price.terms().begin(next, payload);
+        };
+        PartlySigned begun = peer.query(signing);
         if (begun.missing() > 0) {
             SignatureRequest.passOn(begun, file, dispatch.printer());
             return false;
         }
-        dispatch.add(Sending.send(new SignedPayload(begun.complete(), Optional.empty()), peer)
+        dispatch.add(dispatch.continuation()
+                .send(
+                        wallet.publicKey(),
+                        payload,
+                        client -> new SignedPayload(signing.run(client).complete(), Optional.empty()))
                 .id());
         return true;
     }

@@ -22,8 +22,10 @@ import org.kindling.client.partner.Partners;
 import org.kindling.protocol.Fault;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.internal.Feature;
+import org.kindling.protocol.internal.Payloads;
 import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Payload;
+import org.kindling.protocol.ledger.PledgeAct;
 import org.kindling.protocol.membership.MemberName;
 
 /** The recipients of {@code --to} in other ledgers, such as {@code Ben@rowing}. */
@@ -35,7 +37,34 @@ final class ForeignPayments {
     private final Map<Hash, Long> sums = new HashMap<>();
 
     /** @param text the amount and the payee, for people */
-    record Part(Payload payload, PartnerAnswer ledger, String text) {}
+    record Part(Payload payload, PartnerAnswer ledger, String text) {
+        /** Empty unless the payload pays into another ledger. */
+        static Optional<Part> of(Payload payload, LedgerWords words) {
+            if (!(Payloads.pledgeAct(payload).orElse(null) instanceof PledgeAct.Send send)) {
+                return Optional.empty();
+            }
+            return words.ledgers().stream()
+                    .filter(other -> other.id().equals(send.pledge().id()))
+                    .findFirst()
+                    .map(other -> new Part(
+                            payload,
+                            other,
+                            words.unit().text(send.payment().amount().units()) + " to "
+                                    + new Partners.Payee(
+                                                    other, send.payment().payee(), MemberName.shown(send.payeeName()))
+                                            .text()));
+        }
+    }
+
+    /** Whether {@code RECIPIENT=AMOUNT} names an account of another ledger. */
+    static boolean isForeign(String text, LedgerWords words) {
+        String recipient = text.substring(0, Math.max(0, text.lastIndexOf('=')));
+        int at = recipient.lastIndexOf('@');
+        return at >= 0
+                && words.ledgers().stream()
+                        .anyMatch(other -> other.name().equalsIgnoreCase(recipient.substring(at + 1)))
+                && words.accounts().named(recipient).isEmpty();
+    }
 
     ForeignPayments(PeerClient client, NetworkAnswer network, LedgerWords words, Printer printer) {
         this.client = client;
@@ -45,7 +74,7 @@ final class ForeignPayments {
     }
 
     /** Empty if {@code RECIPIENT=AMOUNT} names an account of this ledger, whose name or file may have an {@code @}. */
-    Optional<Part> find(String text, Address payer, String reference) throws IOException {
+    Optional<Payload> find(String text, Address payer, String reference) throws IOException {
         String recipient = text.substring(0, Math.max(0, text.lastIndexOf('=')));
         int at = recipient.lastIndexOf('@');
         Optional<PartnerAnswer> ledger = at < 0 || !Feature.PLEDGES.isIn(network.versionOfRules())
@@ -78,10 +107,7 @@ final class ForeignPayments {
         ledger.get().problem().filter(any -> isFirst).ifPresent(problem -> printer.message("warning: " + problem));
         try {
             Partners.Payee payee = payee(ledger.get(), recipient.substring(0, at), payer);
-            return Optional.of(new Part(
-                    Partners.of(client).pay(payer, payee, units, reference),
-                    ledger.get(),
-                    words.unit().text(units) + " to " + payee.text()));
+            return Optional.of(Partners.of(client).pay(payer, payee, units, reference));
         } catch (IllegalArgumentException e) {
             throw new CommandFailed(ExitCode.USAGE, e.getMessage() + "; nothing was sent", e);
         }

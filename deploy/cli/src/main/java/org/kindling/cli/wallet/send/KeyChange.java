@@ -10,6 +10,7 @@ import org.kindling.cli.support.KeysText;
 import org.kindling.cli.support.Printer;
 import org.kindling.cli.transaction.FeeOption;
 import org.kindling.cli.transaction.Sending;
+import org.kindling.cli.transaction.journal.Continuation;
 import org.kindling.client.PeerClient;
 import org.kindling.client.Receipt;
 import org.kindling.client.TransactionSigner;
@@ -19,7 +20,6 @@ import org.kindling.client.wallet.WalletFile;
 import org.kindling.protocol.crypto.KeyPair;
 import org.kindling.protocol.internal.Feature;
 import org.kindling.protocol.ledger.AccountKeys;
-import org.kindling.protocol.ledger.Payload;
 import org.kindling.protocol.ledger.PayloadV2;
 import org.kindling.protocol.ledger.Signers;
 import picocli.CommandLine.Mixin;
@@ -62,24 +62,36 @@ final class KeyChange {
         NetworkAnswer network = submission.query(PeerClient::network);
         Sending.require(Feature.KEY_CHANGES, network, "a change of keys");
         Wallet signer = submission.query(client -> account.wallet(key, client, network));
+        Continuation continuation = submission.continuation();
+        boolean isMade = continuation.isInBlocks();
         AccountAnswer answer = submission.query(client -> client.account(signer.address()));
         AccountKeys present = answer.keys()
                 .map(keys -> keys.present().keys())
                 .orElseGet(() -> new AccountKeys(Signers.of(key.publicKey()), 0));
-        AccountKeys chosen = choice.of(present, answer, network);
-        Payload payload = new PayloadV2.SetKeys(chosen);
+        if (isMade
+                && (answer.keys().flatMap(AccountAnswer.Keys::recovery).isPresent()
+                        || !continuation.earlier().get(0).body().payload().equals(new PayloadV2.SetKeys(present)))) {
+            continuation.beginAnew("since then the keys have changed again, or a recovery has begun");
+        }
+        PayloadV2.SetKeys payload = continuation.plan(
+                PayloadV2.SetKeys.class, () -> new PayloadV2.SetKeys(choice.of(present, answer, network)));
+        AccountKeys chosen = payload.keys();
         submission.prepare(printer);
         submission
                 .club()
                 .flatMap(club -> club.leftInTreasury(answer.address(), present.signers(), chosen.signers()))
                 .ifPresent(printer::message);
         Optional<Receipt> receipt = WalletFile.exclusively(NodeKey.file(wallet), () -> {
-            TransactionSigner next = submission.query(client -> price.next(client, network, signer));
-            if (next.needsOthers()) {
-                account.passOn(submission.query(client -> price.terms().begin(next, payload)), printer);
+            PeerOption.Query<TransactionSigner> next = client -> price.next(client, network, signer);
+            if (!continuation.continues() && submission.query(next).needsOthers()) {
+                account.passOn(submission.query(client -> price.terms().begin(next.run(client), payload)), printer);
                 return Optional.empty();
             }
-            return Optional.of(submission.submit(client -> price.terms().sign(next, payload, Optional.empty())));
+            return Optional.of(submission.submit(
+                    key.publicKey(),
+                    payload,
+                    client -> price.terms().sign(next.run(client), payload, Optional.empty()),
+                    /* hasOwnNonce= */ false));
         });
         if (receipt.isPresent()) {
             printer.message(

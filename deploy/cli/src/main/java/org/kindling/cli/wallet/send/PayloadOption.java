@@ -52,6 +52,11 @@ final class PayloadOption {
 
     private @Nullable Payload fromFile;
 
+    /** After {@link #readFile}. */
+    Optional<Payload> fromFile() {
+        return Optional.ofNullable(fromFile);
+    }
+
     boolean isPayment() {
         return payments != null;
     }

@@ -1,6 +1,7 @@
 package org.kindling.cli.wallet.send;
 
-import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import org.kindling.api.json.Answer;
@@ -17,10 +18,14 @@ import org.kindling.cli.transaction.Club;
 import org.kindling.cli.transaction.Dispatch;
 import org.kindling.cli.transaction.FeeOption;
 import org.kindling.cli.transaction.Sending;
+import org.kindling.cli.transaction.journal.Continuation;
 import org.kindling.client.PeerClient;
 import org.kindling.client.Receipt;
 import org.kindling.client.SignedPayload;
 import org.kindling.protocol.crypto.Hash;
+import org.kindling.protocol.crypto.PublicKey;
+import org.kindling.protocol.ledger.Payload;
+import org.kindling.protocol.ledger.TransactionBody;
 import picocli.CommandLine.Mixin;
 
 /** Submits a signed transaction to a running peer and, with {@code --wait}, waits for its status. */
@@ -31,10 +36,8 @@ final class Submission {
     @Mixin
     private WaitTargetOption waiting;
 
-    /** Creates what to submit. */
-    interface Source {
-        SignedPayload payload(PeerClient client) throws IOException;
-    }
+    @Mixin
+    private Continuation continuation;
 
     /**
      * What the peer accepted.
@@ -68,11 +71,12 @@ final class Submission {
         warnWithoutLinks(printer);
     }
 
-    /** @param check rejects what cannot be sent, before any warning about sending it */
-    void prepare(Printer printer, PeerOption.Query<?> check) {
+    /** @param planning as for {@link Continuation#plans}; it rejects what cannot be sent, before any warning */
+    List<Payload> prepare(Printer printer, PeerOption.Query<List<Payload>> planning) {
         waiting.requireReachable(peer);
-        peer.query(check);
+        List<Payload> plan = continuation.plans(() -> peer.query(planning));
         warnWithoutLinks(printer);
+        return plan;
     }
 
     private void warnWithoutLinks(Printer printer) {
@@ -110,12 +114,35 @@ final class Submission {
         return peer.query(PeerClient::head).height();
     }
 
-    Receipt submit(Source source) {
-        SignedPayload payload = peer.query(source::payload);
+    PeerOption peer() {
+        return peer;
+    }
+
+    Continuation continuation() {
+        return continuation;
+    }
+
+    /** Submits what was signed elsewhere. */
+    Receipt submit(SignedPayload signed) {
+        TransactionBody body = signed.transaction().body();
+        return submit(body.sender(), body.payload(), client -> signed, /* hasOwnNonce= */ true);
+    }
+
+    /** As {@link Continuation#send}. */
+    Receipt submit(PublicKey signer, Payload payload, PeerOption.Query<SignedPayload> signing, boolean hasOwnNonce) {
+        List<PublicKey> payers = new ArrayList<>();
         try {
-            return Sending.send(payload, peer);
+            return continuation.send(
+                    signer,
+                    payload,
+                    client -> {
+                        SignedPayload signed = signing.run(client);
+                        payers.add(signed.transaction().body().sender());
+                        return signed;
+                    },
+                    hasOwnNonce);
         } catch (CommandFailed e) {
-            throw Sending.withFunds(e, payload.transaction().body().sender(), peer);
+            throw payers.isEmpty() ? e : Sending.withFunds(e, payers.get(0), peer);
         }
     }
 

@@ -113,11 +113,12 @@ public final class WalletCancelCommand implements Runnable {
 
     private Receipt submit(Wallet signer, Hash cancelled) {
         try {
-            return submission.submit(client -> price.terms()
-                    .sign(
-                            replacement(client, signer, cancelled),
-                            new Payload.Notarisation(cancelled),
-                            Optional.empty()));
+            Payload payload = submission.continuation().plan(Payload.class, () -> new Payload.Notarisation(cancelled));
+            return submission.submit(
+                    signer.publicKey(),
+                    payload,
+                    client -> price.terms().sign(replacement(client, signer, cancelled), payload, Optional.empty()),
+                    /* hasOwnNonce= */ true);
         } catch (CommandFailed e) {
             // Peers that can replace a transaction without a fee also describe it in this refusal.
             if (id != null
@@ -154,7 +155,12 @@ public final class WalletCancelCommand implements Runnable {
                 .orElseThrow(
                         () -> refusal(cancelled, "is unknown to this peer; ask the peer to which it was submitted"));
         if (found.drop().isPresent()) {
-            throw refusal(cancelled, "is dropped already: " + found.drop().get().reason());
+            throw refusal(
+                    cancelled,
+                    (found.drop().get().contested().isPresent()
+                                    ? "has a rival already, and may count until that is final: "
+                                    : "is dropped already: ")
+                            + found.drop().get().reason());
         }
         if (found.inclusion().isPresent()) {
             throw refusal(cancelled, "is in block " + found.inclusion().get().height() + " and cannot be cancelled");

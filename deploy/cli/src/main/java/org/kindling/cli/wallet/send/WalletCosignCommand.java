@@ -114,7 +114,7 @@ public final class WalletCosignCommand implements Runnable, IgnoredOption.Source
         }
         submission.prepare(printer);
         isSubmitted = true;
-        Receipt receipt = submission.submit(client -> new SignedPayload(signed.complete(), Optional.empty()));
+        Receipt receipt = submission.submit(new SignedPayload(signed.complete(), Optional.empty()));
         submission.finish(new Submission.Result(receipt), printer, payment -> "");
     }
 

@@ -8,6 +8,7 @@ import org.kindling.cli.option.PeerOption;
 import org.kindling.cli.option.WaitTargetOption;
 import org.kindling.cli.support.Printer;
 import org.kindling.cli.transaction.FeeOption;
+import org.kindling.cli.transaction.journal.Continuation;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.KeyPair;
 import org.kindling.protocol.ledger.Payload;
@@ -48,6 +49,9 @@ public final class WalletJoinCommand implements Runnable {
     private FeeOption price;
 
     @Mixin
+    private Continuation continuation;
+
+    @Mixin
     private PeerOption peer;
 
     @Mixin
@@ -66,10 +70,13 @@ public final class WalletJoinCommand implements Runnable {
         waiting.requireReachable(peer);
         KeyPair key = passphrase.readAny(wallet);
         Credential credential = CapsuleArgument.invitationIn(invitation).credentialOf(key.publicKey());
-        if (credential.grant().content().role().includes(MemberRole.VALIDATOR)) {
-            Appointment.check(key.publicKey(), peer, printer, isForced);
-        }
-        Hash id = price.send(key, new Payload.Join(credential), peer).id();
+        Payload join = continuation.plan(Payload.class, () -> {
+            if (credential.grant().content().role().includes(MemberRole.VALIDATOR)) {
+                Appointment.check(key.publicKey(), peer, printer, isForced);
+            }
+            return new Payload.Join(credential);
+        });
+        Hash id = price.send(key, join, peer).id();
         printer.message("logged by the peer; the wallet may write once this is in a block");
         try {
             waiting.untilReported(id, peer, printer);

@@ -88,8 +88,7 @@ public final class WalletPayBackCommand implements Runnable {
         dispatch.printer()
                 .message("this pays " + club.text(units) + " from " + club.name(actor.account()) + " back to "
                         + club.name(payer));
-        dispatch.book(actor, Payload.Booking.payingBack(mistake, movement), club);
-        dispatch.finish();
+        dispatch.bookPlanned(actor, club, () -> Payload.Booking.payingBack(mistake, movement));
     }
 
     /** If there is one recipient and the wallet signs for it, that is meant. */

@@ -3,13 +3,15 @@ package org.kindling.cli.wallet.send;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Objects;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.kindling.api.chain.NetworkAnswer;
+import org.kindling.api.ledger.SubmitAnswer;
 import org.kindling.api.ledger.TransactionAnswer;
 import org.kindling.api.ledger.TransactionSummary;
 import org.kindling.api.problem.ProblemDetails;
@@ -22,9 +24,12 @@ import org.kindling.cli.support.ExitCode;
 import org.kindling.cli.support.IgnoredOption;
 import org.kindling.cli.support.Printer;
 import org.kindling.cli.support.ShellWord;
+import org.kindling.cli.support.WriteReport;
+import org.kindling.cli.transaction.Actor;
 import org.kindling.cli.transaction.Club;
 import org.kindling.cli.transaction.Dispatch;
 import org.kindling.cli.transaction.FeeOption;
+import org.kindling.cli.transaction.IdOption;
 import org.kindling.cli.transaction.PurposeOption;
 import org.kindling.cli.transaction.Sending;
 import org.kindling.client.PeerClient;
@@ -33,11 +38,13 @@ import org.kindling.client.SignedPayload;
 import org.kindling.client.TransactionSigner;
 import org.kindling.client.http.ProblemException;
 import org.kindling.client.wallet.NodeKey;
+import org.kindling.client.wallet.Wallet;
 import org.kindling.client.wallet.WalletFile;
 import org.kindling.peer.core.chain.entry.StateView;
 import org.kindling.protocol.Fault;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.KeyPair;
+import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.internal.Feature;
 import org.kindling.protocol.internal.Payloads;
 import org.kindling.protocol.ledger.Address;
@@ -45,6 +52,7 @@ import org.kindling.protocol.ledger.Amount;
 import org.kindling.protocol.ledger.PartlySigned;
 import org.kindling.protocol.ledger.Payload;
 import org.kindling.protocol.ledger.Payment;
+import org.kindling.protocol.ledger.PaymentReference;
 import org.kindling.protocol.ledger.Purpose;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
@@ -66,6 +74,7 @@ import picocli.CommandLine.Parameters;
             "  kindling wallet send alice.wallet --to Anna=25.50 --data me",
             "  kindling wallet send alice.wallet --to kd1…=25 --to kd1…=10 --fee 5 --data me",
             "  kindling wallet send alice.wallet --to kd1…=25 --reference Fee-5b --data me",
+            "  kindling wallet send shop.wallet --to Anna=25 --id refund-17 --data me",
             "  kindling wallet send alice.wallet --to Ben@rowing=12 --until-arrived --data me",
             "  kindling wallet send alice.wallet --to treasury=20 --kind withdrawal --data me",
             "  kindling wallet send bob.wallet --account kd1… --to kd1…=25 --save rent.tx --data me",
@@ -133,9 +142,9 @@ public final class WalletSendCommand implements Runnable, IgnoredOption.Source {
     @Mixin
     private Submission submission;
 
-    private @Nullable Payload resolved;
-    private List<Payment> payments = List.of();
-    private final List<ForeignPayments.Part> foreign = new ArrayList<>();
+    @Mixin
+    private IdOption id;
+
     private boolean hasAwaited;
 
     @Override
@@ -143,63 +152,94 @@ public final class WalletSendCommand implements Runnable, IgnoredOption.Source {
         if (isBooking() && !content.isPayment()) {
             throw new CommandFailed(ExitCode.USAGE, "--kind and --category describe a payment; use them with --to");
         }
+        if (id.isGiven() && (!content.isPayment() || nonce != null)) {
+            throw new CommandFailed(ExitCode.USAGE, "--id names a payment; use it with --to, and without --nonce")
+                    .with(WriteReport.NOT_MADE);
+        }
         content.readFile(reference.text());
         KeyPair key = passphrase.readAny(wallet);
-        submission.prepare(printer, client -> resolve(client, key));
-        Optional<PartlySigned> begun = submission.query(client -> begin(client, key));
-        boolean arePrivate = payments.size() > 1 && submission.areDebtsPrivate();
-        boolean isApart = arePrivate || !foreign.isEmpty() && content.payments().size() > 1;
-        if (isApart && (begun.isPresent() || nonce != null)) {
-            throw new CommandFailed(
-                    ExitCode.REFUSED,
-                    (arePrivate ? "debts are private here, so each recipient" : "each recipient in another ledger")
-                            + " needs a transaction of its own; nothing was signed; name one recipient at a time");
+        if (id.isGiven()) {
+            payOnce(key);
+            return;
         }
+        List<Payload> plan = submission.prepare(printer, client -> plan(client, key));
+        if (plan.size() > 1) {
+            sendApart(plan, key);
+            return;
+        }
+        // A large file or a pipe may have another content than in the first run.
+        Payload payload = content.fromFile().orElse(plan.get(0));
+        Optional<PartlySigned> begun = submission.continuation().continues()
+                ? Optional.empty()
+                : submission.query(client -> begin(client, key, payload));
         if (begun.isPresent()) {
             account.passOn(begun.get(), printer);
-        } else if (isApart) {
-            sendApart(key, arePrivate);
         } else {
-            send(key);
+            send(payload, key);
         }
     }
 
-    /** Each payment is named when it is sent, because a repetition of the command would make it again. */
-    private void sendApart(KeyPair key, boolean arePrivate) {
-        Club club = submission.club().orElseThrow();
-        requireFunds(key, club);
-        printer.message((arePrivate ? "debts are private here, so each recipient" : "each recipient in another ledger")
-                + " gets a transaction of its own; after an interruption, leave out those that are named as sent");
+    private void payOnce(KeyPair key) {
         Dispatch dispatch = submission.dispatch(printer, price);
-        List<List<Payment>> groups = arePrivate || payments.isEmpty()
-                ? payments.stream().map(List::of).toList()
-                : List.of(payments);
-        for (List<Payment> group : groups) {
-            sendPart(paying(group), key, dispatch);
-            group.forEach(payment ->
-                    printer.message("sent: " + club.text(payment.amount().units()) + " to "
-                            + club.name(payment.to().text(club.network().addressPrefix()))));
+        Club club = dispatch.club("--id");
+        LedgerWords words = club.words();
+        if (content.payments().stream().anyMatch(text -> ForeignPayments.isForeign(text, words))) {
+            throw IdOption.unsupported("a payment to another ledger cannot have an --id");
         }
-        for (ForeignPayments.Part part : foreign) {
-            sendPart(part.payload(), key, dispatch);
-            printer.message("sent: " + part.text());
+        Address payer = submission.query(
+                client -> account.wallet(key, client, club.network()).address());
+        PublicKey firstKey = payer.equals(Address.of(key.publicKey()))
+                ? key.publicKey()
+                : club.firstKey(payer.text(words.prefix()))
+                        .orElseThrow(() -> new CommandFailed(
+                                        ExitCode.REFUSED,
+                                        "this wallet does not sign for " + payer.text(words.prefix())
+                                                + "; nothing was signed")
+                                .because(Fault.WRONG_SIGNERS.slug()));
+        id.pay(Actor.of(club, wallet, key, firstKey), club, dispatch, price.terms(fee), first -> {
+            List<Payment> payments = Sending.checked(() -> content.payments().stream()
+                    .map(text ->
+                            words.payment(text, first.isPresent() ? club::anyRecipient : words.accounts()::recipient))
+                    .toList());
+            words.doubt().ifPresent(printer::message);
+            if (first.isEmpty()) {
+                Sending.confirmRecipients(payments, words, printer);
+            }
+            return Sending.checked(() -> booking(payments));
+        });
+    }
+
+    private void sendApart(List<Payload> plan, KeyPair key) {
+        Club club = submission.club().orElseThrow();
+        Dispatch dispatch = submission.dispatch(printer, price);
+        Map<Hash, ForeignPayments.Part> foreign = new LinkedHashMap<>();
+        for (Payload payload : plan) {
+            Hash sent = submitLocked(payload, key).receipt().id();
+            dispatch.add(sent);
+            Payloads.transfer(payload)
+                    .map(Payload.Transfer::payments)
+                    .or(() -> Payloads.booking(payload).map(Payload.Booking::payments))
+                    .orElse(List.of())
+                    .forEach(payment -> printer.message(
+                            "sent: " + club.text(payment.amount().units()) + " to "
+                                    + club.name(payment.to().text(club.network().addressPrefix()))));
+            ForeignPayments.Part.of(payload, club.words()).ifPresent(part -> {
+                printer.message("sent: " + part.text());
+                foreign.put(sent, part);
+            });
         }
         dispatch.finish();
-        awaitArrivals(dispatch.transactions().subList(groups.size(), groups.size() + foreign.size()));
+        foreign.forEach(this::awaitArrival);
     }
 
-    private void requireFunds(KeyPair key, Club club) {
+    private void requireFunds(List<Payload> plan, KeyPair key, Club club) {
         Address payer = submission.query(
                 client -> account.wallet(key, client, client.network()).address());
         StateView state = club.state();
         long funds = club.firstKey(payer.text(club.network().addressPrefix()))
                 .map(state::funds)
                 .orElseGet(() -> state.account(payer).balance().units());
-        long sum = Stream.concat(
-                        payments.stream().map(Payment::amount),
-                        foreign.stream().map(part -> part.payload().units()))
-                .mapToLong(Amount::units)
-                .sum();
+        long sum = plan.stream().map(Payload::units).mapToLong(Amount::units).sum();
         if (sum > funds) {
             throw new CommandFailed(
                             ExitCode.REFUSED,
@@ -209,33 +249,40 @@ public final class WalletSendCommand implements Runnable, IgnoredOption.Source {
         }
     }
 
-    private void sendPart(Payload part, KeyPair key, Dispatch dispatch) {
-        resolved = part;
-        try {
-            dispatch.add(WalletFile.exclusively(NodeKey.file(wallet), () -> submit(key))
-                    .receipt()
-                    .id());
-        } catch (CommandFailed e) {
-            throw dispatch.transactions().isEmpty()
-                    ? e
-                    : new CommandFailed(
-                            e.exitCode(),
-                            String.valueOf(e.getMessage()).replace("nothing was sent", "nothing more was sent"),
-                            e);
-        }
+    private void send(Payload payload, KeyPair key) {
+        Optional<ForeignPayments.Part> foreign = Payloads.pledgeAct(payload)
+                .flatMap(any -> ForeignPayments.Part.of(
+                        payload, submission.club().orElseThrow().words()));
+        Submission.Result result = submitLocked(payload, key);
+        foreign.ifPresent(part -> printer.message("sent: " + part.text()));
+        boolean lacksReference = submission.continuation().continues()
+                && result.receipt().referenceFailure().isPresent();
+        finish(lacksReference ? withNewReference(result.receipt(), key) : result);
+        foreign.ifPresent(part -> awaitArrival(result.receipt().id(), part));
     }
 
-    private void send(KeyPair key) {
-        Submission.Result result = WalletFile.exclusively(NodeKey.file(wallet), () -> submit(key));
-        foreign.forEach(part -> printer.message("sent: " + part.text()));
-        finish(result);
-        awaitArrivals(List.of(result.receipt().id()));
+    /** For a payment of an earlier run whose separate reference the peer does not take. */
+    private Submission.Result withNewReference(Receipt payment, KeyPair key) {
+        boolean hasOne = submission
+                .query(client -> client.transaction(payment.id()))
+                .flatMap(TransactionAnswer::transaction)
+                .flatMap(TransactionSummary::reference)
+                .isPresent();
+        Payload stored = new PaymentReference(payment.id(), reference.text().orElseThrow()).inscription();
+        Wallet signer = submission.query(client -> account.wallet(key, client, client.network()));
+        Optional<SubmitAnswer> added = hasOne
+                ? Optional.empty()
+                : Optional.of(price.send(signer, stored, submission.peer()).transaction());
+        return new Submission.Result(new Receipt(payment.transaction(), added, Optional.empty()));
     }
 
-    /** @param transactions those of the foreign payments, in their order */
-    private void awaitArrivals(List<Hash> transactions) {
-        for (int i = 0; isUntilArrived && i < foreign.size(); i++) {
-            submission.awaitArrival(foreign.get(i), transactions.get(i), printer);
+    private Submission.Result submitLocked(Payload payload, KeyPair key) {
+        return WalletFile.exclusively(NodeKey.file(wallet), () -> submit(payload, key));
+    }
+
+    private void awaitArrival(Hash transaction, ForeignPayments.Part part) {
+        if (isUntilArrived) {
+            submission.awaitArrival(part, transaction, printer);
             hasAwaited = true;
         }
     }
@@ -256,38 +303,46 @@ public final class WalletSendCommand implements Runnable, IgnoredOption.Source {
     }
 
     /** Empty unless several keys must sign. */
-    private Optional<PartlySigned> begin(PeerClient client, KeyPair key) throws IOException {
+    private Optional<PartlySigned> begin(PeerClient client, KeyPair key, Payload planned) throws IOException {
         NetworkAnswer network = client.network();
         if (!network.canChangeKeys()) {
             return Optional.empty();
         }
         TransactionSigner next = price.next(client, network, account.wallet(key, client, network));
-        Payload payload = SignedPayload.containing(payload(), separateReference());
+        Payload payload = SignedPayload.containing(planned, separateReference(planned));
         return next.needsOthers()
                 ? Optional.of(price.terms(fee).begin(nonce == null ? next : next.withNonce(nonce), payload))
                 : Optional.empty();
     }
 
     /** With {@code --nonce}, signs again to replace a waiting transaction that pays no fee. */
-    private Submission.Result submit(KeyPair key) {
+    private Submission.Result submit(Payload payload, KeyPair key) {
         try {
-            return new Submission.Result(submission.submit(client -> sign(client, key, UnaryOperator.identity())));
+            return new Submission.Result(submit(payload, key, UnaryOperator.identity()));
         } catch (CommandFailed e) {
             ProblemDetails conflict = Sending.refusal(e)
                     .map(ProblemException::problem)
                     .filter(problem -> nonce != null && problem.rivalFee().equals(Optional.of(0L)))
                     .orElseThrow(() -> e);
             long rivalExpiry = conflict.rivalExpiry().orElse(0L);
-            Receipt receipt = submission.submit(client -> sign(client, key, own -> own.replacing(0, rivalExpiry)));
+            Receipt receipt = submit(payload, key, own -> own.replacing(0, rivalExpiry));
             conflict.rival().ifPresent(rival -> printer.message("it replaces transaction " + rival.hex()));
             return new Submission.Result(receipt, conflict.rival(), Optional.empty());
         }
     }
 
-    private SignedPayload sign(PeerClient client, KeyPair key, UnaryOperator<TransactionSigner> change)
+    private Receipt submit(Payload payload, KeyPair key, UnaryOperator<TransactionSigner> change) {
+        return submission.submit(
+                key.publicKey(),
+                payload,
+                client -> sign(client, payload, key, change),
+                /* hasOwnNonce= */ nonce != null);
+    }
+
+    private SignedPayload sign(PeerClient client, Payload payload, KeyPair key, UnaryOperator<TransactionSigner> change)
             throws IOException {
         NetworkAnswer network = client.network();
-        Payload payload = payload();
+
         if (content.earlierPayment().isPresent()) {
             requireWithoutReference(
                     client,
@@ -299,7 +354,11 @@ public final class WalletSendCommand implements Runnable, IgnoredOption.Source {
         TransactionSigner numbered =
                 nonce == null ? next : next.withNonce(nonce).withSeparateReferences();
         return SignedPayload.of(
-                payload, separateReference(), change.apply(numbered), numbered.follower(next), price.terms(fee)::sign);
+                payload,
+                separateReference(payload),
+                change.apply(numbered),
+                numbered.follower(next),
+                price.terms(fee)::sign);
     }
 
     /** Rationale: only the first reference by the sender of a payment counts; another one would cost a fee in vain. */
@@ -320,11 +379,12 @@ public final class WalletSendCommand implements Runnable, IgnoredOption.Source {
         }
     }
 
-    /** Names are resolved once. With several transactions, this returns the first. */
-    private Payload resolve(PeerClient client, KeyPair key) throws IOException {
+    /** The payload of each transaction. */
+    private List<Payload> plan(PeerClient client, KeyPair key) throws IOException {
         NetworkAnswer network = client.network();
         LedgerWords words = LedgerWords.of(client, network);
         ForeignPayments others = new ForeignPayments(client, network, words, printer);
+        List<Payload> foreign = new ArrayList<>();
         List<String> local = new ArrayList<>();
         for (String text : content.payments()) {
             others.find(
@@ -337,23 +397,35 @@ public final class WalletSendCommand implements Runnable, IgnoredOption.Source {
             throw new CommandFailed(
                     ExitCode.USAGE, "a payment to another ledger has no --kind and no --category; use --reference");
         }
-        resolved = foreign.isEmpty()
+        Payload whole = foreign.isEmpty()
                 ? content.payload(words, reference.text())
-                : local.isEmpty() ? foreign.get(0).payload() : PayloadOption.transfer(local, words);
+                : local.isEmpty() ? foreign.get(0) : PayloadOption.transfer(local, words);
         words.doubt().ifPresent(printer::message);
-        if (resolved instanceof Payload.Transfer transfer) {
-            Sending.confirmRecipients(transfer.payments(), words, printer);
-            payments = transfer.payments();
-            resolved = paying(payments);
+        if (!content.isPayment()) {
+            return List.of(whole);
         }
+        List<Payment> payments =
+                Payloads.transfer(whole).map(Payload.Transfer::payments).orElse(List.of());
+        Sending.confirmRecipients(payments, words, printer);
         if (isBooking()) {
             Sending.require(Feature.BOOKS, network, "a kind or a category");
         }
-        return resolved;
-    }
-
-    private Payload payload() {
-        return Objects.requireNonNull(resolved);
+        boolean arePrivate = payments.size() > 1 && submission.areDebtsPrivate();
+        Stream<List<Payment>> groups =
+                arePrivate || payments.isEmpty() ? payments.stream().map(List::of) : Stream.of(payments);
+        List<Payload> plan =
+                Stream.concat(groups.map(this::paying), foreign.stream()).toList();
+        if (plan.size() > 1) {
+            String each = arePrivate ? "debts are private here, so each recipient" : "each recipient in another ledger";
+            if (nonce != null || begin(client, key, plan.get(0)).isPresent()) {
+                throw new CommandFailed(
+                        ExitCode.REFUSED,
+                        each + " needs a transaction of its own; nothing was signed; name one recipient at a time");
+            }
+            requireFunds(plan, key, submission.club().orElseThrow());
+            printer.message(each + " gets a transaction of its own");
+        }
+        return plan;
     }
 
     private boolean isBooking() {
@@ -361,16 +433,17 @@ public final class WalletSendCommand implements Runnable, IgnoredOption.Source {
     }
 
     /** A booking and a payment to another ledger contain their reference. */
-    private Optional<String> separateReference() {
+    private Optional<String> separateReference(Payload payload) {
         return reference
                 .text()
-                .filter(text -> !isBooking() && Payloads.pledgeAct(payload()).isEmpty());
+                .filter(text -> !isBooking() && Payloads.pledgeAct(payload).isEmpty());
     }
 
     private Payload paying(List<Payment> part) {
-        if (!isBooking()) {
-            return new Payload.Transfer(part);
-        }
+        return isBooking() ? booking(part) : new Payload.Transfer(part);
+    }
+
+    private Payload.Booking booking(List<Payment> part) {
         Purpose purpose = PurposeOption.of(
                 kind == null ? Purpose.Kind.PAYMENT : kind,
                 category == null ? "" : category,

@@ -53,7 +53,7 @@ public final class WalletSubmitCommand implements Runnable {
 
     private Receipt submit(SignedFile signed) {
         try {
-            return submission.submit(client -> choose(signed, client));
+            return submission.submit(submission.query(client -> choose(signed, client)));
         } catch (CommandFailed e) {
             if (Sending.refusal(e)
                     .filter(refused -> WRONG_EXPIRY.contains(refused.fault()))

@@ -18,6 +18,7 @@ import org.kindling.cli.support.ExitCode;
 import org.kindling.cli.support.Memberships;
 import org.kindling.cli.support.Printer;
 import org.kindling.cli.transaction.FeeOption;
+import org.kindling.cli.transaction.journal.Continuation;
 import org.kindling.client.PeerClient;
 import org.kindling.client.wallet.NodeKey;
 import org.kindling.client.wallet.WalletFile;
@@ -51,12 +52,19 @@ final class StakeTransactions {
     private FeeOption price;
 
     @Mixin
+    private Continuation continuation;
+
+    @Mixin
     private PeerOption peer;
 
     @Mixin
     private WaitTargetOption waiting;
 
     private @Nullable KeyPair key;
+
+    Continuation continuation() {
+        return continuation;
+    }
 
     Path wallet() {
         return wallet;

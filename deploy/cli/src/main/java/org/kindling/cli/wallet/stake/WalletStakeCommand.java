@@ -47,7 +47,8 @@ public final class WalletStakeCommand implements Runnable {
             throw new CommandFailed(
                     ExitCode.REFUSED, "the least stake in this network is " + least + " units; nothing was sent");
         }
-        Hash id = order.submit(new Payload.Stake(order.validator(), LedgerArguments.amount(units)));
+        Hash id = order.submit(order.continuation()
+                .plan(Payload.class, () -> new Payload.Stake(order.validator(), LedgerArguments.amount(units))));
         printer.message("logged by the peer; " + units + " units count as stake once this is final");
         printer.result(new Result(id, order.validator(), units), id.hex());
         order.await(id, printer);

@@ -1,6 +1,7 @@
 package org.kindling.cli.wallet.stake;
 
 import java.time.Duration;
+import java.util.Optional;
 import org.kindling.api.ledger.StakeAnswer;
 import org.kindling.cli.option.LedgerArguments;
 import org.kindling.cli.support.CommandFailed;
@@ -65,17 +66,22 @@ public final class WalletUnstakeCommand implements Runnable {
 
     @Override
     public void run() {
+        boolean isMade = order.continuation().isInBlocks();
         StakeAnswer holding = order.holding();
         long staked = holding.staked();
-        long amount = units == ALL ? staked : units;
-        requirePossible(amount, staked, holding.leastStake());
-        Hash id = order.submit(new Payload.Unstake(order.validator(), LedgerArguments.amount(amount)));
+        Payload.Unstake planned = order.continuation().plan(Payload.Unstake.class, () -> {
+            long wanted = units == ALL ? staked : units;
+            requirePossible(wanted, staked, holding.leastStake());
+            return new Payload.Unstake(order.validator(), LedgerArguments.amount(wanted));
+        });
+        long amount = planned.amount().units();
+        Hash id = order.submit(planned);
         Duration locked = Duration.ofSeconds(holding.lockedSeconds());
         printer.message("logged by the peer; the lock on these " + amount + " units ends about "
                 + Durations.approximate(locked)
                 + " after they are in a block; then withdraw them with: kindling wallet withdraw "
                 + ShellWord.of(order.wallet()) + order.validatorOption());
-        boolean isExit = amount == holding.stakedByAll().orElse(0L);
+        boolean isExit = holding.stakedByAll().equals(Optional.of(isMade ? 0 : amount));
         long exitSeconds = holding.exitSeconds().orElse(0L);
         if (isExit) {
             printer.message("this was the whole stake of validator "

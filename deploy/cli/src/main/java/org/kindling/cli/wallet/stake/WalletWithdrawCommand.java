@@ -39,17 +39,10 @@ public final class WalletWithdrawCommand implements Runnable {
 
     @Override
     public void run() {
-        List<StakeAnswer.Leaving> free = new ArrayList<>();
-        List<StakeAnswer.Leaving> locked = new ArrayList<>();
-        for (StakeAnswer.Leaving part : order.leaving()) {
-            (part.secondsLeft() == 0 ? free : locked).add(part);
-        }
-        if (free.isEmpty()) {
-            throw nothingToWithdraw(locked);
-        }
+        List<Payload> free = order.continuation().plans(this::withdrawals);
         List<Sent> transactions = new ArrayList<>();
         try {
-            free.forEach(part -> transactions.add(withdraw(part)));
+            free.forEach(part -> transactions.add(withdraw((Payload.Withdrawal) part)));
         } finally {
             // If one fails, the earlier ones are submitted nevertheless.
             if (printer.isJson() && !transactions.isEmpty()) {
@@ -61,19 +54,31 @@ public final class WalletWithdrawCommand implements Runnable {
         transactions.forEach(sent -> order.await(sent.id(), printer));
     }
 
-    private Sent withdraw(StakeAnswer.Leaving part) {
-        long due = part.due();
-        Hash id = order.submit(
-                new Payload.Withdrawal(order.validator(), Height.of(part.unstakedAt()), LedgerArguments.amount(due)));
-        printer.message("logged by the peer: " + due + " units" + loss(part) + " return to the wallet");
-        return new Sent(id, due);
+    private List<Payload> withdrawals() {
+        List<StakeAnswer.Leaving> free = new ArrayList<>();
+        List<StakeAnswer.Leaving> locked = new ArrayList<>();
+        for (StakeAnswer.Leaving part : order.leaving()) {
+            (part.secondsLeft() == 0 ? free : locked).add(part);
+        }
+        if (free.isEmpty()) {
+            throw nothingToWithdraw(locked);
+        }
+
+        free.stream()
+                .filter(part -> part.due() != part.units())
+                .forEach(part -> printer.message(part.due() + " units of " + part.units()
+                        + " are left (the rest was lost, because the validator was proven to have voted twice)"));
+        return free.stream()
+                .<Payload>map(part -> new Payload.Withdrawal(
+                        order.validator(), Height.of(part.unstakedAt()), LedgerArguments.amount(part.due())))
+                .toList();
     }
 
-    private static String loss(StakeAnswer.Leaving part) {
-        long units = part.units();
-        return part.due() == units
-                ? ""
-                : " of " + units + " (the rest was lost, because the validator was proven to have voted twice)";
+    private Sent withdraw(Payload.Withdrawal part) {
+        long due = part.amount().units();
+        Hash id = order.submit(part);
+        printer.message("logged by the peer: " + due + " units return to the wallet");
+        return new Sent(id, due);
     }
 
     private CommandFailed nothingToWithdraw(List<StakeAnswer.Leaving> locked) {

@@ -1,0 +1,104 @@
+package org.kindling.cli.transaction.journal;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import org.kindling.cli.option.LedgerArguments;
+import org.kindling.cli.settings.Settings;
+import org.kindling.cli.support.CommandFailed;
+import org.kindling.client.wallet.NodeKey;
+import org.kindling.client.wallet.WalletException;
+import org.kindling.protocol.crypto.Hash;
+import picocli.CommandLine.Model.ArgSpec;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+
+/**
+ * What equal commands have in common: their name, their signers, and the arguments that say what is to be done.
+ *
+ * @param wallet the file of the first key among the arguments
+ */
+record Meaning(Hash hash, Optional<Path> wallet) {
+    /** Options that say only how, and through which peer. */
+    private static final Set<String> INCIDENTAL = Set.of(
+            "--another",
+            "--api",
+            "--continue",
+            "--copies",
+            "--copy",
+            "--data",
+            "--fee",
+            "--force",
+            "--json",
+            "--max-fee",
+            "--passphrase-file",
+            "--save",
+            "--timeout",
+            "--token-file",
+            "--until-arrived",
+            "--valid-for",
+            "--verbose",
+            "--wait",
+            "--yes");
+
+    /** With {@code --nonce}, other values of these ask for a replacement. */
+    private static final Set<String> REPLACING = Set.of("--fee", "--valid-for");
+
+    /** A larger file counts by its path. */
+    private static final long CONTENT_BYTES_MAX = 1 << 20;
+
+    static Meaning of(CommandSpec command) {
+        boolean hasNonce = command.commandLine().getParseResult().hasMatchedOption("--nonce");
+        Map<String, ArgSpec> arguments = new TreeMap<>();
+        command.positionalParameters()
+                .forEach(each -> arguments.put("#" + each.index().min(), each));
+        command.options().forEach(each -> arguments.put(Settings.name(each), each));
+        arguments.keySet().removeIf(name -> INCIDENTAL.contains(name) && !(hasNonce && REPLACING.contains(name)));
+
+        StringBuilder text = new StringBuilder(command.qualifiedName());
+        List<Path> wallets = new ArrayList<>();
+        arguments.forEach((name, argument) -> {
+            boolean isPath = List.of(argument.auxiliaryTypes()).contains(Path.class);
+            for (String value : values(argument, command)) {
+                text.append('\0').append(name).append('=').append(isPath ? identity(Path.of(value), wallets) : value);
+            }
+        });
+        return new Meaning(
+                Hash.sha256(text.toString().getBytes(StandardCharsets.UTF_8)),
+                wallets.stream().findFirst());
+    }
+
+    private static List<String> values(ArgSpec argument, CommandSpec command) {
+        return argument.originalStringValues().isEmpty() && argument instanceof OptionSpec option
+                ? Settings.of(command).find(option).map(Settings.Setting::value).stream()
+                        .toList()
+                : argument.originalStringValues();
+    }
+
+    /** A wallet counts by its key, and another file by its content. A pipe is left for the command to read. */
+    private static String identity(Path path, List<Path> wallets) {
+        String place = path.toAbsolutePath().normalize().toString();
+        try {
+            Path file = NodeKey.file(path);
+            if (!Files.isRegularFile(file) || Files.size(file) > CONTENT_BYTES_MAX) {
+                return place;
+            }
+            try {
+                String key = LedgerArguments.publicKey(path).hex();
+                wallets.add(file.toRealPath());
+                return key;
+            } catch (WalletException | CommandFailed noKey) {
+                return Hash.sha256(Files.readAllBytes(file)).hex();
+            }
+        } catch (IOException | WalletException reportedByCommand) {
+            return place;
+        }
+    }
+}

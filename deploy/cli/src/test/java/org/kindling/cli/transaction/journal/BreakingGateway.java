@@ -1,0 +1,126 @@
+package org.kindling.cli.transaction.journal;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpServer;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import org.kindling.cli.CommandOutput;
+import org.kindling.cli.TestNetwork;
+import org.kindling.protocol.MalformedException;
+import org.kindling.protocol.crypto.Hash;
+import org.kindling.protocol.ledger.LedgerReader;
+
+/** A gateway on loopback that breaks at chosen submissions, and then answers nothing until the next command. */
+final class BreakingGateway implements AutoCloseable {
+    enum Fate {
+        PASSES,
+        REQUEST_LOST,
+        ANSWER_LOST
+    }
+
+    private final HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+    private final HttpClient client =
+            HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+    private final Map<Hash, Integer> submissions = new ConcurrentHashMap<>();
+    private final Set<Hash> forwarded = ConcurrentHashMap.newKeySet();
+    private final TestNetwork network;
+    private volatile List<Fate> fates = List.of();
+    private volatile boolean isBroken;
+
+    BreakingGateway(TestNetwork network) throws IOException {
+        this.network = network;
+        server.createContext("/", this::handle);
+        server.start();
+    }
+
+    /** Sets what happens to the first submissions of each transaction, and forgets those so far. */
+    BreakingGateway with(Fate... first) {
+        fates = List.of(first);
+        submissions.clear();
+        forwarded.clear();
+        isBroken = false;
+        return this;
+    }
+
+    String options() {
+        return " --api http://127.0.0.1:" + server.getAddress().getPort() + " --token-file ~/me/api.token --json";
+    }
+
+    CommandOutput run(String line, Object... values) {
+        isBroken = false;
+        return network.run(line + options(), values);
+    }
+
+    Set<Hash> submitted() {
+        return Set.copyOf(submissions.keySet());
+    }
+
+    Set<Hash> forwarded() {
+        return Set.copyOf(forwarded);
+    }
+
+    private void handle(HttpExchange exchange) throws IOException {
+        byte[] body = exchange.getRequestBody().readAllBytes();
+        try (exchange) {
+            Optional<Hash> id = Optional.empty();
+            if (!isBroken
+                    && body.length > 0
+                    && exchange.getRequestURI().getPath().startsWith("/v1/txs")) {
+                id = Optional.of(LedgerReader.transaction(new ObjectMapper()
+                                .readTree(body)
+                                .findValue("transaction")
+                                .binaryValue())
+                        .id());
+            }
+            Fate fate = id.map(each -> submissions.merge(each, 1, Integer::sum) - 1)
+                    .filter(count -> count < fates.size())
+                    .map(fates::get)
+                    .orElse(isBroken ? Fate.REQUEST_LOST : Fate.PASSES);
+            isBroken = fate != Fate.PASSES;
+            if (fate != Fate.REQUEST_LOST) {
+                HttpResponse<byte[]> answer = forward(exchange, body);
+                id.ifPresent(forwarded::add);
+                if (fate == Fate.PASSES) {
+                    answer.headers()
+                            .firstValue("Content-Type")
+                            .ifPresent(type -> exchange.getResponseHeaders().set("Content-Type", type));
+                    exchange.getResponseHeaders().set("Connection", "close");
+                    exchange.sendResponseHeaders(
+                            answer.statusCode(), answer.body().length == 0 ? -1 : answer.body().length);
+                    exchange.getResponseBody().write(answer.body());
+                }
+            }
+
+        } catch (MalformedException | InterruptedException e) {
+            throw new IOException(e);
+        }
+    }
+
+    private HttpResponse<byte[]> forward(HttpExchange exchange, byte[] body) throws IOException, InterruptedException {
+        String peer =
+                Files.readString(network.me().directory().resolve("api.url")).strip();
+        HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(peer + exchange.getRequestURI()))
+                .method(exchange.getRequestMethod(), HttpRequest.BodyPublishers.ofByteArray(body));
+        for (String name : List.of("Authorization", "Content-Type", "Accept")) {
+            exchange.getRequestHeaders().getOrDefault(name, List.of()).forEach(value -> request.header(name, value));
+        }
+        return client.send(request.build(), HttpResponse.BodyHandlers.ofByteArray());
+    }
+
+    @Override
+    public void close() {
+        server.stop(0);
+    }
+}

@@ -1,0 +1,293 @@
+package org.kindling.cli.transaction.journal;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.kindling.cli.CommandOutput;
+import org.kindling.cli.Kindling;
+import org.kindling.cli.TestNetwork;
+import org.kindling.cli.books.Clubs;
+import org.kindling.cli.transaction.journal.BreakingGateway.Fate;
+import org.kindling.files.PrivateFiles;
+import org.kindling.tracker.Patience;
+
+/** What a payment that is typed again does, whatever has become of the first one. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Execution(ExecutionMode.SAME_THREAD)
+final class ContinuationIT {
+    private static final String PAY = "wallet send ~/anna.wallet --to Ben=0.01";
+
+    private TestNetwork club;
+    private BreakingGateway gateway;
+    private long before;
+
+    @BeforeAll
+    void found(@TempDir Path directory) throws IOException {
+        club = Clubs.found(directory, "");
+        Clubs.admit(club);
+        club.play("me$ treasury deposit ~/club/founder.wallet --to Anna=100 --wait available:1");
+        gateway = new BreakingGateway(club);
+    }
+
+    @AfterAll
+    void close() {
+        gateway.close();
+        club.close();
+    }
+
+    @BeforeEach
+    void count() throws IOException {
+        before = balance();
+    }
+
+    private long balance() throws IOException {
+        return club.me().run("wallet balance Ben --json").json().path("balance").asLong();
+    }
+
+    private void assertPaid(int times) throws IOException {
+        club.play("me$ wallet send ~/anna.wallet --to treasury=0.01 --wait available:1");
+        assertThat(balance() - before).as("payments").isEqualTo(times);
+        assertThat(journals()).isEmpty();
+    }
+
+    private List<Path> journals() throws IOException {
+        try (Stream<Path> files = Files.list(club.directory())) {
+            return files.filter(file -> file.toString().endsWith(".unfinished")).toList();
+        }
+    }
+
+    private String interrupted(Fate fate, String options) throws IOException {
+        JsonNode failure = gateway.with(fate).run(PAY + options).failure();
+        assertThat(failure.path("outcome").asText()).isEqualTo("unknown");
+        return failure.at("/transactions/0").asText();
+    }
+
+    private String pay(String options) {
+        return club.me().run(PAY + options).text();
+    }
+
+    private String refusal(String options) throws IOException {
+        return club.me().run(PAY + options + " --json").failure().path("reason").asText();
+    }
+
+    @Test
+    void aTimeOutIsContinuedAnotherIsASecondAndASuccessIsPaidAgain() throws IOException {
+        String first = interrupted(Fate.PASSES, " --wait available:9999 --timeout 0");
+        assertThat(PrivateFiles.isOpenToOthers(journals().get(0))).isFalse();
+        String second = interrupted(Fate.ANSWER_LOST, " --another");
+
+        assertThat(pay(" --another")).isEqualTo(second).isNotEqualTo(first);
+        assertThat(club.me().run(PAY.replace("~/", "~/me/../")).text()).isEqualTo(first);
+        assertThat(pay("")).isNotIn(first, second);
+        assertPaid(3);
+    }
+
+    @Test
+    void onlyACommandWithoutAnEarlierRunIsNotMade() throws IOException {
+        String first = interrupted(Fate.ANSWER_LOST, "");
+
+        assertThat(club.run(PAY + gateway.options())
+                        .failure()
+                        .at("/transactions/0")
+                        .asText())
+                .isEqualTo(first);
+        for (CommandOutput unsent : List.of(
+                club.run(PAY + " --reference Other" + gateway.options()),
+                club.me().run(PAY + " --to Cleo=999 --json"))) {
+            assertThat(unsent.failure().path("outcome").asText()).isEqualTo("not-made");
+        }
+        assertThat(pay("")).isEqualTo(first);
+        assertPaid(1);
+    }
+
+    @Test
+    void aLostPaymentDoesNotReplaceTheOneThatTookItsNonce() throws IOException {
+        String lost = interrupted(Fate.REQUEST_LOST, " --valid-for 1h");
+        pay(" --reference Other");
+
+        assertThat(pay("")).isNotEqualTo(lost);
+        assertPaid(2);
+    }
+
+    @Test
+    void anExpiredPaymentIsSignedAgainWithItsNonce() throws IOException {
+        String expired = interrupted(Fate.REQUEST_LOST, " --valid-for 1ms");
+        club.me().awaitNewFinalBlock();
+
+        assertThat(pay("")).isNotEqualTo(expired);
+        assertPaid(1);
+    }
+
+    @Test
+    void anOldJournalNeedsADecision() throws IOException {
+        for (String decision : List.of(" --continue", " --another")) {
+            String first = interrupted(Fate.ANSWER_LOST, "");
+            Files.setLastModifiedTime(
+                    journals().get(0), FileTime.from(Instant.now().minus(Duration.ofDays(7))));
+
+            assertThat(List.of(refusal(""), refusal(""))).containsOnly("unfinished-command");
+            assertThat(pay(decision).equals(first)).as(decision).isEqualTo(decision.equals(" --continue"));
+        }
+        assertThat(refusal(" --continue")).isEqualTo("nothing-to-continue");
+        assertPaid(3);
+    }
+
+    @Test
+    void aDamagedJournalPaysNothingUnasked() throws IOException {
+        interrupted(Fate.ANSWER_LOST, "");
+        Files.writeString(journals().get(0), "");
+
+        assertThat(List.of(refusal(""), refusal(""))).containsOnly("journal-damaged");
+        pay(" --another");
+        assertPaid(2);
+    }
+
+    @Test
+    void aDecisionThatWasUndoneMeanwhileIsMadeAgain() {
+        assertThat(gateway.with(Fate.ANSWER_LOST)
+                        .run("credit set 50 Ben --admin-key ~/club/founder.wallet")
+                        .exitCode())
+                .isNotZero();
+
+        club.play("""
+                admin@me$ credit set 20 Ben
+                admin@me$ credit set 50 Ben --wait available:1
+                me$ credit list
+                out: 50.00 EUR
+                """);
+    }
+
+    @Test
+    void anIdIsPaidOnceAndOnlyWithItsTerms() throws IOException {
+        interrupted(Fate.ANSWER_LOST, " --id refund-17 --timeout 1");
+        String first = pay(" --id refund-17");
+
+        assertThat(pay(" --id refund-17 --json")).contains(first).containsPattern("isRepetition\\W+true");
+        assertThat(refusal(" --id refund-17 --reference Other")).isEqualTo("id-reused");
+        assertThat(refusal(" --id much --to Cleo=999")).isEqualTo("balance-too-low");
+        assertThat(List.of(refusal(" --id 'a b'"), refusal(" --id a --nonce 1"), refusal(" --id a --another")))
+                .containsOnly("usage");
+        assertPaid(1);
+    }
+
+    @Test
+    @Tag("processes")
+    void theTreasuryBooksAnIdOnceAlsoWithSeveralSigners(@TempDir Path directory) throws IOException {
+        try (TestNetwork other = Clubs.found(directory, "")) {
+            Clubs.admit(other);
+            other.play("""
+                    admin@me$ credit set 20
+                    admin@me$ network set --private-debts on --wait final
+                    me$ treasury deposit ~/club/founder.wallet --to Anna=1 --to Ben=1 --id both
+                    exit: 4
+                    err: an --id of its own
+                    me$ wallet send ~/cleo.wallet --to Ben=5 --wait final
+                    me$ treasury write-off ~/club/founder.wallet Cleo --id debt
+                    me$ treasury signers ~/club/founder.wallet Anna Ben --needed 2 --wait final
+                    me$ treasury write-off ~/anna.wallet Cleo --id debt
+                    err: was made before
+                    me$ treasury expense ~/anna.wallet --to Cleo=3 --id food
+                    exit: 3
+                    me$ treasury expense ~/ben.wallet --to Cleo=4 --id food --json
+                    exit: 4
+                    err: id-reused … not-made
+                    me$ wallet send ~/ben.wallet --account treasury --kind expense --to Cleo=3 --id food
+                    me$ treasury expense ~/anna.wallet --to Cleo=3 --id food
+                    err: was made before
+                    me$ treasury expense ~/anna.wallet --to Cleo=4 --id food
+                    exit: 4
+                    me$ wallet balance Cleo
+                    out: 3.00 EUR
+                    """);
+        }
+    }
+
+    @Test
+    @Tag("processes")
+    void aCancelledPaymentAndOneBehindALostOneAreMadeOnce(@TempDir Path directory) throws IOException {
+        try (TestNetwork other = Clubs.found(directory, "")) {
+            Clubs.admit(other);
+            other.play("me$ treasury deposit ~/club/founder.wallet --to Anna=50 --to Cleo=50 --wait final");
+            other.join("lost");
+            other.me().stop();
+            other.play("""
+                    lost$ wallet send ~/anna.wallet --to Cleo=1
+                    lost$ wallet send ~/anna.wallet --to Ben=1 --wait final --timeout 0
+                    exit: 3
+                    """);
+            String cancelled = other.peer("lost")
+                    .run("wallet send ~/cleo.wallet --to Ben=10 --wait final --timeout 0")
+                    .out()
+                    .strip();
+            other.play("""
+                    lost$ wallet cancel ~/cleo.wallet %s --wait final --timeout 0
+                    exit: 3
+                    lost$ wallet send ~/cleo.wallet --to Ben=10 --timeout 0
+                    exit: 3
+                    err: another one has its nonce
+                    """, cancelled);
+            other.peer("lost").stop();
+            other.me().start(other.asFounder());
+
+            other.play("""
+                    me$ wallet cancel ~/cleo.wallet %s --wait final
+                    me$ wallet send ~/cleo.wallet --to Ben=10 --wait final
+                    err: begins anew
+                    me$ wallet send ~/anna.wallet --to Ben=1
+                    exit: 3
+                    err: kindling wallet cancel WALLET --nonce 0
+                    me$ wallet cancel ~/anna.wallet --nonce 0
+                    me$ wallet send ~/anna.wallet --to Ben=1 --wait final
+                    me$ wallet balance Ben
+                    out: 11.00 EUR
+                    """, cancelled);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"KILL", "INT"})
+    @Tag("processes")
+    void aProcessIsContinuedOnlyOnceASignalHasEndedIt(String signal) throws Exception {
+        String[] line = (PAY + gateway.with(Fate.PASSES).options() + " --wait available:9999 --timeout 600")
+                .replace("~/", "")
+                .split(" ", -1);
+        // A build in the background would pass on that it ignores SIGINT.
+        try (Kindling process = Kindling.start(List.of("env", "--default-signal=INT"), club.directory(), line)) {
+            Patience.until("it waits", () -> process.story().contains("logged by the peer"));
+            String first = gateway.forwarded().iterator().next().hex();
+            assertThat(pay("")).isNotEqualTo(first);
+
+            ProcessHandle handle = ProcessHandle.of(process.pid()).orElseThrow();
+            assertThat(new ProcessBuilder("bash", "-c", "kill -" + signal + " " + process.pid())
+                            .start()
+                            .waitFor())
+                    .isZero();
+            Patience.until("it has ended", () -> !handle.isAlive());
+
+            if (signal.equals("INT")) {
+                assertThat(process.story()).containsSubsequence("\"interrupted\"", "\"unknown\"", first);
+            }
+            assertThat(pay("")).isEqualTo(first);
+        }
+        assertPaid(2);
+    }
+}

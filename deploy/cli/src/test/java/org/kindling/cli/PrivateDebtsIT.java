@@ -240,6 +240,10 @@ final class PrivateDebtsIT {
                                 phone)
                         .transactions())
                 .hasSameSizeAs(foreign);
+        assertThatThrownBy(() -> PeerClient.of(url.text(), phone).stream(
+                        PeerRoutes.FINAL_EVENTS.at().with("kind", "payment").with("after", 0)))
+                .as("the stream of the Java library of e06d6fb")
+                .hasMessageContaining("cannot prove the payment");
         try (Stream<String> events =
                 stream(PeerRoutes.FINAL_EVENTS.at().with("after", 0).with("address", operator.address(cleo)), phone)) {
             assertThat(until(last(own), events.iterator()))
@@ -253,6 +257,8 @@ final class PrivateDebtsIT {
         for (ApiRoute.Target<?, ?> refused : List.of(
                 PeerRoutes.ACCOUNT.at(bens),
                 PeerRoutes.HISTORY.at(bens),
+                PeerRoutes.NONCE.at(bens, "1"),
+                PeerRoutes.MARKS.at().with("account", bens).with("marks", Hash.ZERO.hex()),
                 PeerRoutes.HISTORY.at(treasury),
                 PeerRoutes.HISTORY.at(text(EntryKind.REQUESTS.at())),
                 PeerRoutes.REQUESTS.at().with("account", bens),

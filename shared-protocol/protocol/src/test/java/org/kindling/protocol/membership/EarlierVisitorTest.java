@@ -2,10 +2,13 @@ package org.kindling.protocol.membership;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.kindling.protocol.MalformedException;
+import org.kindling.protocol.ledger.Amount;
 import org.kindling.protocol.ledger.Payload;
 import org.kindling.protocol.ledger.PayloadV2;
+import org.kindling.protocol.ledger.Purpose;
 
 /** A program that was written before networks had members reads their transactions without failing. */
 final class EarlierVisitorTest {
@@ -39,6 +42,15 @@ final class EarlierVisitorTest {
 
         assertThat(ready.fold(visitor)).isSameAs(ready);
         assertThat(ready.fold(new EarlierVisitor())).isInstanceOf(Payload.Inscription.class);
+    }
+
+    @Test
+    void aBookingIsATransfer() {
+        Payload.Booking booking = Payload.Booking.to(
+                MembershipSamples.join().sender(), Amount.of(5), Purpose.of(Purpose.Kind.DUES, "May"));
+
+        assertThat(booking.fold(new EarlierVisitor()))
+                .isEqualTo(new Payload.Transfer(booking.payments(), Optional.of("May")));
     }
 
     private static byte[] inscribed(Payload payload) {

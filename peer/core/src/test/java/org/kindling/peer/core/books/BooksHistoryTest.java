@@ -61,7 +61,7 @@ final class BooksHistoryTest {
             new Payload.Cosign(FOUNDER.publicKey(), new Payload.Answer(EXPENSE, Action.ACCEPT));
 
     /** Anna is removed with a debt and arrears, Cleo pays dues, an expense lacks a vote, and a recovery runs. */
-    private static ClubFixture history() {
+    static ClubFixture history() {
         ClubFixture club = new ClubFixture(new RuleSet(2, THIRD.idleMillis()), 1);
         club.upgrade();
         club.must(FOUNDER, Payload.Configure.treasury(FOUNDER.publicKey()));

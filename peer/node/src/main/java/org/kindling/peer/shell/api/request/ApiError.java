@@ -97,7 +97,7 @@ public enum ApiError {
     STATEMENT_TOO_LARGE(detail -> new Problem(422, "statement-too-large", "Too large", detail), "%s"),
     UNPROVABLE_PAYMENT(
             detail -> new Problem(422, "unprovable-payment", "The client is too old", detail),
-            "this client cannot prove the payment at %s, and would miss it; update the Kindling library, and continue at the same cursor; a program without that library adds with=movements"),
+            "this client cannot prove the payment at %s, and would miss it; update the Kindling library, read the movements of each transaction, and continue at the same cursor; a program without that library adds with=movements"),
     ADMINISTRATORS_ONLY(
             detail -> new Problem(403, "administrators-only", "Refused", detail),
             "a phone gets this only in a private network, as an administrator or a signer of the treasury; 'kindling statement --with-proof' works at any peer"),

@@ -67,7 +67,7 @@ final class Releases {
         }
     }
 
-    private static List<Path> all() throws IOException {
+    static List<Path> all() throws IOException {
         try (Stream<Path> releases = Files.list(DIRECTORY)) {
             List<Path> earlier = releases.filter(
                             release -> !release.getFileName().toString().equals(NEW_RELEASE))

@@ -83,7 +83,8 @@ final class WalletQueues {
     record Order(Payload payload, Optional<String> reference, SigningTerms terms, Duration retryTimeout) {}
 
     /** @param next signs the next transaction of a wallet */
-    private record Remembered(TransactionSigner next, DirectRoute route, Duration validFor, long sinceNanos) {
+    private record Remembered(
+            TransactionSigner next, DirectRoute route, Duration validFor, long sinceNanos, int window) {
         boolean serves(SigningTerms terms) {
             long nanos = System.nanoTime() - sinceNanos;
             return validFor.equals(terms.validFor())
@@ -282,7 +283,7 @@ final class WalletQueues {
         private final Wallet wallet;
         private final Deque<Call> calls = new ArrayDeque<>();
         private List<Call> taken = List.of();
-        private int window = WINDOW_FIRST;
+        private int window;
         /** When the peer last accepted one. */
         private long progressNanos = System.nanoTime();
 
@@ -292,6 +293,8 @@ final class WalletQueues {
 
         WalletQueue(Wallet wallet) {
             this.wallet = wallet;
+            Remembered known = remembered.get(wallet);
+            this.window = known == null ? WINDOW_FIRST : Math.max(WINDOW_FIRST, known.window());
         }
 
         void work() {
@@ -440,7 +443,8 @@ final class WalletQueues {
                 return;
             }
             signAndSubmit(
-                    new Remembered(next, new DirectRoute(peer, now, requests), terms.validFor(), System.nanoTime()),
+                    new Remembered(
+                            next, new DirectRoute(peer, now, requests), terms.validFor(), System.nanoTime(), window),
                     /* isFresh= */ true);
             // Another program then signs with another expiry, so its equal payment is not taken for the next one here.
             for (int tick = 0; tick < TICKS_MAX && System.currentTimeMillis() == askedMillis; tick++) {
@@ -518,7 +522,8 @@ final class WalletQueues {
                     && sent.get(0).transaction().body().expiresByTime()
                     && sent.get(0).canBeRefused()
                     && !known.route().mayReplace()) {
-                remembered.put(wallet, new Remembered(next, known.route(), known.validFor(), known.sinceNanos()));
+                remembered.put(
+                        wallet, new Remembered(next, known.route(), known.validFor(), known.sinceNanos(), window));
             }
         }
 

@@ -145,41 +145,48 @@ public final class IdQueues {
                 }
                 isPossible = true;
             }
-            follow();
+            List<IdPayment> waiting =
+                    open.keySet().stream().filter(underWay::contains).toList();
             List<IdPayment> due = open.keySet().stream()
-                    .filter(payment -> !payment.hasEnded() && !underWay.contains(payment))
+                    .filter(payment -> !underWay.contains(payment))
                     .limit(SENT_AT_ONCE)
                     .toList();
-            if (due.isEmpty()) {
-                fillGaps();
-                return false;
-            }
-            int before = underWay.size();
             for (int from = 0; from < due.size(); from += MarksAnswer.MARKS_MAX) {
                 ask(due, from);
             }
             List<IdPayment> unused = due.stream().filter(IdPayment::isUnused).toList();
-            List<IdAccount.Sent> sent = unused.isEmpty()
-                    ? List.of()
-                    : account.send(unused.stream()
-                            .<Payload>map(payment -> payment.terms)
-                            .toList());
-            for (int i = 0; i < sent.size(); i++) {
-                unused.get(i).sent(sent.get(i));
-                if (sent.get(i).failure().isEmpty()) {
-                    underWay.add(unused.get(i));
-                }
+            List<Payload> payloads =
+                    unused.stream().<Payload>map(payment -> payment.terms).toList();
+            // Receipts take a quarter of the time of a round, so they are fetched meanwhile.
+            CompletableFuture<List<IdAccount.Sent>> sending = unused.isEmpty()
+                    ? CompletableFuture.completedFuture(List.of())
+                    : CompletableFuture.supplyAsync(() -> account.send(payloads), ClientThreads.SENDERS);
+            try {
+                follow(waiting);
+            } finally {
+                note(unused, sending.join());
             }
-            if (underWay.size() == before) {
+            if (due.stream().anyMatch(underWay::contains)) {
+                return true;
+            }
+            // An id that must be sent again fills a gap without a further transaction.
+            if (!due.isEmpty() || waiting.stream().noneMatch(IdPayment::isUnused)) {
                 fillGaps();
             }
-            return underWay.size() > before;
+            return false;
+        }
+
+        private void note(List<IdPayment> payments, List<IdAccount.Sent> sent) {
+            for (int i = 0; i < sent.size(); i++) {
+                payments.get(i).sent(sent.get(i));
+                if (sent.get(i).failure().isEmpty()) {
+                    underWay.add(payments.get(i));
+                }
+            }
         }
 
         /** Payments become final in their order, so the later ones are asked for only now and then. */
-        private void follow() throws IOException {
-            List<IdPayment> waiting =
-                    open.keySet().stream().filter(underWay::contains).toList();
+        private void follow(List<IdPayment> waiting) throws IOException {
             boolean isReview = System.nanoTime() - Math.max(reviewedNanos, progressNanos) > REVIEW_NANOS;
             for (int from = 0; from < waiting.size(); from += MarksAnswer.MARKS_MAX) {
                 if (!ask(waiting, from) && !isReview) {

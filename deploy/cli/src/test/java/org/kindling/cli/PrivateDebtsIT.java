@@ -257,7 +257,6 @@ final class PrivateDebtsIT {
         for (ApiRoute.Target<?, ?> refused : List.of(
                 PeerRoutes.ACCOUNT.at(bens),
                 PeerRoutes.HISTORY.at(bens),
-                PeerRoutes.NONCE.at(bens, "1"),
                 PeerRoutes.MARKS.at().with("account", bens).with("marks", Hash.ZERO.hex()),
                 PeerRoutes.HISTORY.at(treasury),
                 PeerRoutes.HISTORY.at(text(EntryKind.REQUESTS.at())),
@@ -268,6 +267,8 @@ final class PrivateDebtsIT {
                 PeerRoutes.FINAL_EVENTS.at().with("address", bens))) {
             assertRefused(refused, phone);
         }
+        assertThat(operator.peer().call(PeerRoutes.NONCE.at(bens, "1")).id()).isIn(foreign);
+        assertThat(ask(PeerRoutes.NONCE.at(bens, "1"), phone).text()).contains("unused-nonce");
         for (Hash id : foreign) {
             assertThat(ask(PeerRoutes.TRANSACTION.at(id.hex()), phone).status())
                     .as("transaction %s", id)

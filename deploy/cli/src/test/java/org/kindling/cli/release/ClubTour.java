@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.List;
 import org.kindling.cli.Kindling;
 import org.kindling.protocol.crypto.Hash;
+import org.kindling.protocol.ledger.PaymentId;
 import org.kindling.tracker.Patience;
 
 /** The part of the {@link Tour} in a club of {@code init}: names, shared accounts, proofs and changes of the rules. */
@@ -74,6 +75,7 @@ final class ClubTour {
         see.run("stop --data {dir}/host");
         see.run("member renew-secret" + ADMIN);
         books();
+        ids();
         pledges();
         keys();
         see.run("network upgrade --idle 2h --dry-run" + ADMIN);
@@ -156,15 +158,37 @@ final class ClubTour {
         }
     }
 
+    private void ids() throws IOException {
+        String refund = "wallet send " + FOUNDER + " --id refund-17" + ME + " --to Anna=";
+        see.run(refund + "2");
+        see.run(refund + "2.00");
+        see.fail(refund + "3");
+        see.run("treasury deposit " + FOUNDER + " --to Anna=2 --id cash-17" + ME);
+        see.run("wallet send " + FOUNDER + " --to Anna=2 --another" + ME);
+        see.fail("wallet send " + FOUNDER + " --to Anna=4 --continue" + ME);
+        see.let("treasury", see.run("wallet address " + FOUNDER).path("address"));
+        see.let("mark", new PaymentId("refund-17").mark().hex());
+        for (String path : List.of(
+                "marks?account={treasury}&marks={mark},{unknown}",
+                "proof?accounts={treasury}&marks={mark}",
+                "accounts/{treasury}/nonces/0",
+                "accounts/{treasury}/history?count=100")) {
+            see.get("{choir}/v1/" + path, NO_TOKEN);
+        }
+        see.refused("GET {choir}/v1/accounts/{treasury}/nonces/999", NO_TOKEN);
+        see.refused("GET {choir}/v1/network?for=submitting", NO_TOKEN);
+    }
+
     private void pledges() throws IOException {
         String anna = "{dir}/anna.wallet";
         see.run("tab open " + anna + " --with treasury=1 --until 2990-01-01" + ME);
         see.run("tab settle " + FOUNDER + ME);
-        see.let("cheque", see.run("tab pay " + anna + " treasury=0.25").path("cheque"));
+        see.let("cheque", see.run("tab pay " + anna + " {treasury}=0.25").path("cheque"));
         see.run("tab accept " + FOUNDER + " {cheque}");
+        see.show("tab list " + anna + ME);
         see.run("tab settle " + FOUNDER + " --close" + ME);
         see.run("partner offer --limit 5" + ME);
-        for (String command : List.of("tab list " + anna, "partner list", "child list")) {
+        for (String command : List.of("partner list", "child list")) {
             see.show(command + ME);
         }
     }

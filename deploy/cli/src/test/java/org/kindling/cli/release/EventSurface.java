@@ -17,6 +17,7 @@ import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.identity.Endpoint;
 import org.kindling.protocol.identity.NodeId;
+import org.kindling.protocol.ledger.Address;
 
 /** Names and fields of events, as samples of every kind of fact describe themselves. */
 final class EventSurface {
@@ -39,6 +40,8 @@ final class EventSurface {
             Hash.ZERO,
             PublicKey.class,
             KEY,
+            Address.class,
+            Address.of(KEY),
             NodeId.class,
             NodeId.of(KEY),
             Endpoint.class,

@@ -15,6 +15,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.kindling.cli.CommandOutput;
@@ -33,7 +35,7 @@ final class Observer {
 
     /** Fields that depend on the moment, or on how busy the machine is. */
     private static final Pattern PASSING = Pattern.compile(".*\\.(nextTry|pingMillis|backing|finalAt|finalBefore|load"
-            + "|trackerLastNeeded|lastTried|cause|remedy|delay|waysBack|lastLinked|waitsFor"
+            + "|trackerLastNeeded|lastTried|cause|remedy|delay|waysBack|lastLinked|waitsFor|holders\\[]"
             + "|samples\\[]\\.transactions|validator\\.(reason|until))");
 
     final Surface answers = new Surface();
@@ -43,6 +45,7 @@ final class Observer {
     /** The messages of commands and requests that failed unexpectedly. */
     final StringBuilder failures = new StringBuilder();
 
+    private final Set<String> tried = new TreeSet<>();
     private final Map<String, String> values = new HashMap<>();
     private final HttpClient http =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
@@ -60,6 +63,13 @@ final class Observer {
         values.put(name, value instanceof JsonNode node ? node.asText() : value.toString());
     }
 
+    /** The steps that have never succeeded, and of which a description would therefore promise nothing. */
+    List<String> unobserved() {
+        return tried.stream()
+                .filter(step -> outputs.of(step).isEmpty() && answers.of(step).isEmpty())
+                .toList();
+    }
+
     String filled(String text) {
         return VARIABLE.matcher(text)
                 .replaceAll(found -> Matcher.quoteReplacement(values.getOrDefault(found.group(1), "none")));
@@ -73,6 +83,7 @@ final class Observer {
 
     /** Runs a command that changes something. */
     JsonNode run(String line) {
+        tried.add(line);
         CommandOutput output = execute(line);
         if (output.exitCode() != 0) {
             failures.append(line)
@@ -120,6 +131,7 @@ final class Observer {
     }
 
     JsonNode send(String request, String token) throws IOException {
+        tried.add(request);
         HttpResponse<String> response = exchange(request, token);
         if (response.statusCode() / 100 != 2) {
             failures.append(request).append(": ").append(response.body()).append('\n');

@@ -60,5 +60,8 @@ final class ReleasedSurfacesIT {
         Releases.check("answers", observer.answers, observer.failures.toString());
         Releases.check("outputs", observer.outputs, observer.failures.toString());
         Releases.check("metrics", observer.metrics, "");
+        assertThat(observer.unobserved())
+                .as("steps that failed:%n%s", observer.failures)
+                .isEmpty();
     }
 }

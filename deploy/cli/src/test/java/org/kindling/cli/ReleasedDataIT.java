@@ -241,7 +241,9 @@ final class ReleasedDataIT {
                     .isEqualTo("dc631733e94240a6f22b2b5773168fa6069de5e585ee18870b2604e7c7106674");
             assertThat(api.read("/v1/accounts/" + TREASURY).at("/keys/needed").asInt())
                     .isEqualTo(2);
-            assertThat(api.read("/v1/accounts/" + RENAMED + "/history").findValuesAsText("reference"))
+            assertThat(api.read("/v1/accounts/" + RENAMED + "/history").path("lines"))
+                    .filteredOn(line -> line.has("reference"))
+                    .map(line -> line.path("reference").asText())
                     .containsExactly(REFERENCE);
             assertNothingWasRepaired(api);
 

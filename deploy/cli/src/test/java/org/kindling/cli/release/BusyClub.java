@@ -27,7 +27,7 @@ import org.kindling.tracker.Patience;
  * The member Shop was paid in every way, each time another amount, and last with the reference {@code last}.
  */
 final class BusyClub implements AutoCloseable {
-    /** Transfer, booking, import, request, standing order, shared account, pay-back, tab, rest of a tab, partner, last. */
+    /** Transfer, booking, import, request, order, shared account, pay-back, tab, rest of a tab, partner, last. */
     static final List<Long> SHOP_RECEIVED = List.of(9_000L, 200L, 300L, 400L, 500L, 600L, 700L, 800L, 900L, 1_000L, 1L);
 
     static final long SHOP_SPENT = 700 + 900;

@@ -75,9 +75,11 @@ final class ClubTour {
         see.run("stop --data {dir}/host");
         see.run("member renew-secret" + ADMIN);
         books();
-        ids();
+        see.let("treasury", see.run("wallet address " + FOUNDER).path("address"));
         pledges();
         keys();
+        // Not earlier: a step above needs a gap before the founder's nonce 20.
+        ids();
         see.run("network upgrade --idle 2h --dry-run" + ADMIN);
         see.run("network upgrade --idle 2h" + ADMIN);
         see.run("network fork next --out {dir}/next" + ME);
@@ -166,7 +168,6 @@ final class ClubTour {
         see.run("treasury deposit " + FOUNDER + " --to Anna=2 --id cash-17" + ME);
         see.run("wallet send " + FOUNDER + " --to Anna=2 --another" + ME);
         see.fail("wallet send " + FOUNDER + " --to Anna=4 --continue" + ME);
-        see.let("treasury", see.run("wallet address " + FOUNDER).path("address"));
         see.let("mark", new PaymentId("refund-17").mark().hex());
         for (String path : List.of(
                 "marks?account={treasury}&marks={mark},{unknown}",

@@ -1,10 +1,13 @@
 package org.kindling.cli.transaction;
 
+import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.kindling.api.PeerRoutes;
+import org.kindling.api.chain.Confirmation;
 import org.kindling.api.chain.NetworkAnswer;
+import org.kindling.api.ledger.TransactionAnswer;
 import org.kindling.cli.key.Terminal;
 import org.kindling.cli.option.LedgerWords;
 import org.kindling.cli.option.PeerOption;
@@ -12,6 +15,7 @@ import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.ExitCode;
 import org.kindling.cli.support.Memberships;
 import org.kindling.cli.support.Printer;
+import org.kindling.client.PeerClient;
 import org.kindling.client.http.ProblemException;
 import org.kindling.protocol.Fault;
 import org.kindling.protocol.Unit;
@@ -33,6 +37,16 @@ public final class Sending {
                                     + Fault.RULES_TOO_OLD.remedy())
                     .because(Fault.RULES_TOO_OLD.slug());
         }
+    }
+
+    /** Whether a replaced transaction may still count, because none with its nonce is final. */
+    public static boolean isContested(TransactionAnswer.Drop drop, PeerClient peer) throws IOException {
+        return drop.contested().isPresent()
+                && drop.nonce().isPresent()
+                && peer.find(PeerRoutes.NONCE.at(
+                                drop.contested().get(), drop.nonce().get().toString()))
+                        .filter(rival -> rival.status() == Confirmation.FINAL)
+                        .isEmpty();
     }
 
     /** The peer's refusal, if that is what has failed. */

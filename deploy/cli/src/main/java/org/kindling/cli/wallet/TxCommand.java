@@ -28,6 +28,7 @@ import org.kindling.cli.support.KeysText;
 import org.kindling.cli.support.Printer;
 import org.kindling.cli.support.StatusText;
 import org.kindling.cli.transaction.Dispatch;
+import org.kindling.cli.transaction.Sending;
 import org.kindling.protocol.Bytes;
 import org.kindling.protocol.Printable;
 import org.kindling.protocol.Slug;
@@ -109,7 +110,7 @@ public final class TxCommand implements Runnable {
         printer.line("transaction " + answer.id().hex());
         if (answer.drop().isPresent()) {
             printer.line("  status   "
-                    + (answer.drop().get().contested().isPresent()
+                    + (peer.query(client -> Sending.isContested(answer.drop().get(), client))
                             ? "replaced, but it may count until its rival is final: "
                             : "dropped: ")
                     + answer.drop().get().reason());

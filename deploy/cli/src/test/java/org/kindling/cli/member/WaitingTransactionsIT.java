@@ -30,6 +30,7 @@ final class WaitingTransactionsIT {
             JsonNode corrected = send(club, wallet, "correction").json();
             String correction = corrected.path("id").asText();
             assertThat(corrected.path("replaces").asText()).isEqualTo(mistake);
+            assertThat(club.me().run("tx %s", mistake).out()).contains("may count until its rival is final");
             assertThat(club.me()
                             .run("wallet cancel ~/club/founder.wallet %s", correction)
                             .err())

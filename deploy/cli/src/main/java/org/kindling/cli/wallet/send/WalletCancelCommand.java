@@ -157,7 +157,7 @@ public final class WalletCancelCommand implements Runnable {
         if (found.drop().isPresent()) {
             throw refusal(
                     cancelled,
-                    (found.drop().get().contested().isPresent()
+                    (Sending.isContested(found.drop().get(), client)
                                     ? "has a rival already, and may count until that is final: "
                                     : "is dropped already: ")
                             + found.drop().get().reason());

@@ -15,6 +15,9 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Tag("processes")
 final class KilledPayersIT {
+    /** Between the rounds of a long run, which then takes about half a core. */
+    private static final int REST_MILLIS = 30_000;
+
     @TempDir
     private Path directory;
 
@@ -30,6 +33,9 @@ final class KilledPayersIT {
                     seed <= seeds.last() || Instant.now().isBefore(end);
                     seed++) {
                 checker.round(seed, seed);
+                if (Instant.now().isBefore(end)) {
+                    Cluster.pause(REST_MILLIS);
+                }
             }
 
             assertThat(checker.failures()).isEmpty();

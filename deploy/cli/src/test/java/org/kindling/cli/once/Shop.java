@@ -20,7 +20,7 @@ import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Payload;
 import org.kindling.protocol.proof.WalletLink;
 
-/** Adds up what an address receives, from the stream of docs/api.md, until a payment has the reference {@link #LAST}. */
+/** Adds up what an address receives in the stream of docs/api.md, up to the reference {@link #LAST}. */
 final class Shop {
     static final String LAST = "closing-time";
 

@@ -101,6 +101,7 @@ public final class MoveCommand implements Runnable {
     private FeeOption price;
 
     @Mixin
+    @SuppressWarnings("UnusedVariable") // Continuation.of finds it
     private Continuation continuation;
 
     @Option(

@@ -8,6 +8,7 @@ import org.kindling.cli.transaction.Actor;
 import org.kindling.cli.transaction.Club;
 import org.kindling.cli.transaction.Dispatch;
 import org.kindling.protocol.Fault;
+import org.kindling.protocol.identity.WalletUrl;
 import org.kindling.protocol.ledger.Payload;
 import org.kindling.protocol.ledger.Pledge;
 import org.kindling.protocol.ledger.PledgeAct;
@@ -52,7 +53,9 @@ final class PartnerLocateCommand implements Runnable {
                         urls.isEmpty()
                                 ? "peers will no longer call '" + other.name() + "'"
                                 : "peers will call '" + other.name() + "' at " + String.join(" ", urls));
-        if (!dispatch.continuation().isInBlocks() || !other.urls().equals(contact.urls())) {
+        if (!dispatch.continuation().isInBlocks()
+                || !other.urls()
+                        .equals(contact.urls().stream().map(WalletUrl::text).toList())) {
             dispatch.send(admin, Payload.Pledging.of(new PledgeAct.Locate(new Pledge(other.id()), contact)), club);
         }
         dispatch.finish();

@@ -115,6 +115,7 @@ final class TabSettleCommand implements Runnable {
     private FeeOption price;
 
     @Mixin
+    @SuppressWarnings("UnusedVariable") // Continuation.of finds it
     private Continuation continuation;
 
     @Mixin

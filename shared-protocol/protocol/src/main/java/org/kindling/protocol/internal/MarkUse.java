@@ -45,6 +45,10 @@ public record MarkUse(Address account, Payload.Booking terms, boolean pays) {
         return uses;
     }
 
+    public static boolean names(Transaction transaction, Address account, Hash mark) {
+        return of(transaction).stream().anyMatch(use -> use.mark().equals(mark) && use.account.equals(account));
+    }
+
     /** The terms with which this transaction pays for that mark; empty if it does not. */
     public static Optional<Payload.Booking> paidBy(TransactionBody body, Address account, Hash mark) {
         for (MarkUse use : of(body)) {

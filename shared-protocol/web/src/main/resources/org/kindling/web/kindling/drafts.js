@@ -60,6 +60,8 @@ export async function draftFor(client, sender, {isDistinct = false} = {}) {
 
 /** @type {(body: Fields<'Body'>, nonce: number, key: import('./keys.js').Key) => Promise<Signable>} */
 export async function signedAlone(body, nonce, key) {
+  const isSigner = (body.signers?.keys ?? [body.sender]).some(signer => equal(signer, key.publicKey));
+  check(isSigner, 'wrong-signers', 'This key does not sign for the account.');
   const transaction = await signedAsync({body: {...body, nonce}}, key);
   check(!missingSignatures(transaction), 'wrong-signers', 'Several keys must sign for this account.');
   return transaction;

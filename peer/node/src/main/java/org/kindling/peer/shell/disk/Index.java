@@ -5,7 +5,9 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.kindling.protocol.crypto.Hash;
+import org.kindling.protocol.internal.MarkUse;
 import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Block;
 import org.kindling.protocol.ledger.BlockHeader;
@@ -77,10 +79,29 @@ public abstract class Index implements Closeable {
     public abstract List<Location> notarisations(Hash document, int max);
 
     /** The transaction of the followed chain that has used a nonce. */
-    public abstract Optional<Location> withNonce(Address sender, long nonce);
+    public Optional<Location> withNonce(Address sender, long nonce) {
+        return inHistory(sender)
+                .filter(found -> found.transaction().sender().equals(sender)
+                        && found.transaction().body().nonce() == nonce)
+                .findFirst();
+    }
 
     /** The transactions of the followed chain that name a mark of an account, oldest first. */
-    public abstract List<Location> withMark(Address account, Hash mark);
+    public List<Location> withMark(Address account, Hash mark) {
+        return inHistory(account)
+                .filter(found -> MarkUse.names(found.transaction(), account, mark))
+                .toList();
+    }
+
+    private Stream<Location> inHistory(Address address) {
+        return history(address, Integer.MAX_VALUE, ChainPosition.END).stream()
+                .flatMap(
+                        line -> line
+                                .transaction()
+                                .map(transaction -> new Location(line.position(), line.block(), transaction))
+                                .stream())
+                .sorted(Comparator.comparing(Location::position));
+    }
 
     /** Whether a block is indexed. */
     public abstract boolean contains(Height height, Hash block);

@@ -332,9 +332,7 @@ public final class DiskIndex extends Index {
     public synchronized List<Location> withMark(Address account, Hash mark) {
         return find(
                 PlaceKeys.ofMark(account, mark),
-                transaction -> MarkUse.of(transaction).stream()
-                        .anyMatch(
-                                use -> use.mark().equals(mark) && use.account().equals(account)),
+                transaction -> MarkUse.names(transaction, account, mark),
                 Integer.MAX_VALUE);
     }
 

@@ -42,7 +42,7 @@ record CommandPayer(Program program, Machine machine, String member) {
             case CHANGE_KEYS -> throw new AssertionError(order + " is for Java");
         };
         boolean waits = order.hasId() || order.amount() % 2 == 0;
-        command += (waits ? " --wait final" : "") + " --timeout 2 --json --reference " + order.reference() + " --api "
+        command += (waits ? " --wait final --timeout 2" : "") + " --json --reference " + order.reference() + " --api "
                 + program.entrance();
         List<String> words = new ArrayList<>(List.of(command.split(" ", -1)));
         words.add(2, program.file("payer.wallet").toString());

@@ -62,14 +62,16 @@ public final class JavaPayer {
     private void run() throws Exception {
         if (isVerifying) {
             WalletLink link = WalletLink.parse(program.entrance());
-            Cluster.poll("it connects", () -> (verified = VerifiedClient.connect(link, wallet)) != null);
+            Cluster.poll("it connects", () -> {
+                verified = VerifiedClient.connect(link, wallet);
+                return true;
+            });
         } else {
             String token = Files.readString(program.file("token"));
-            Cluster.poll(
-                    "it connects",
-                    () -> (client = KindlingClient.connect(program.entrance(), token)
-                                    .withRetryTimeout(TIMEOUT))
-                            != null);
+            Cluster.poll("it connects", () -> {
+                client = KindlingClient.connect(program.entrance(), token).withRetryTimeout(TIMEOUT);
+                return true;
+            });
         }
         int together = program.kind() == Program.Kind.ASYNC_CLIENT ? ASYNC_CALLS : 1;
         for (int next = program.told().size(); next < program.orders().size(); next += together) {

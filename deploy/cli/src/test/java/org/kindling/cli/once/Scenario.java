@@ -23,7 +23,7 @@ import org.kindling.protocol.proof.WalletLink;
 /** One seed: programs that share an account, their gateway, and the shop that they pay. */
 final class Scenario implements AutoCloseable {
     /** Of so many consecutive seeds, one pays from the treasury. No more may run at a time. */
-    static final int TOGETHER_MAX = 40;
+    static final int TOGETHER_MAX = 20;
 
     private static final long FUNDS = 1_000;
     private static final long UNCOVERED = 2 * FUNDS;

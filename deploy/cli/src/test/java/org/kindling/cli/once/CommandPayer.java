@@ -2,7 +2,6 @@ package org.kindling.cli.once;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.time.LocalDate;
-import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import org.kindling.cli.CommandOutput;
@@ -12,10 +11,10 @@ import org.kindling.client.PeerClient;
  * One run of a {@link Program} of commands. It types a command again while the outcome is unknown.
  *
  * @param member the other party of deposits, bills and standing orders
+ * @param firstDay that of the first run, so that a command stays the same past midnight
  */
-record CommandPayer(Program program, Machine machine, String member) {
+record CommandPayer(Program program, Machine machine, String member, LocalDate firstDay) {
     private static final int ATTEMPTS = 2;
-    private static final LocalDate LAST_DAY = LocalDate.now(ZoneOffset.UTC).plusYears(1);
 
     void run() throws Exception {
         for (int index = 0; index < program.orders().size(); index++) {
@@ -38,7 +37,7 @@ record CommandPayer(Program program, Machine machine, String member) {
             case BOOKING -> payment + " --category Food";
             case DEPOSIT -> "treasury deposit --to " + member + "=" + order.amount();
             case SPLIT -> "request split " + order.amount() + " " + member;
-            case STANDING_ORDER -> "order new --every month --last " + LAST_DAY + " --to " + member + "=1";
+            case STANDING_ORDER -> "order new --every month --last " + firstDay.plusYears(1) + " --to " + member + "=1";
             case CHANGE_KEYS -> throw new AssertionError(order + " is for Java");
         };
         boolean waits = order.hasId() || order.amount() % 2 == 0;

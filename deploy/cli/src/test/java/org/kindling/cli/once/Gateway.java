@@ -147,7 +147,7 @@ final class Gateway implements AutoCloseable {
     }
 
     private void release(int submission) {
-        for (Held each : held) {
+        for (Held each : List.copyOf(held)) {
             if (each.untilSubmission() <= submission && held.remove(each)) {
                 forward(each.request(), "later");
             }

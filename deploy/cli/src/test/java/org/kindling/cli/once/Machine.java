@@ -5,6 +5,8 @@ import java.io.InputStream;
 import java.io.InterruptedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -23,6 +25,7 @@ final class Machine implements AutoCloseable {
     private static final Map<Program.Kind, ClassLoader> LOADERS = new ConcurrentHashMap<>();
 
     private final Path directory;
+    private final LocalDate firstDay = LocalDate.now(ZoneOffset.UTC);
     private volatile boolean hasProcesses;
     private Process process;
     private int kills;
@@ -36,7 +39,7 @@ final class Machine implements AutoCloseable {
     /** Runs a program to its end, and starts it again after each kill. */
     void run(Program program, String member) throws Exception {
         if (program.kind() == Program.Kind.COMMANDS) {
-            new CommandPayer(program, this, member).run();
+            new CommandPayer(program, this, member, firstDay).run();
         } else if (program.kind().needsNode()) {
             complete(node("payer.mjs"));
         } else if (hasProcesses) {

@@ -2,7 +2,9 @@ package org.kindling.peer.core.transaction;
 
 import java.util.ArrayList;
 import java.util.Iterator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.kindling.peer.boundary.Fact;
 import org.kindling.peer.boundary.Token;
@@ -23,7 +25,9 @@ import org.kindling.peer.core.validation.CheckTransactions;
 import org.kindling.peer.core.validation.CheckTransactions.TransactionsChecked;
 import org.kindling.peer.core.validation.VerifiedTransaction;
 import org.kindling.protocol.Fault;
+import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.internal.Payloads;
+import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Height;
 import org.kindling.protocol.ledger.NetworkSpec;
 import org.kindling.protocol.ledger.Transaction;
@@ -48,6 +52,9 @@ public final class SubmissionHandler {
     private final Outbox out;
     /** Submissions that wait for the check of earlier ones. */
     private final List<Event.Submitted> submissions = new ArrayList<>();
+
+    /** The ids of those that are being written, by sender and nonce. */
+    private final Map<Map.Entry<Address, Long>, Hash> beingWritten = new LinkedHashMap<>();
 
     private int checksOfSubmissions;
     /** Submissions that are being checked or written. */
@@ -147,10 +154,13 @@ public final class SubmissionHandler {
                 submission = checked.next();
             }
             chain.remember(verified);
-            Verdict verdict = !submission.mayReplace() && mempool.hasRival(submission.transaction())
+            Verdict verdict = !submission.mayReplace() && hasRival(submission.transaction())
                     ? NONCE_TAKEN
                     : mempool.admissible(verified.transaction(), Origin.LOCAL, chain.stateNow(), next());
             if (verdict.isAccepted()) {
+                beingWritten.put(
+                        nonceOf(submission.transaction()),
+                        submission.transaction().id());
                 worthLogging.add(new PendingOperation.LogSubmissions.Item(
                         submission.token(), verified, submission.mayReplace()));
             } else {
@@ -160,6 +170,18 @@ public final class SubmissionHandler {
         checked.forEachRemaining(this::reportForged);
         log(worthLogging);
         checkSubmissions();
+    }
+
+    /** Rationale for those being written: once both are on disk, a restart lets the refused one compete. */
+    private boolean hasRival(Transaction transaction) {
+        return mempool.hasRival(transaction)
+                || !beingWritten
+                        .getOrDefault(nonceOf(transaction), transaction.id())
+                        .equals(transaction.id());
+    }
+
+    private static Map.Entry<Address, Long> nonceOf(Transaction transaction) {
+        return Map.entry(transaction.sender(), transaction.body().nonce());
     }
 
     private void reportForged(Event.Submitted submission) {
@@ -221,6 +243,7 @@ public final class SubmissionHandler {
 
     private void decided(Token submission, Transaction transaction, Verdict verdict) {
         undecided--;
+        beingWritten.remove(nonceOf(transaction), transaction.id());
         report(submission, transaction, verdict);
     }
 

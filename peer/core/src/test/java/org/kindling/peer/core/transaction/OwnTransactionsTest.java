@@ -251,6 +251,23 @@ final class OwnTransactionsTest {
         assertThat(view().mempoolSize()).isOne();
     }
 
+    @Test
+    void aRivalOfASubmissionThatIsBeingWrittenDoesNotReplaceItAfterACrash() {
+        start(club.spec());
+        Transaction first = club.record(ADMIN, 0, 10);
+        one.step(new Event.Submitted(new Token(1), club.record(DEPUTY, 0, 10)));
+        one.step(new Event.Submitted(new Token(2), first, /* mayReplace= */ false));
+        one.step(new Event.Submitted(
+                new Token(3), club.record(ADMIN, 0, 20, ClubFixture.EXPIRY - 1), /* mayReplace= */ false));
+        one.serve();
+        assertThat(verdicts()).containsOnlyOnce(new Verdict.Rejected(Fault.CONFLICTING_TRANSACTION));
+
+        one.written.removeIf(StoredEntry.Dropped.class::isInstance);
+        restart();
+
+        assertThat(view().mempool(9)).contains(first);
+    }
+
     private void start(NetworkSpec network) {
         spec = network;
         validator = spec.voting().isOn() ? branch(0) : null;

@@ -35,7 +35,7 @@ public final class Kindling implements AutoCloseable {
     }
 
     /** Exit code and output of a finished command. */
-    record Said(String line, int exitCode, String out, String err) {
+    public record Said(String line, int exitCode, String out, String err) {
         /** Parses stdout, which must be one JSON object. */
         JsonNode json() throws IOException {
             try (JsonParser parser = ONE_OBJECT.createParser(out)) {
@@ -124,7 +124,7 @@ public final class Kindling implements AutoCloseable {
     }
 
     /** Runs a command and waits for its end. */
-    static Said run(Path directoryPath, String... arguments) throws Exception {
+    public static Said run(Path directoryPath, String... arguments) throws Exception {
         return start(directoryPath, arguments).end();
     }
 

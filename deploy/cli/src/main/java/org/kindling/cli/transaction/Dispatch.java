@@ -49,7 +49,8 @@ public final class Dispatch {
      *
      * @param missingApprovals how many further administrators or signers must agree
      */
-    private record Output(List<Hash> transactions, List<Hash> requests, int missingApprovals) {}
+    private record Output(
+            List<Hash> transactions, List<Hash> requests, int missingApprovals, Optional<Boolean> continues) {}
 
     /** For a command that has these options itself. */
     public static Dispatch of(Printer printer, PeerOption peer, FeeOption price, WaitTargetOption waiting) {
@@ -277,7 +278,8 @@ public final class Dispatch {
         if (printer.isJson()) {
             List<Hash> requests =
                     sent.stream().flatMap(each -> each.requests().stream()).toList();
-            printer.json(new Output(transactions(), requests, missing));
+            printer.json(new Output(
+                    transactions(), requests, missing, Optional.of(true).filter(any -> continuation.continues())));
         } else {
             transactions().forEach(id -> printer.line(id.hex()));
         }

@@ -92,7 +92,16 @@ public final class IdOption {
         MarksAnswer.Entry before = entry(actor, club, peer);
         Optional<Payload.Booking> first = peer.query(client -> IdAccount.transaction(before))
                 .flatMap(paying -> MarkUse.paidBy(paying.body(), Address.of(actor.account()), id().mark()));
-        Payload.Booking booking = terms.of(first).onlyOnce(id().mark());
+        Payload.Booking booking;
+        try {
+            booking = terms.of(first).onlyOnce(id().mark());
+        } catch (CommandFailed e) {
+            throw before.id()
+                    .map(used -> e.with(
+                            e.getMessage() + "; the id " + id().text() + " belongs to transaction " + used.hex(),
+                            new WriteReport(Outcome.UNKNOWN, List.of(used), Optional.empty())))
+                    .orElse(e);
+        }
         boolean isUnused = before.state() == MarksAnswer.State.UNUSED;
         if (isUnused) {
             if (booking.payments().size() > 1

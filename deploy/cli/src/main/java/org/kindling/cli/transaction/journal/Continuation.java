@@ -11,6 +11,7 @@ import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.kindling.api.PeerRoutes;
 import org.kindling.api.ledger.AccountAnswer;
 import org.kindling.cli.lifecycle.Failures;
 import org.kindling.cli.lifecycle.ShutdownSignal;
@@ -27,6 +28,7 @@ import org.kindling.client.OutcomeUnknownException;
 import org.kindling.client.Receipt;
 import org.kindling.client.SignedPayload;
 import org.kindling.client.payment.Outcome;
+import org.kindling.client.wallet.WalletException;
 import org.kindling.protocol.Fault;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.PublicKey;
@@ -66,6 +68,7 @@ public final class Continuation {
 
     private final List<Transaction> earlier = new ArrayList<>();
     private int plans;
+    private volatile List<Hash> signedElsewhere = List.of();
     private volatile boolean isOpened;
 
     private record Run(CommandSpec command, PeerOption peer, JournalStore store) {
@@ -76,7 +79,10 @@ public final class Continuation {
 
         /** The ledger remembers an id, and a service tries again by itself. */
         boolean keepsJournal() {
-            return !isOn("--id") && !isOn("--dry-run") && !isOn("--keep-running");
+            return !isOn("--id")
+                    && !isOn("--dry-run")
+                    && !isOn("--keep-running")
+                    && store.meaning().isKnown();
         }
 
         StepSender sender() {
@@ -165,12 +171,23 @@ public final class Continuation {
                         .ifPresent(earlier::add);
             });
         }
-        if (journal().steps().isEmpty()) {
-            beginAnew("that was cancelled or replaced, and is not made");
+        if (journal().steps().isEmpty() && !votesForKnownRequest()) {
+            beginAnew("another transaction has taken its place, so that is not made");
         }
         journal().steps().stream()
                 .filter(step -> !journal().plans().isEmpty() || !mayBeOutdated(step))
                 .forEach(stored::add);
+    }
+
+    /** Beginning anew would then open a second request, if other signers have completed that one. */
+    private boolean votesForKnownRequest() {
+        return journal().plans().stream()
+                .flatMap(List::stream)
+                .anyMatch(planned -> planned instanceof Payload.Answer vote
+                        && run().peer()
+                                .query(client -> client.find(PeerRoutes.REQUEST.at(
+                                        vote.request().id().hex())))
+                                .isPresent());
     }
 
     /** Whether a later transaction may have undone the step, so that a command which asks for it again means that. */
@@ -188,6 +205,12 @@ public final class Continuation {
 
     /** Forgets the earlier runs, none of whose transactions can take effect any more. Called before any plan. */
     public void beginAnew(String why) {
+        if (isContinued) {
+            run().store().end();
+            throw new CommandFailed(ExitCode.REFUSED, why + "; to begin a new one, leave out --continue")
+                    .because("nothing-to-continue")
+                    .with(WriteReport.NOT_MADE);
+        }
         new Printer(run().command()).message(why + "; so the command begins anew");
         run().store().end();
         stored.clear();
@@ -204,6 +227,11 @@ public final class Continuation {
                                         .query(client -> client.account(step.sender()))
                                         .nonce()
                                 > step.body().nonce());
+    }
+
+    /** Notes transactions that may have been submitted before this command, so that its failure refutes none. */
+    public void concerns(List<Hash> transactions) {
+        signedElsewhere = transactions;
     }
 
     public boolean isAnother() {
@@ -282,7 +310,9 @@ public final class Continuation {
     }
 
     private WriteReport report() {
-        List<Hash> ids = journal().ids();
+        List<Hash> ids = Stream.concat(journal().ids().stream(), signedElsewhere.stream())
+                .distinct()
+                .toList();
         return isOpened && ids.isEmpty() && !continues() && !isContinued && !run().isOn("--id")
                 ? WriteReport.NOT_MADE
                 : new WriteReport(Outcome.UNKNOWN, ids, Optional.of(true).filter(any -> continues()));
@@ -295,6 +325,12 @@ public final class Continuation {
         if (run().isOn("--id") && failure.is(Fault.RULES_TOO_OLD)) {
             return failure.with(WriteReport.NOT_MADE);
         }
+        if (failure.getCause() instanceof WalletException
+                && !continues()
+                && run().store().meaning().wallet().isEmpty()) {
+            // Without the key, the journal of an earlier run cannot be found.
+            return failure.with(new WriteReport(Outcome.UNKNOWN, journal().ids(), Optional.empty()));
+        }
         if (failure.getCause() instanceof NotConfirmedException) {
             run().sender().discardReplaced();
         }
@@ -304,7 +340,7 @@ public final class Continuation {
         isOpened = true;
         WriteReport report = report();
         String message = String.valueOf(failure.getMessage());
-        if (!report.transactions().isEmpty()) {
+        if (!journal().ids().isEmpty()) {
             message = message.replaceAll("nothing was (sent|signed|changed|done)", "nothing more was $1")
                             .replace(" was dropped: ", " was given up by this peer: ")
                     + (report.transactions().size() == 1 && failure.getCause() instanceof OutcomeUnknownException

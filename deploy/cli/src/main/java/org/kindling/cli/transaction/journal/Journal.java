@@ -1,6 +1,7 @@
 package org.kindling.cli.transaction.journal;
 
 import java.io.IOException;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
@@ -25,6 +26,7 @@ import org.kindling.protocol.ledger.TransactionBody;
  *   <li>{@code plan PAYLOAD…}: what the first run has decided to send
  *   <li>{@code signed STEP KEY TRANSACTION [REFERENCE]}: a version of a step, whose bytes may have left
  *   <li>{@code void STEP}: the newest version of that step is certainly not made
+ *   <li>{@code run MILLIS}: when the command was typed; a copy of the file has a later time
  * </ul>
  */
 final class Journal {
@@ -34,6 +36,7 @@ final class Journal {
     private final List<List<Payload>> plans = new ArrayList<>();
     private final List<Step> steps = new ArrayList<>();
     private final StringBuilder unsaved = new StringBuilder();
+    private Instant lastRun = Instant.MAX;
 
     /**
      * One transaction of a command.
@@ -77,6 +80,7 @@ final class Journal {
                                 decode(words.get(3)),
                                 words.size() > 4 ? Optional.of(decode(words.get(4))) : Optional.empty()));
             }
+            case "run" -> addRun(Instant.ofEpochMilli(Long.parseLong(words.get(1))));
             case "void" -> voidNewest(steps.get(Integer.parseInt(words.get(1))));
             default -> throw new IllegalArgumentException("unknown kind of line");
         }
@@ -94,6 +98,15 @@ final class Journal {
 
     List<List<Payload>> plans() {
         return plans;
+    }
+
+    Instant lastRun() {
+        return lastRun;
+    }
+
+    void addRun(Instant time) {
+        lastRun = time;
+        note("run " + time.toEpochMilli(), List.of());
     }
 
     void addPlan(List<Payload> payloads) {

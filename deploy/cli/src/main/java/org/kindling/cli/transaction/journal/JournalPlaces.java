@@ -2,6 +2,7 @@ package org.kindling.cli.transaction.journal;
 
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.attribute.UserPrincipal;
@@ -44,7 +45,9 @@ final class JournalPlaces {
     List<Path> list() {
         List<Path> found = new ArrayList<>();
         String prefix = part(meaning.hash());
-        for (Path directory : directories) {
+        for (Path directory : Stream.concat(directories.stream(), earlierPlace().stream())
+                .distinct()
+                .toList()) {
             String[] names = directory.toFile().list((any, name) -> name.startsWith(prefix) && name.endsWith(SUFFIX));
             Stream.ofNullable(names)
                     .flatMap(Stream::of)
@@ -54,6 +57,40 @@ final class JournalPlaces {
         }
         found.sort(Comparator.comparing(JournalPlaces::isAnother).thenComparing(Comparator.naturalOrder()));
         return found;
+    }
+
+    Meaning meaning() {
+        return meaning;
+    }
+
+    /** Names the folder of a journal, so that a command finds it with the same wallet in another one. */
+    private Optional<Path> pointer() {
+        return home.map(directory -> directory.resolve(part(meaning.hash()) + "place"));
+    }
+
+    private Optional<Path> earlierPlace() {
+        try {
+            return pointer().isEmpty()
+                    ? Optional.empty()
+                    : Optional.of(Path.of(Files.readString(pointer().orElseThrow())));
+        } catch (IOException | InvalidPathException none) {
+            return Optional.empty();
+        }
+    }
+
+    /** Points to the first journal of this command, or to none. */
+    void updatePointer() {
+        Optional<Path> place = list().stream().findFirst().map(Path::getParent);
+        try {
+            if (home.isPresent() && place.isPresent()) {
+                PrivateFiles.createDirectory(home.get());
+                Files.writeString(pointer().orElseThrow(), place.get().toString());
+            } else if (home.isPresent()) {
+                Files.deleteIfExists(pointer().orElseThrow());
+            }
+        } catch (IOException readOnly) {
+            // The journal is still found beside its wallet.
+        }
     }
 
     static boolean isAnother(Path file) {

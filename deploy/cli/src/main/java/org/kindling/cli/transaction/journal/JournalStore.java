@@ -7,15 +7,16 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneId;
+import java.util.Collections;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.kindling.api.chain.NetworkAnswer;
 import org.kindling.cli.option.PeerOption;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.ExitCode;
 import org.kindling.cli.support.Printer;
 import org.kindling.client.PeerClient;
 import org.kindling.files.FileFailure;
-import org.kindling.protocol.identity.NetworkId;
 import picocli.CommandLine.Model.CommandSpec;
 
 /** The journal of one run of a command: taken over from an interrupted run or begun, kept on disk, and ended. */
@@ -47,6 +48,10 @@ final class JournalStore implements AutoCloseable {
         return hasEarlierRun;
     }
 
+    Meaning meaning() {
+        return places.meaning();
+    }
+
     boolean isOnDisk() {
         return file != null;
     }
@@ -61,22 +66,34 @@ final class JournalStore implements AutoCloseable {
         if (found.isEmpty()) {
             return;
         }
-        NetworkId network;
+        NetworkAnswer network;
         try {
-            network = peer.query(PeerClient::network).id();
+            network = peer.query(PeerClient::network);
         } catch (CommandFailed unanswered) {
             // The failure must name what may have been made.
             takeFirst(found, /* isAnyAge= */ true);
             throw unanswered;
         }
-        takeFirst(found.stream().filter(path -> places.isOf(path, network)).toList(), isAnyAge);
+        takeFirst(found.stream().filter(path -> places.isOf(path, network.id())).toList(), isAnyAge);
+        if (!hasEarlierRun && network.forkOf().isPresent()) {
+            takeFirst(
+                    found.stream()
+                            .filter(path -> !places.isOf(path, network.id()))
+                            .toList(),
+                    /* isAnyAge= */ true,
+                    /* isForeign= */ true);
+        }
     }
 
     private void takeFirst(List<Path> paths, boolean isAnyAge) {
+        takeFirst(paths, isAnyAge, /* isForeign= */ false);
+    }
+
+    private void takeFirst(List<Path> paths, boolean isAnyAge, boolean isForeign) {
         for (Path path : paths) {
             try {
                 if (!hasEarlierRun) {
-                    take(path, isAnyAge);
+                    take(path, isAnyAge, isForeign);
                 }
             } catch (IOException e) {
                 if (!isAnother) {
@@ -93,16 +110,18 @@ final class JournalStore implements AutoCloseable {
         }
     }
 
-    private void take(Path path, boolean isAnyAge) throws IOException {
+    /** @param isForeign whether it is of another network, whose effects this fork may have inherited */
+    private void take(Path path, boolean isAnyAge, boolean isForeign) throws IOException {
         JournalFile taken = JournalFile.take(path).orElse(null);
         if (taken == null) {
             return;
         }
         file = taken;
         Journal stored = Journal.parse(taken.read());
-        Instant lastRun = Files.getLastModifiedTime(path).toInstant();
+        Instant lastRun = Collections.min(
+                List.of(stored.lastRun(), Files.getLastModifiedTime(path).toInstant()));
         boolean isRecent = lastRun.plus(AGE_MAX).isAfter(Instant.now());
-        boolean isDoubtful = !isRecent && !isAnyAge;
+        boolean isDoubtful = isForeign || !isRecent && !isAnyAge;
         // Without a plan, the ledger tells the command what is left to do.
         if (stored.steps().isEmpty()
                 || (isDoubtful && (isAnother || stored.plans().isEmpty()))) {
@@ -110,6 +129,7 @@ final class JournalStore implements AutoCloseable {
             return;
         }
         if (isAnother && !JournalPlaces.isAnother(path)) {
+            printer.message("the first command stays unfinished, and the next equal one continues it");
             close();
             return;
         }
@@ -119,13 +139,15 @@ final class JournalStore implements AutoCloseable {
             close();
             throw new CommandFailed(
                             ExitCode.REFUSED,
-                            "an equal command of " + LocalDate.ofInstant(lastRun, ZoneId.systemDefault())
-                                    + " has not finished; add --continue to finish that one, or --another to begin a second one")
+                            isForeign
+                                    ? "an equal command has not finished in another network, and this fork may have inherited its effect; look it up there with 'kindling tx', or compare the balances; if it is missing, add --another"
+                                    : "an equal command of " + LocalDate.ofInstant(lastRun, ZoneId.systemDefault())
+                                            + " has not finished; add --continue to finish that one, or --another to begin a second one")
                     .because("unfinished-command");
         }
         if (isRecent) {
-            // This renews the time of the file.
-            taken.append("");
+            journal.addRun(Instant.now());
+            save();
         }
     }
 
@@ -135,7 +157,9 @@ final class JournalStore implements AutoCloseable {
             if (file != null) {
                 file.append(journal.unsaved());
             } else if (!isUnwritable) {
+                journal.addRun(Instant.now());
                 file = places.create(journal.steps().get(0).newest().body().network(), isAnother, journal.unsaved());
+                places.updatePointer();
             }
             journal.markSaved();
         } catch (IOException e) {
@@ -155,6 +179,7 @@ final class JournalStore implements AutoCloseable {
         if (file != null) {
             try {
                 file.delete();
+                places.updatePointer();
             } catch (IOException e) {
                 printer.message("warning: '" + file.path() + "' cannot be deleted: " + FileFailure.reason(e)
                         + "; until it is, an equal command counts as this one");

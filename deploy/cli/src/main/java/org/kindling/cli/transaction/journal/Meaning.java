@@ -3,6 +3,7 @@ package org.kindling.cli.transaction.journal;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -10,11 +11,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import org.kindling.cli.option.LedgerArguments;
 import org.kindling.cli.settings.Settings;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.client.wallet.NodeKey;
 import org.kindling.client.wallet.WalletException;
+import org.kindling.files.FileHash;
 import org.kindling.protocol.crypto.Hash;
 import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
@@ -24,8 +27,13 @@ import picocli.CommandLine.Model.OptionSpec;
  * What equal commands have in common: their name, their signers, and the arguments that say what is to be done.
  *
  * @param wallet the file of the first key among the arguments
+ * @param isKnown false if what is to be sent comes through a pipe
  */
-record Meaning(Hash hash, Optional<Path> wallet) {
+record Meaning(Hash hash, Optional<Path> wallet, boolean isKnown) {
+    /** Arguments whose content says what is sent. Sending the same content again pays nothing twice. */
+    private static final Pattern CONTENT =
+            Pattern.compile(".* (import \\w+ #0|submit #0|cosign #1|--notari[sz]e|--inscribe|--record)");
+
     /** Options that say only how, and through which peer. */
     private static final Set<String> INCIDENTAL = Set.of(
             "--another",
@@ -64,15 +72,39 @@ record Meaning(Hash hash, Optional<Path> wallet) {
 
         StringBuilder text = new StringBuilder(command.qualifiedName());
         List<Path> wallets = new ArrayList<>();
+        List<Optional<String>> contents = new ArrayList<>();
         arguments.forEach((name, argument) -> {
             boolean isPath = List.of(argument.auxiliaryTypes()).contains(Path.class);
             for (String value : values(argument, command)) {
-                text.append('\0').append(name).append('=').append(isPath ? identity(Path.of(value), wallets) : value);
+                if (CONTENT.matcher(command.qualifiedName() + " " + name).matches()) {
+                    Optional<String> content = content(value);
+                    contents.add(content);
+                    text.append('\0').append(name).append('=').append(content.orElse(""));
+                } else {
+                    text.append('\0')
+                            .append(name)
+                            .append('=')
+                            .append(isPath ? identity(Path.of(value), wallets) : value);
+                }
             }
         });
         return new Meaning(
                 Hash.sha256(text.toString().getBytes(StandardCharsets.UTF_8)),
-                wallets.stream().findFirst());
+                wallets.stream().findFirst(),
+                contents.stream().allMatch(Optional::isPresent));
+    }
+
+    /** The hash of a file, or a text as it is; empty for what only the command can read. */
+    private static Optional<String> content(String value) {
+        try {
+            Path file = Path.of(value);
+            if (value.equals("-") || Files.exists(file) && !Files.isRegularFile(file)) {
+                return Optional.empty();
+            }
+            return Optional.of(FileHash.sha256(file).hex());
+        } catch (IOException | InvalidPathException noFile) {
+            return Optional.of(value);
+        }
     }
 
     private static List<String> values(ArgSpec argument, CommandSpec command) {

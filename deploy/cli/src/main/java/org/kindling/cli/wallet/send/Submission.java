@@ -58,7 +58,8 @@ final class Submission {
             Optional<Hash> replaces,
             Optional<Hash> cancels,
             Optional<Long> missingNonce,
-            Optional<Answer<TransactionAnswer>> transaction) {}
+            Optional<Answer<TransactionAnswer>> transaction,
+            Optional<Boolean> continues) {}
 
     /** @param isShown false if the peer is too old to show it; else absent */
     private record Reference(@JsonInline SubmitAnswer answer, Optional<Boolean> isShown) {}
@@ -174,7 +175,8 @@ final class Submission {
                             result.replaces(),
                             result.cancels(),
                             missingNonce,
-                            status),
+                            status,
+                            Optional.of(true).filter(any -> continuation.continues())),
                     id.hex());
         }
         if (receipt.referenceFailure().isPresent()) {

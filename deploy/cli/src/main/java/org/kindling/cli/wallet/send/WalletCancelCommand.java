@@ -147,6 +147,10 @@ public final class WalletCancelCommand implements Runnable {
         if (!waiting.sender().equals(signer.address().text(network.addressPrefix()))) {
             throw refusal(cancelled, "was signed by " + waiting.sender() + "; only that wallet can cancel it");
         }
+        if (waiting.booking().isPresent()) {
+            printer.message(
+                    "warning: if this payment has an id, first stop each command or program that still pays that id; it would send the payment again");
+        }
         return next.withNonce(waiting.nonce()).replacing(waiting.fee(), waiting.expiry());
     }
 

@@ -1,6 +1,7 @@
 package org.kindling.cli.wallet.send;
 
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.kindling.cli.key.PassphraseOption;
@@ -90,6 +91,7 @@ public final class WalletCosignCommand implements Runnable, IgnoredOption.Source
     @Override
     public void run() {
         PartlySigned received = SignatureRequest.read(request);
+        submission.continuation().concerns(List.of(received.body().id()));
         SignatureRequest.describe(received, words(received.body())).forEach(printer::message);
         if (isDryRun) {
             printer.message("nothing was signed, because of --dry-run");

@@ -44,6 +44,11 @@ public final class WalletSubmitCommand implements Runnable {
     @Override
     public void run() {
         SignedFile signed = withAlternatives(read(file));
+        submission
+                .continuation()
+                .concerns(signed.alternatives().stream()
+                        .map(each -> each.transaction().id())
+                        .toList());
         submission.prepare(printer);
         submission.finish(
                 new Submission.Result(submit(signed)),

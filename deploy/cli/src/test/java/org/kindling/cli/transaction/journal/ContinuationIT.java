@@ -152,6 +152,99 @@ final class ContinuationIT {
     }
 
     @Test
+    @Tag("processes")
+    void theSameWalletInAnotherFolderContinues() throws Exception {
+        String here = PAY.replace("~/", "");
+        String there = PAY.replace("~/", "moved/") + " --data me --json";
+        Kindling.run(
+                club.directory(),
+                (here + gateway.with(Fate.ANSWER_LOST).options())
+                        .replace("~/", "")
+                        .split(" ", -1));
+        assertThat(Kindling.run(club.directory(), there.split(" ", -1)).err()).contains("\"unknown\"");
+        Files.copy(
+                club.directory().resolve("anna.wallet"),
+                Files.createDirectory(club.directory().resolve("moved")).resolve("anna.wallet"));
+
+        assertThat(Kindling.run(club.directory(), there.split(" ", -1)).out()).contains("continues");
+        assertPaid(1);
+    }
+
+    @Test
+    @Tag("processes")
+    void neitherACompletedRequestNorAnotherFileNorAForkPaysAgain(@TempDir Path directory) throws Exception {
+        try (TestNetwork other = Clubs.found(directory, "");
+                BreakingGateway broken = new BreakingGateway(other)) {
+            Clubs.admit(other);
+            other.play("""
+                    me$ treasury deposit ~/club/founder.wallet --to Ben=10
+                    me$ treasury signers ~/club/founder.wallet Anna Ben Cleo --needed 2 --wait final
+                    me$ treasury expense ~/anna.wallet --to Cleo=50 --wait final
+                    """);
+            broken.with(Fate.REQUEST_LOST)
+                    .run("treasury expense ~/ben.wallet --to Cleo=50")
+                    .failure();
+            other.play("""
+                    me$ wallet send ~/ben.wallet --to Anna=1 --wait final
+                    me$ treasury expense ~/cleo.wallet --to Cleo=50 --wait final
+                    """);
+            Patience.until(
+                    "it is collected",
+                    () -> other.me().run("wallet balance Cleo").out().contains("50.00"));
+            other.play("""
+                    me$ treasury expense ~/ben.wallet --to Cleo=50
+                    err: is paid
+                    me$ wallet send ~/anna.wallet --account treasury --to Anna=30 --save ~/rent
+                    """);
+            broken.with(Fate.REQUEST_LOST)
+                    .run("wallet cosign ~/ben.wallet ~/rent")
+                    .failure();
+            Files.delete(directory.resolve("rent"));
+            broken.with(Fate.ANSWER_LOST)
+                    .run("wallet send ~/ben.wallet --to Cleo=2")
+                    .failure();
+            other.play("""
+                    me$ wallet send ~/anna.wallet --account treasury --to Anna=3 --save ~/rent
+                    me$ wallet cosign ~/ben.wallet ~/rent --wait final
+                    me$ wallet balance Anna
+                    out: 4.00 EUR
+                    me$ wallet send ~/ben.wallet --to Anna=1 --id before
+                    me$ network fork next --out ~/next
+                    """);
+            other.me().stop();
+            other.peer("fork").spawn("--network ~/next --validator ~/next/validator-1.wallet");
+            Patience.until(
+                    "the fork has its inheritance",
+                    () -> other.peer("fork")
+                                    .read("/v1/network")
+                                    .at("/forkOf/partsMissing")
+                                    .asInt(1)
+                            == 0);
+
+            other.play("""
+                    fork$ wallet send ~/ben.wallet --to Anna=1 --id before
+                    err: was made before the fork
+                    fork$ wallet send ~/ben.wallet --to Cleo=2
+                    exit: 4
+                    err: may have inherited
+                    fork$ wallet send ~/ben.wallet --to Cleo=2 --another --wait final
+                    fork$ wallet balance Cleo
+                    out: 54.00 EUR
+                    """);
+            assertThat(other.peer("fork").run("watch --after 99999").err()).contains("after=0");
+        }
+    }
+
+    @Test
+    void continuingBeginsNoNewPayment() throws IOException {
+        interrupted(Fate.REQUEST_LOST, "");
+        pay(" --reference Other --wait final");
+
+        assertThat(refusal(" --continue")).isEqualTo("nothing-to-continue");
+        assertPaid(1);
+    }
+
+    @Test
     void aDamagedJournalPaysNothingUnasked() throws IOException {
         interrupted(Fate.ANSWER_LOST, "");
         Files.writeString(journals().get(0), "");

@@ -49,6 +49,23 @@ test('a synchronous store has a payment when add returns, and none once it is fi
   assert.deepEqual([made(network), phone.read()], [['dues'], []]);
 });
 
+test('a payment from before a fork stays undecided, whatever uses its nonce there', async context => {
+  const network = new Network(context);
+  const client = network.client(ANNA);
+  const draft = await client.draft(payment('before'), ANNA.publicKey);
+  const before = signed({body: {...draft, network: new Uint8Array(32).fill(9)}}, ANNA);
+  const earlier = device(network);
+  earlier.outbox.addSigned(before);
+  const phone = device(network, [{...earlier.read()[0], state: 'pending', isSignedHere: true}]);
+
+  phone.outbox.add(payment('after'));
+  await settle(network, phone);
+
+  assert.deepEqual(made(network), ['after']);
+  assert.deepEqual([phone.read()[0].state, phone.read()[0].code], ['unproven', 'other-network']);
+  assert.equal(await client.outcome(before), 'unknown');
+});
+
 test('entries of an account that may no longer be read end, and own payments are made', async context => {
   for (const hidden of ['history', 'account']) {
     await context.test(hidden, async inner => {

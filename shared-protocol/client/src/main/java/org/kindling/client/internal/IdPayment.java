@@ -79,6 +79,12 @@ final class IdPayment {
         outcome.transaction().ifPresent(sent::add);
         obstacle = outcome.failure();
         refusals = obstacle.filter(IdPayment::isRefusal).isPresent() ? refusals + 1 : 0;
+        if (refusals > 0
+                && obstacle.orElseThrow() instanceof ProblemException refusal
+                && refusal.problem().attempt().isPresent()) {
+            // That is certainly the word of the peer.
+            refusals = SendRoute.REQUESTS_MIN;
+        }
     }
 
     private static boolean isRefusal(IOException failure) {

@@ -54,6 +54,9 @@ final class ProvenRoute implements SendRoute, IdAccount {
     private final Wallet wallet;
     private final Map<PeerClient, NetworkAnswer> networks = Collections.synchronizedMap(new WeakHashMap<>());
 
+    /** Payments with ids in the next request; a refusal wastes those behind it. */
+    private volatile int window = Integer.MAX_VALUE;
+
     ProvenRoute(VerifiedClient client, PublicPeers peers, Wallet wallet) {
         this.client = client;
         this.peers = peers;
@@ -215,13 +218,17 @@ final class ProvenRoute implements SendRoute, IdAccount {
                 TransactionSigner next = peers.any(Duration.ZERO, this::next);
                 List<InFlight> sent = new ArrayList<>();
                 for (int bytes = 0;
-                        sent.size() < payments.size() && bytes < REQUEST_BYTES_MAX;
+                        sent.size() < Math.min(window, payments.size()) && bytes < REQUEST_BYTES_MAX;
                         next = next.follower(next)) {
                     Transaction transaction = TERMS.sign(next, payments.get(sent.size()));
                     sent.add(InFlight.inDoubt(transaction));
                     bytes += transaction.sizeBytes();
                 }
                 List<PeerReply> replies = submit(sent);
+                int accepted = (int) replies.stream()
+                        .filter(PeerReply.Acknowledged.class::isInstance)
+                        .count();
+                window = accepted < sent.size() ? accepted + 1 : Math.max(window, 2 * accepted);
                 return IntStream.range(0, sent.size())
                         .mapToObj(i -> new Sent(
                                 Optional.of(sent.get(i).transaction().id()),

@@ -26,8 +26,8 @@ import {idOf, mustWait, offer} from './submissions.js';
  * @property {string} transaction in Base64; it has only the payload until it is signed
  * @property {number} timeMillis when it was added
  * @property {'waiting' | 'pending' | 'refused' | 'expired' | 'unproven'} state `unproven`: the account has used its
- *     nonce, but no peer proves which transaction did, or this key may no longer read the account; `expired`: it was
- *     not made, and never will be
+ *     nonce, but no peer proves which transaction did, or this key may no longer read the account, or it was signed
+ *     before a fork; `expired`: it was not made, and never will be
  * @property {string} [id] once it is signed
  * @property {string} [paymentId] the ledger makes such an entry count once, so its signatures and `id` are not stored
  * @property {number} [sentMillis] when a peer last accepted it
@@ -60,6 +60,7 @@ const REASONS = {
   'several-signers': 'several keys must sign for this account',
   'sent-elsewhere': 'the same was sent from another tab or device meanwhile',
   'no-access': 'this key no longer signs for the account, and may not read it',
+  'other-network': 'it was signed before a fork, which may have inherited it',
   displaced: 'the account sent something else first'
 };
 
@@ -189,6 +190,7 @@ export class Outbox {
     const isRepeated = entry =>
       entry.id &&
       !isOpen(entry) &&
+      !this.#isForeign(entry) &&
       !hasFailedForGood(entry) &&
       entry.sender === added.sender &&
       hasPayloadOf(entry, payload);
@@ -271,6 +273,7 @@ export class Outbox {
   /** @type {(entry: Entry, onFinal?: OnFinal) => Promise<void>} */
   async #follow(entry, onFinal) {
     const {body} = transactionOf(entry);
+    if (this.#isForeign(entry)) return this.#replace(entry, ofOtherNetwork);
     const [{final, isUsed, isLate, account}] = await findOutcomes(this.#client, [{body}]);
     this.#finalNonces.set(entry.sender, account.nonce);
     const isSame = final && hasPayloadOf(entry, final.body);
@@ -404,6 +407,11 @@ export class Outbox {
     return status?.obstacle === 'balance-too-low' ? {code: status.obstacle, reason: String(status.delay)} : undefined;
   }
 
+  /** @param {Entry} signedEntry */
+  #isForeign(signedEntry) {
+    return hex(transactionOf(signedEntry).body.network) !== hex(this.#client.charter.network);
+  }
+
   #leavePeer() {
     this.#client.peers.leave(this.#client.peers.all[0]);
   }
@@ -458,6 +466,13 @@ function unreadable(entry) {
   if (entry.state === 'refused' || entry.code === 'no-access') return entry;
   if (!entry.id && entry.sharedNonce === undefined) return failed(entry, 'no-access');
   return {...entry, state: 'unproven', code: 'no-access', reason: REASONS['no-access']};
+}
+
+/** @type {(entry: Entry) => Entry | undefined} */
+function ofOtherNetwork(entry) {
+  const code = 'other-network';
+  if (entry.isHidden) return undefined;
+  return entry.code === code ? entry : {...entry, state: 'unproven', code, reason: REASONS[code]};
 }
 
 /**

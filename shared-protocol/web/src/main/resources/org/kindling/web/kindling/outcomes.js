@@ -116,7 +116,9 @@ export async function findOutcomes(client, transactions) {
     if (proven.isFinal && missing().length) found.push(...(await search(client, sender, missing())));
   }
   return transactions.map(transaction => {
-    const {nonce, expiry} = transaction.body;
+    const {nonce, expiry, network} = transaction.body;
+    // A fork may have inherited its effect, and counts nonces anew.
+    if (!equal(network, client.charter.network)) return {outcome: 'unknown', isUsed: false, isLate: false, account};
     const [final, isUsed] = [finalWith(nonce), nonce < account.nonce];
     const isLate = isPast(expiry, proven.header.height, proven.timeMillis);
     const isDecided = proven.isFinal && (final || (isLate && !isUsed));

@@ -21,6 +21,7 @@ import org.kindling.api.wallet.Cursor;
 import org.kindling.api.wallet.FinalEvent;
 import org.kindling.http.EventReaders;
 import org.kindling.http.Problem;
+import org.kindling.peer.boundary.PeerView;
 import org.kindling.peer.boundary.VotingFact;
 import org.kindling.peer.shell.PeerAccess;
 import org.kindling.peer.shell.api.answer.LedgerAnswers;
@@ -154,6 +155,7 @@ public final class FinalStreams {
                     IndexAnswer.missing(view).ifPresent(gap -> {
                         throw gap;
                     });
+                    after.ifPresent(cursor -> requireOwn(cursor, view));
                     return new Last(
                             view.finality().lastHeight().value(),
                             view.finality().last().block());
@@ -163,6 +165,19 @@ public final class FinalStreams {
                     finalised(now);
                     start(context, new Reader(context, scan, visibility, after.orElse(Cursor.endOf(now.height()))));
                 });
+    }
+
+    /** Rationale: with a cursor from before a fork, a shop would miss all payments up to that height in silence. */
+    private static void requireOwn(Cursor cursor, PeerView view) {
+        long newest = view.links().stream()
+                .mapToLong(link -> link.height().value())
+                .reduce(view.sync().target().value(), Math::max);
+        if (view.spec().inheritance().isPresent() && cursor.height() > newest) {
+            throw Parameters.bad(
+                    "after",
+                    "this fork has " + newest + " blocks as far as this peer knows; if the cursor " + cursor
+                            + " is of the network before it, begin with after=0; else wait until the peer has caught up");
+        }
     }
 
     private static FinalEvent.Kind kind(String word) {

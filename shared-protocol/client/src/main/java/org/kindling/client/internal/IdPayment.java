@@ -105,6 +105,10 @@ final class IdPayment {
                 id, trouble.or(() -> obstacle).orElseGet(() -> new IOException("it is not final in time")));
     }
 
+    boolean isUntried() {
+        return state == MarksAnswer.State.UNKNOWN && sent.isEmpty() && obstacle.isEmpty();
+    }
+
     boolean isUnused() {
         return !hasEnded() && state == MarksAnswer.State.UNUSED;
     }

@@ -16,6 +16,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 import org.kindling.api.books.MarksAnswer;
 import org.kindling.client.payment.Paid;
 import org.kindling.client.payment.PaymentUnknownException;
@@ -92,6 +93,7 @@ public final class IdQueues {
         private final Set<IdPayment> underWay = new HashSet<>();
 
         private boolean isPossible;
+        private boolean wereAllNew;
         private long progressNanos = System.nanoTime();
         private long reviewedNanos = progressNanos;
         private Optional<Long> missingNonce = Optional.empty();
@@ -151,10 +153,13 @@ public final class IdQueues {
                     .filter(payment -> !underWay.contains(payment))
                     .limit(SENT_AT_ONCE)
                     .toList();
-            for (int from = 0; from < due.size(); from += MarksAnswer.MARKS_MAX) {
+            // After a round full of new ids the next are likely new too; the peer refuses a used one.
+            boolean asksFirst = !wereAllNew || !due.stream().allMatch(IdPayment::isUntried);
+            for (int from = 0; asksFirst && from < due.size(); from += MarksAnswer.MARKS_MAX) {
                 ask(due, from);
             }
-            List<IdPayment> unused = due.stream().filter(IdPayment::isUnused).toList();
+            List<IdPayment> unused =
+                    asksFirst ? due.stream().filter(IdPayment::isUnused).toList() : due;
             List<Payload> payloads =
                     unused.stream().<Payload>map(payment -> payment.terms).toList();
             // Receipts take a quarter of the time of a round, so they are fetched meanwhile.
@@ -162,9 +167,10 @@ public final class IdQueues {
                     ? CompletableFuture.completedFuture(List.of())
                     : CompletableFuture.supplyAsync(() -> account.send(payloads), ClientThreads.SENDERS);
             try {
-                follow(waiting);
+                follow(waiting, () -> due.size() == SENT_AT_ONCE && sending.isDone());
             } finally {
                 note(unused, sending.join());
+                wereAllNew = unused.size() == SENT_AT_ONCE && underWay.containsAll(unused);
             }
             if (due.stream().anyMatch(underWay::contains)) {
                 return true;
@@ -186,10 +192,11 @@ public final class IdQueues {
         }
 
         /** Payments become final in their order, so the later ones are asked for only now and then. */
-        private void follow(List<IdPayment> waiting) throws IOException {
+        private void follow(List<IdPayment> waiting, BooleanSupplier canSendMore) throws IOException {
             boolean isReview = System.nanoTime() - Math.max(reviewedNanos, progressNanos) > REVIEW_NANOS;
             for (int from = 0; from < waiting.size(); from += MarksAnswer.MARKS_MAX) {
-                if (!ask(waiting, from) && !isReview) {
+                boolean goesOn = ask(waiting, from) && (from < SENT_AT_ONCE || !canSendMore.getAsBoolean());
+                if (!goesOn && !isReview) {
                     break;
                 }
             }

@@ -348,8 +348,11 @@ public final class Continuation {
                             : "; " + words(report.transactions()) + " may count")
                     + (run().store().isOnDisk() || run().isOn("--id")
                             ? "; the same command continues this one, and does nothing twice"
-                            : "; before you repeat the command, look at: kindling tx "
-                                    + report.transactions().get(0).hex());
+                            : !run().store().meaning().isKnown()
+                                            && journal().plans().isEmpty()
+                                    ? ""
+                                    : "; before you repeat the command, look at: kindling tx "
+                                            + report.transactions().get(0).hex());
         }
         return failure.with(message, report);
     }

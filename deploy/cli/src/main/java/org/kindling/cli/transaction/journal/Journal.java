@@ -4,8 +4,10 @@ import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Base64;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.kindling.client.SignedPayload;
 import org.kindling.protocol.MalformedException;
 import org.kindling.protocol.crypto.Hash;
@@ -27,6 +29,7 @@ import org.kindling.protocol.ledger.TransactionBody;
  *   <li>{@code signed STEP KEY TRANSACTION [REFERENCE]}: a version of a step, whose bytes may have left
  *   <li>{@code void STEP}: the newest version of that step is certainly not made
  *   <li>{@code run MILLIS}: when the command was typed; a copy of the file has a later time
+ *   <li>{@code ignored NETWORK}: the user has decided that the command is another one in that fork
  * </ul>
  */
 final class Journal {
@@ -36,6 +39,7 @@ final class Journal {
     private final List<List<Payload>> plans = new ArrayList<>();
     private final List<Step> steps = new ArrayList<>();
     private final StringBuilder unsaved = new StringBuilder();
+    private final Set<Hash> ignoredIn = new HashSet<>();
     private Instant lastRun = Instant.MAX;
 
     /**
@@ -81,6 +85,7 @@ final class Journal {
                                 words.size() > 4 ? Optional.of(decode(words.get(4))) : Optional.empty()));
             }
             case "run" -> addRun(Instant.ofEpochMilli(Long.parseLong(words.get(1))));
+            case "ignored" -> ignoreIn(Hash.fromHex(words.get(1)));
             case "void" -> voidNewest(steps.get(Integer.parseInt(words.get(1))));
             default -> throw new IllegalArgumentException("unknown kind of line");
         }
@@ -107,6 +112,15 @@ final class Journal {
     void addRun(Instant time) {
         lastRun = time;
         note("run " + time.toEpochMilli(), List.of());
+    }
+
+    boolean isIgnoredIn(Hash network) {
+        return ignoredIn.contains(network);
+    }
+
+    void ignoreIn(Hash network) {
+        ignoredIn.add(network);
+        note("ignored " + network.hex(), List.of());
     }
 
     void addPlan(List<Payload> payloads) {

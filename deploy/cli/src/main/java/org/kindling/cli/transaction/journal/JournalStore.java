@@ -9,6 +9,7 @@ import java.time.LocalDate;
 import java.time.ZoneId;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.kindling.api.chain.NetworkAnswer;
 import org.kindling.cli.option.PeerOption;
@@ -17,6 +18,7 @@ import org.kindling.cli.support.ExitCode;
 import org.kindling.cli.support.Printer;
 import org.kindling.client.PeerClient;
 import org.kindling.files.FileFailure;
+import org.kindling.protocol.crypto.Hash;
 import picocli.CommandLine.Model.CommandSpec;
 
 /** The journal of one run of a command: taken over from an interrupted run or begun, kept on disk, and ended. */
@@ -81,19 +83,19 @@ final class JournalStore implements AutoCloseable {
                             .filter(path -> !places.isOf(path, network.id()))
                             .toList(),
                     /* isAnyAge= */ true,
-                    /* isForeign= */ true);
+                    Optional.of(network.id().hash()));
         }
     }
 
     private void takeFirst(List<Path> paths, boolean isAnyAge) {
-        takeFirst(paths, isAnyAge, /* isForeign= */ false);
+        takeFirst(paths, isAnyAge, Optional.empty());
     }
 
-    private void takeFirst(List<Path> paths, boolean isAnyAge, boolean isForeign) {
+    private void takeFirst(List<Path> paths, boolean isAnyAge, Optional<Hash> fork) {
         for (Path path : paths) {
             try {
                 if (!hasEarlierRun) {
-                    take(path, isAnyAge, isForeign);
+                    take(path, isAnyAge, fork);
                 }
             } catch (IOException e) {
                 if (!isAnother) {
@@ -110,14 +112,24 @@ final class JournalStore implements AutoCloseable {
         }
     }
 
-    /** @param isForeign whether it is of another network, whose effects this fork may have inherited */
-    private void take(Path path, boolean isAnyAge, boolean isForeign) throws IOException {
+    /** @param fork the present network, if the journal is of another one, whose effects it may have inherited */
+    private void take(Path path, boolean isAnyAge, Optional<Hash> fork) throws IOException {
         JournalFile taken = JournalFile.take(path).orElse(null);
         if (taken == null) {
             return;
         }
         file = taken;
         Journal stored = Journal.parse(taken.read());
+        boolean isForeign = fork.isPresent();
+        if (isForeign && (isAnother || stored.plans().isEmpty() || stored.isIgnoredIn(fork.orElseThrow()))) {
+            // Its own network may still need it.
+            if (isAnother) {
+                stored.ignoreIn(fork.orElseThrow());
+                taken.append(stored.unsaved());
+            }
+            close();
+            return;
+        }
         Instant lastRun = Collections.min(
                 List.of(stored.lastRun(), Files.getLastModifiedTime(path).toInstant()));
         boolean isRecent = lastRun.plus(AGE_MAX).isAfter(Instant.now());

@@ -228,10 +228,14 @@ final class ContinuationIT {
                     exit: 4
                     err: may have inherited
                     fork$ wallet send ~/ben.wallet --to Cleo=2 --another --wait final
+                    fork$ wallet send ~/ben.wallet --to Cleo=2 --wait final
                     fork$ wallet balance Cleo
-                    out: 54.00 EUR
+                    out: 56.00 EUR
                     """);
             assertThat(other.peer("fork").run("watch --after 99999").err()).contains("after=0");
+            other.me().start(other.asFounder());
+            assertThat(other.me().run("wallet send ~/ben.wallet --to Cleo=2").err())
+                    .contains("this continues");
         }
     }
 

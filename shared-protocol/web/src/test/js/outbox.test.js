@@ -66,6 +66,32 @@ test('a payment from before a fork stays undecided, whatever uses its nonce ther
   assert.equal(await client.outcome(before), 'unknown');
 });
 
+test('a repetition that was added before a fork is not signed there', async context => {
+  const network = new Network(context);
+  const phone = device(network);
+  network.faultOf = submissions('false-refusal');
+  phone.outbox.add(payment('rent'));
+  await phone.outbox.flush();
+  phone.outbox.add(payment('rent'));
+  const [repetition] = phone.read();
+  assert.match(repetition.network, /^[0-9a-f]{64}$/);
+  const inFork = device(network, [{...repetition, network: '09'.repeat(32)}]);
+
+  await settle(network, inFork);
+
+  assert.deepEqual([inFork.read()[0].id, inFork.read()[0].code], [undefined, 'other-network']);
+});
+
+test('an id is paid from the account of the client, not from that of its signer', context => {
+  const client = new Network(context).client(ANNA, 0, key(5).publicKey);
+  let entries = [];
+  const store = {read: () => entries, write: next => (entries = next)};
+
+  new Outbox(client, ANNA, store).add(payment('rent'), {id: 'rent-1'});
+
+  assert.equal(entries[0].sender, Buffer.from(key(5).publicKey).toString('hex'));
+});
+
 test('entries of an account that may no longer be read end, and own payments are made', async context => {
   for (const hidden of ['history', 'account']) {
     await context.test(hidden, async inner => {

@@ -74,8 +74,8 @@ export class Network {
   }
 
   /** @param {import('kindling-client').Key} [key] */
-  client(key, timeoutMillis = 0) {
-    return new Client(this.ledger.saved(URLS), {key, timeoutMillis});
+  client(key, timeoutMillis = 0, account = undefined) {
+    return new Client(this.ledger.saved(URLS), {key, timeoutMillis, account});
   }
 
   /** @param {number} millis */

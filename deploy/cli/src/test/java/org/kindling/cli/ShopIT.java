@@ -59,14 +59,18 @@ final class ShopIT {
             install();
             List<String> paid = new ArrayList<>();
 
-            shop = start("shop", words, link);
+            shop = start("shop", words, link, wallet.address().text(club.spec().addressPrefix()));
             for (int round = 0; round < ROUNDS; round++) {
                 int before = paid.size();
                 pay(club, wallet.address(), paid);
                 Patience.until("the shop is at work", () -> booked().size() > before);
                 if (round < 3) {
                     killShop();
-                    shop = start("shop", words, link);
+                    shop = start(
+                            "shop",
+                            words,
+                            link,
+                            wallet.address().text(club.spec().addressPrefix()));
                 } else if (round == 3) {
                     club.peer("second").kill();
                 }

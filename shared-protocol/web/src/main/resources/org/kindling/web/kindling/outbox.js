@@ -35,6 +35,7 @@ import {idOf, mustWait, offer} from './submissions.js';
  * @property {string} [code] the same for programs: that of the peer's refusal, or a key of {@link REASONS}
  * @property {boolean} [isSignedHere] whether the outbox has signed it, and so may sign it again
  * @property {number} [sharedNonce] that of an earlier attempt which it repeats, and which may still take effect
+ * @property {string} [network] of that nonce, in hex
  * @property {string[]} [attempts] the ids of those earlier attempts
  * @property {number} [sharedExpiry] with which all its copies sign, so that they know their payment from an equal one
  * @property {boolean} [isCopied] whether another outbox may have it too, with the same nonce
@@ -78,6 +79,9 @@ const hasFailedForGood = entry => entry.state === 'expired' || Boolean(entry.isV
 
 /** @type {(entry: Entry) => number} */
 const nonceOf = entry => transactionOf(entry).body.nonce;
+
+/** What lets another entry compete with this signed one. @param {Entry} entry */
+const placeOf = entry => ({sharedNonce: nonceOf(entry), network: hex(transactionOf(entry).body.network)});
 
 /** @param {Fields<'Body'>} body */
 const costOf = ({fee, transfer, booking, pledging}) =>
@@ -150,7 +154,7 @@ function needsFiller(entry, index, entries) {
  */
 const filler = entry => ({
   ...newEntry(fromHex(entry.sender), unsigned({notarisation: fromHex(String(entry.id))})),
-  sharedNonce: nonceOf(entry),
+  ...placeOf(entry),
   isHidden: true
 });
 
@@ -199,12 +203,12 @@ export class Outbox {
       const earlier = this.#client.charter.rules.voting && entries.find(isRepeated);
       if (!earlier) return [...entries, added];
       const attempts = [...(earlier.attempts ?? []), String(earlier.id)];
-      return [...entries.filter(entry => entry !== earlier), {...added, sharedNonce: nonceOf(earlier), attempts}];
+      return [...entries.filter(entry => entry !== earlier), {...added, ...placeOf(earlier), attempts}];
     });
   }
 
   /** @param {Partial<Fields<'Body'>>} payload @param {WithId} options */
-  #addWithId(payload, {id, sender = this.#key.publicKey, ticket}) {
+  #addWithId(payload, {id, sender = this.#client.sender ?? this.#key.publicKey, ticket}) {
     const transaction = unsigned({booking: marked(id, payload)});
     const added = {...newEntry(sender, transaction), ...(ticket && {ticket}), paymentId: id};
     /** @param {Entry} entry */
@@ -327,6 +331,7 @@ export class Outbox {
    * @param {Entry} entry
    */
   async #sign(entry) {
+    if (this.#isForeign(entry)) return this.#replace(entry, ofOtherNetwork);
     const address = addressOf(fromHex(entry.sender));
     /** @param {Entry[]} entries */
     const signedOnes = entries => entries.filter(other => other.id && isOpen(other) && other.sender === entry.sender);
@@ -407,9 +412,10 @@ export class Outbox {
     return status?.obstacle === 'balance-too-low' ? {code: status.obstacle, reason: String(status.delay)} : undefined;
   }
 
-  /** @param {Entry} signedEntry */
-  #isForeign(signedEntry) {
-    return hex(transactionOf(signedEntry).body.network) !== hex(this.#client.charter.network);
+  /** @param {Entry} entry */
+  #isForeign(entry) {
+    const {network} = entry.id ? placeOf(entry) : entry;
+    return network !== undefined && network !== hex(this.#client.charter.network);
   }
 
   #leavePeer() {

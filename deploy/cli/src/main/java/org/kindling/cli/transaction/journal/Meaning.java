@@ -32,7 +32,7 @@ import picocli.CommandLine.Model.OptionSpec;
 record Meaning(Hash hash, Optional<Path> wallet, boolean isKnown) {
     /** Arguments whose content says what is sent. Sending the same content again pays nothing twice. */
     private static final Pattern CONTENT =
-            Pattern.compile(".* (import \\w+ #0|submit #0|cosign #1|--notari[sz]e|--inscribe|--record)");
+            Pattern.compile(".* (import \\w+ #0|submit #0|cosign #1|--notarize|--notarise|--inscribe|--record)");
 
     /** Options that say only how, and through which peer. */
     private static final Set<String> INCIDENTAL = Set.of(

@@ -139,7 +139,7 @@ final class StepSender {
             throw new CommandFailed(
                             ExitCode.NOT_READY,
                             name
-                                    + " follows one that this peer lacks; type this command again once the peer has caught up, or at the first peer; if that one is lost for good, give it up: kindling wallet cancel WALLET --nonce "
+                                    + " follows one that this peer lacks; type this command again once the peer has caught up, or at the first peer; if the missing one is lost for good, fill its nonce: kindling wallet cancel WALLET --nonce "
                                     + nextNonce)
                     .because(Fault.NONCE_GAP.slug());
         }

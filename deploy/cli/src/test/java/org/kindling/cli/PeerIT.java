@@ -204,7 +204,8 @@ final class PeerIT {
                 case "/v1/status" -> SampleJson.text("{'node':'" + "0".repeat(40) + "'}", StatusAnswer.class);
                 case "/v1/network" -> SampleJson.text("{'addressPrefix':'vi','feePerKibMin':1}", NetworkAnswer.class);
                 case "/v1/head" -> SampleJson.text("{}", HeadAnswer.class);
-                default -> SampleJson.text("{}", AccountAnswer.class);
+                default ->
+                    SampleJson.text("{'address':'" + path.replace("/v1/accounts/", "") + "'}", AccountAnswer.class);
             };
             byte[] answer = json.getBytes(StandardCharsets.UTF_8);
             exchange.sendResponseHeaders(200, answer.length);

@@ -173,6 +173,11 @@ final class ClusterMember {
         return memberListener;
     }
 
+    /** Looks for other members at these addresses from now on. */
+    void seek(List<MemberListener> members) {
+        MemberConfig.seek(instance.getConfig(), members);
+    }
+
     /** Stores a batch for a limited time. Completes when the batch has a backup, or fails. */
     CompletionStage<Void> put(Kind kind, String key, Bytes sealed, long millis) {
         try {

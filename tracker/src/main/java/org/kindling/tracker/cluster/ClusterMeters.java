@@ -7,6 +7,7 @@ import java.util.EnumMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
 import org.kindling.protocol.InvariantBroken;
 
 /** The metrics of a cluster member. */
@@ -18,6 +19,7 @@ final class ClusterMeters {
     private final Counter lostNotices;
     private final Map<Refused, Counter> refused = new EnumMap<>(Refused.class);
     private final AtomicInteger members = new AtomicInteger(1);
+    private final AtomicInteger expected = new AtomicInteger(1);
     private final AtomicInteger batches = new AtomicInteger();
 
     /** Why a batch, a record or a notice from the cluster is ignored. */
@@ -45,8 +47,12 @@ final class ClusterMeters {
                             .tag("reason", reason.name().toLowerCase(Locale.ROOT))
                             .register(registry));
         }
-        gauge("members", "Trackers that share the directory, including this one", members);
-        gauge("batches", "Batches kept for trackers that join", batches);
+        gauge("members", "Trackers that share the directory, including this one", members::get);
+        gauge(
+                "members.missing",
+                "Trackers that the list of members names and that are not in the cluster",
+                () -> Math.max(0, expected.get() - members.get()));
+        gauge("batches", "Batches kept for trackers that join", batches::get);
     }
 
     void published(int updates) {
@@ -77,6 +83,10 @@ final class ClusterMeters {
         members.set(now);
     }
 
+    void expected(int now) {
+        expected.set(now);
+    }
+
     void batches(int now) {
         batches.set(now);
     }
@@ -87,8 +97,8 @@ final class ClusterMeters {
                 .register(registry);
     }
 
-    private void gauge(String name, String description, AtomicInteger value) {
-        Gauge.builder("kindling.tracker.cluster." + name, value, AtomicInteger::get)
+    private void gauge(String name, String description, Supplier<Number> value) {
+        Gauge.builder("kindling.tracker.cluster." + name, value)
                 .description(description)
                 .strongReference(true)
                 .register(registry);

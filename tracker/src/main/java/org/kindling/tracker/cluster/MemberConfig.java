@@ -12,6 +12,7 @@ import com.hazelcast.config.TopicConfig;
 import com.hazelcast.spi.merge.PutIfAbsentMergePolicy;
 import com.hazelcast.spi.properties.ClusterProperty;
 import com.hazelcast.spi.properties.HazelcastProperty;
+import java.util.List;
 import java.util.UUID;
 
 /**
@@ -64,7 +65,8 @@ final class MemberConfig {
                 .setEnabled(true)
                 .addInterface(memberListener.ip().text());
         config.getNetworkConfig().getMemcacheProtocolConfig().setEnabled(false);
-        join(config.getNetworkConfig(), options);
+        join(config.getNetworkConfig());
+        seek(config, MemberAddresses.resolve(options.members()).reachableFrom(memberListener));
         ClusterLimits limits = options.limits();
         config.addMapConfig(map(SIGNED_MAP, limits.signedSeconds()));
         config.addMapConfig(map(BARE_MAP, limits.bareSeconds()));
@@ -73,12 +75,19 @@ final class MemberConfig {
         return config;
     }
 
-    private static void join(NetworkConfig network, ClusterOptions options) {
+    private static void join(NetworkConfig network) {
         JoinConfig join = network.getJoin();
         join.getAutoDetectionConfig().setEnabled(false);
         join.getMulticastConfig().setEnabled(false);
         join.getTcpIpConfig().setEnabled(true).setConnectionTimeoutSeconds(CONNECT_SECONDS_MAX);
-        options.members().forEach(member -> join.getTcpIpConfig().addMember(member.toString()));
+    }
+
+    /** Sets the addresses of the members. A running member reads them whenever it searches for others. */
+    static void seek(Config config, List<MemberListener> members) {
+        config.getNetworkConfig()
+                .getJoin()
+                .getTcpIpConfig()
+                .setMembers(members.stream().map(MemberListener::toString).toList());
     }
 
     /** Each key is written once, so either of two entries with one key is correct after a merge. */

@@ -6,10 +6,8 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.NetworkInterface;
 import java.net.ServerSocket;
-import java.net.UnknownHostException;
 import java.util.ArrayList;
 import java.util.List;
-import org.kindling.protocol.Bytes;
 import org.kindling.protocol.identity.Endpoint;
 import org.kindling.protocol.identity.IpAddress;
 
@@ -22,27 +20,43 @@ import org.kindling.protocol.identity.IpAddress;
 record MemberListener(IpAddress ip, int port) {
     /** The first candidate that is an address of this machine and free; blocks while names are resolved. */
     static MemberListener of(ClusterOptions options) throws IOException {
-        boolean isExplicit = !options.seats().isEmpty();
-        List<MemberListener> local = local(isExplicit ? options.seats() : options.members());
-        if (local.isEmpty()) {
-            throw new IOException(
-                    isExplicit
-                            ? options.seats().get(0) + " is no address of this machine, so no member can be there"
-                            : "none of " + joined(options.members())
-                                    + " is an address of this machine; the members must name it, or say which it is");
+        return firstFree(candidates(options, MemberAddresses.resolve(options.members())));
+    }
+
+    /** No name leads to this machine now, which may change. */
+    static final class NotNamedYet extends IOException {
+        private static final long serialVersionUID = 1L;
+
+        NotNamedYet(String message) {
+            super(message);
         }
-        return firstFree(reachableByMembers(local, options.members()));
+    }
+
+    /** The addresses of this machine at which the others look for it, at least one; blocks. */
+    static List<MemberListener> candidates(ClusterOptions options, MemberAddresses members) throws IOException {
+        boolean isExplicit = !options.seats().isEmpty();
+        MemberAddresses named = isExplicit ? MemberAddresses.resolve(options.seats()) : members;
+        List<MemberListener> local = local(named.all());
+        if (local.isEmpty()) {
+            String message = isExplicit
+                    ? options.seats().get(0) + " is no address of this machine, so no member can be there"
+                    : "none of " + joined(options.members())
+                            + " is an address of this machine; the members must name it, or say which it is";
+            boolean hasName = named.byMember().keySet().stream()
+                    .anyMatch(member -> member.ip().isEmpty());
+            throw hasName ? new NotNamedYet(message) : new IOException(message);
+        }
+        List<MemberListener> reachable = members.areLoopback() ? local : reachableByMembers(local);
+        List<MemberListener> shared =
+                reachable.stream().filter(members::shareFamilyOf).toList();
+        return shared.isEmpty() ? reachable : shared;
     }
 
     /**
      * Keeps the addresses that the other members can reach. Rationale: on Debian the machine's own name resolves to a
      * loopback address on that machine, and to another address elsewhere.
      */
-    private static List<MemberListener> reachableByMembers(List<MemberListener> local, List<Endpoint> members)
-            throws IOException {
-        if (members.stream().allMatch(MemberListener::isLoopbackName)) {
-            return local;
-        }
+    private static List<MemberListener> reachableByMembers(List<MemberListener> local) throws IOException {
         List<MemberListener> reachable = local.stream()
                 .filter(memberListener -> !memberListener.isLoopback())
                 .toList();
@@ -52,12 +66,6 @@ record MemberListener(IpAddress ip, int port) {
                     + " in the list of members, or correct /etc/hosts");
         }
         return reachable;
-    }
-
-    /** Whether the name of this member resolves to loopback only. */
-    private static boolean isLoopbackName(Endpoint member) {
-        List<InetAddress> addresses = resolve(member.host());
-        return !addresses.isEmpty() && addresses.stream().allMatch(InetAddress::isLoopbackAddress);
     }
 
     /** Chooses among addresses of this machine. */
@@ -86,24 +94,17 @@ record MemberListener(IpAddress ip, int port) {
         return ip.isIpv4();
     }
 
-    private static List<MemberListener> local(List<Endpoint> endpoints) throws IOException {
+    private static List<MemberListener> local(List<MemberListener> all) throws IOException {
         List<MemberListener> local = new ArrayList<>();
-        for (Endpoint endpoint : endpoints) {
-            for (InetAddress address : resolve(endpoint.host())) {
-                if (NetworkInterface.getByInetAddress(address) != null || address.isLoopbackAddress()) {
-                    local.add(new MemberListener(new IpAddress(Bytes.wrap(address.getAddress())), endpoint.port()));
-                }
+        for (MemberListener one : all) {
+            if (one.isLoopback()
+                    || NetworkInterface.getByInetAddress(
+                                    InetAddress.getByAddress(one.ip.bytes().toArray()))
+                            != null) {
+                local.add(one);
             }
         }
         return local;
-    }
-
-    private static List<InetAddress> resolve(String host) {
-        try {
-            return List.of(InetAddress.getAllByName(host));
-        } catch (UnknownHostException unknown) {
-            return List.of();
-        }
     }
 
     private boolean isFree() throws IOException {

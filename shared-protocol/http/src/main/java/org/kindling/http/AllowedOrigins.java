@@ -7,6 +7,7 @@ import io.vertx.ext.web.handler.CorsHandler;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
+import org.kindling.protocol.identity.UrlHost;
 
 /**
  * The origins (RFC 6454) of web pages that may use an API, through CORS.
@@ -19,7 +20,7 @@ public final class AllowedOrigins {
     public static final AllowedOrigins NONE = new AllowedOrigins(List.of());
 
     private static final Pattern ORIGIN = Pattern.compile(
-            "(https?://([a-z0-9.-]+|\\[[0-9a-f:.]+])(:[0-9]{1,5})?|(chrome|moz)-extension://[0-9a-z-]+)");
+            "(https?://([a-z0-9._-]+|\\[[0-9a-f:.]+])(:[0-9]{1,5})?|(chrome|moz)-extension://[0-9a-z-]+)");
     private static final Pattern DEFAULT_PORT =
             Pattern.compile("(?<=^http://.{1,255}):80$|(?<=^https://.{1,255}):443$");
     private static final int PREFLIGHT_SECONDS = 600;
@@ -33,7 +34,7 @@ public final class AllowedOrigins {
 
     /** As browsers send it: in lower case, without default port and final slash. */
     private static String normalised(String text) {
-        String origin = text.toLowerCase(Locale.ROOT).replaceFirst("/$", "");
+        String origin = UrlHost.withShortIpv6(text).toLowerCase(Locale.ROOT).replaceFirst("/$", "");
         if (!ORIGIN.matcher(origin).matches()) {
             throw new IllegalArgumentException("'" + text
                     + "' is not the origin of a web page, such as https://wallet.example or http://localhost:3000"

@@ -15,6 +15,7 @@ import java.util.function.LongSupplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import org.kindling.protocol.identity.UrlHost;
 import org.kindling.tracker.gate.HostNames;
 
 /**
@@ -35,7 +36,6 @@ public final class Gate {
     /** The scheme in any case (RFC 9110 §11.1), and the token. */
     private static final Pattern BEARER = Pattern.compile("Bearer +(\\S+)", Pattern.CASE_INSENSITIVE);
 
-    private static final Pattern HOST = Pattern.compile("(\\[[0-9a-f:.]+]|[^:\\[\\]]+)(:[0-9]{1,5})?");
     private static final Pattern JSON = Pattern.compile("application/json *(;.*)?", Pattern.CASE_INSENSITIVE);
 
     private final Vertx vertx;
@@ -92,12 +92,14 @@ public final class Gate {
     }
 
     private boolean isAcceptedHost(String host, SocketAddress localAddress) {
-        Matcher parts = HOST.matcher(host);
-        if (!parts.matches()) {
-            return false;
-        }
-        String name = parts.group(1);
-        return hosts.contains(name) || name.equals(HostNames.bracketed(String.valueOf(localAddress.hostAddress())));
+        return UrlHost.parse(host)
+                .filter(named ->
+                        hosts.contains(named.host()) || isOwn(HostNames.bracketed(named.normal()), localAddress))
+                .isPresent();
+    }
+
+    private boolean isOwn(String name, SocketAddress localAddress) {
+        return hosts.contains(name) || name.equals(HostNames.normal(String.valueOf(localAddress.hostAddress())));
     }
 
     private Problem misdirected(String host) {

@@ -7,6 +7,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.kindling.cli.option.HostPort;
 import org.kindling.cli.settings.Settings;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.ExitCode;
@@ -39,7 +40,7 @@ public final class SeedOption {
     @Option(
             names = "--dns-server",
             paramLabel = "HOST:PORT",
-            description = "DNS server for --dns-seed, by IP address (default: the system's DNS server).")
+            description = "DNS server for --dns-seed (default: the system's DNS server).")
     private @Nullable String dnsServer;
 
     @Option(
@@ -94,7 +95,7 @@ public final class SeedOption {
     }
 
     private static Endpoint node(String text) {
-        return endpoint(text)
+        return HostPort.server(text)
                 .orElseThrow(() -> new CommandFailed(
                         ExitCode.USAGE,
                         "--dht-node is '" + text + "', which is not a host and a port like 192.0.2.7:7000"));
@@ -117,19 +118,10 @@ public final class SeedOption {
     }
 
     private static Endpoint server(String text) {
-        Optional<Endpoint> server =
-                endpoint(text).filter(address -> address.ip().isPresent());
-        return server.orElseThrow(() -> new CommandFailed(
-                ExitCode.USAGE,
-                "--dns-server is '" + text + "', which is not an IP address and a port like 192.0.2.53:53"));
-    }
-
-    private static Optional<Endpoint> endpoint(String text) {
-        try {
-            return Optional.of(Endpoint.parse(text));
-        } catch (IllegalArgumentException e) {
-            return Optional.empty();
-        }
+        return HostPort.server(text)
+                .orElseThrow(() -> new CommandFailed(
+                        ExitCode.USAGE,
+                        "--dns-server is '" + text + "', which is not a host and a port like 192.0.2.53:53"));
     }
 
     public boolean isProxied() {
@@ -146,7 +138,7 @@ public final class SeedOption {
             return WayOut.DIRECT;
         }
         Matcher url = SOCKS5.matcher(proxy);
-        Optional<Endpoint> endpoint = url.matches() ? endpoint(url.group(1)) : Optional.empty();
+        Optional<Endpoint> endpoint = url.matches() ? HostPort.server(url.group(1)) : Optional.empty();
         return endpoint.map(WayOut::through)
                 .orElseThrow(() -> new CommandFailed(
                         ExitCode.USAGE,

@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.text.Normalizer;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.kindling.cli.option.HostPort;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.ExitCode;
 import org.kindling.cli.support.SecretFile;
@@ -14,7 +15,6 @@ import org.kindling.files.TextFile;
 import org.kindling.protocol.Bytes;
 import org.kindling.protocol.Printable;
 import org.kindling.protocol.identity.Endpoint;
-import org.kindling.protocol.identity.IpAddress;
 import org.kindling.tracker.cluster.ClusterOptions;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -70,14 +70,9 @@ public final class ClusterOption {
 
     private static Endpoint endpoint(String text, String option) {
         String trimmed = text.strip();
-        try {
-            boolean isHostOnly =
-                    trimmed.indexOf(':') < 0 || IpAddress.parse(trimmed).isPresent();
-            return isHostOnly ? new Endpoint(trimmed, ClusterOptions.PORT_USUAL) : Endpoint.parse(trimmed);
-        } catch (IllegalArgumentException e) {
-            throw new CommandFailed(
-                    ExitCode.USAGE, option + " names '" + trimmed + "', which is not HOST or HOST:PORT", e);
-        }
+        return HostPort.server(HostPort.withPort(trimmed, ClusterOptions.PORT_USUAL))
+                .orElseThrow(() -> new CommandFailed(
+                        ExitCode.USAGE, option + " names '" + trimmed + "', which is not HOST or HOST:PORT"));
     }
 
     /**

@@ -2,8 +2,9 @@ package org.kindling.tracker.gate;
 
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Set;
+import org.kindling.protocol.identity.IpAddress;
+import org.kindling.protocol.identity.UrlHost;
 
 /**
  * The host names of an HTTP API.
@@ -21,7 +22,7 @@ public record HostNames(String host, List<String> more) {
         if (!isWildcard()) {
             return host;
         }
-        return host.equals("::") ? "::1" : "127.0.0.1";
+        return host.contains(":") ? "::1" : "127.0.0.1";
     }
 
     /** An address as it is written in a URL. */
@@ -36,14 +37,19 @@ public record HostNames(String host, List<String> more) {
     public Set<String> known() {
         Set<String> hosts = new LinkedHashSet<>(List.of("localhost", "127.0.0.1", "[::1]"));
         if (!isWildcard()) {
-            hosts.add(bracketed(host.toLowerCase(Locale.ROOT)));
+            hosts.add(normal(host));
         }
-        more.forEach(name -> hosts.add(bracketed(name.toLowerCase(Locale.ROOT))));
+        more.forEach(name -> hosts.add(normal(name)));
         return hosts;
+    }
+
+    /** The form in which {@link #known} has this name or address. */
+    public static String normal(String host) {
+        return bracketed(UrlHost.parse(bracketed(host)).map(UrlHost::normal).orElse(host));
     }
 
     /** Whether {@code host} is the wildcard address, which cannot be dialled. */
     private boolean isWildcard() {
-        return host.equals("0.0.0.0") || host.equals("::");
+        return IpAddress.parse(host).filter(IpAddress::isUnspecified).isPresent();
     }
 }

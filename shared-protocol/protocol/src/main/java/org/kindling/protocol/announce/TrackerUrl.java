@@ -9,6 +9,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.kindling.protocol.identity.IpAddress;
+import org.kindling.protocol.identity.UrlHost;
 
 /**
  * The URL of a tracker, which also selects the protocol:
@@ -83,11 +84,12 @@ public record TrackerUrl(Language language, String text, String host, int port, 
         if (!isUdp && !scheme.equals("http") && !scheme.equals("https")) {
             throw invalid(NO_SCHEME);
         }
-        if (uri.getHost() == null || uri.getUserInfo() != null || uri.getFragment() != null) {
+        UrlHost at = UrlHost.of(uri).orElse(null);
+        if (at == null || uri.getRawAuthority().contains("@") || uri.getFragment() != null) {
             throw invalid("it needs a host after '//' and must not contain a user name or a '#'");
         }
-        if (uri.getPort() == 0 || uri.getPort() > PORT_MAX || (isUdp && uri.getPort() < 0)) {
-            throw invalid("its port is " + (uri.getPort() < 0 ? "missing" : "not one of 1 to " + PORT_MAX));
+        if (at.port() == 0 || at.port() > PORT_MAX || (isUdp && at.port() < 0)) {
+            throw invalid("its port is " + (at.port() < 0 ? "missing" : "not one of 1 to " + PORT_MAX));
         }
         boolean isAnnounce = ANNOUNCE.matcher(String.valueOf(uri.getRawPath())).matches();
         if (!isUdp && !isAnnounce && uri.getRawQuery() != null) {
@@ -97,8 +99,8 @@ public record TrackerUrl(Language language, String text, String host, int port, 
         return new TrackerUrl(
                 isUdp ? Language.UDP : isAnnounce ? Language.HTTP : Language.SIGNED,
                 text,
-                uri.getHost().replaceAll("[\\[\\]]", ""),
-                uri.getPort(),
+                at.host(),
+                at.port(),
                 uri.getRawPath() + query);
     }
 
@@ -151,7 +153,7 @@ public record TrackerUrl(Language language, String text, String host, int port, 
 
     /** Whether the URL names this machine: {@code localhost} or a loopback address. */
     public boolean isOnThisMachine() {
-        return host.equals("localhost")
+        return host.matches("(?i)localhost\\.?")
                 || IpAddress.parse(host).filter(IpAddress::isLoopback).isPresent();
     }
 

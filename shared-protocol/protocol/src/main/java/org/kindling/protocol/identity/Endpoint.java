@@ -38,6 +38,15 @@ public record Endpoint(String host, int port) implements Comparable<Endpoint> {
         return IpAddress.parse(zone < 0 ? host : host.substring(0, zone));
     }
 
+    /**
+     * This endpoint with a final dot after its name, so that a resolver tries no search domain first. Only for lookups
+     * on this machine: the result is not in normal form.
+     */
+    public Endpoint absolute() {
+        // The constructor takes one dot away.
+        return ip().isPresent() || isLoopback() || host.endsWith(".") ? this : new Endpoint(host + "..", port);
+    }
+
     /** Whether it leads to the machine that dials it. */
     public boolean isLoopback() {
         return host.equals("localhost") || ip().filter(IpAddress::isLoopback).isPresent();

@@ -18,7 +18,7 @@ public record WalletUrl(String text) {
 
     /** Accepts upper case, a final slash and the default port, too. */
     public static WalletUrl parse(String typed) {
-        return new WalletUrl(typed.strip()
+        return new WalletUrl(UrlHost.withShortIpv6(typed.strip())
                 .toLowerCase(Locale.ROOT)
                 .replaceFirst("/$", "")
                 .replaceFirst("^(http://.*):80$", "$1")

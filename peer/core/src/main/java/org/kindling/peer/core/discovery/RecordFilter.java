@@ -26,7 +26,7 @@ public record RecordFilter(NodeId self, NetworkId network, Limits.Discovery limi
         List<PeerRecord> expired = new ArrayList<>(ours);
         expired.removeIf(record -> !record.isExpiredAt(nowMillis));
         seedSchedule.answered(event, event.records().size() - ours.size(), expired.size(), out);
-        event.hints().forEach(hint -> book.hint(hint, source));
+        event.hints().forEach(hint -> book.hintAnew(hint, source));
         for (PeerRecord record : expired) {
             record.endpoints().stream().limit(1).forEach(endpoint -> book.hint(endpoint, source));
         }

@@ -17,11 +17,10 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.kindling.http.SystemResolver;
 
 /**
- * Finds the addresses of a host name with the resolver of the operating system, like other programs on this machine:
- * hosts file, DNS servers and search domains in their current version. The JVM caches an address for 30 s and a failure
- * for 10 s.
+ * Finds the addresses of a host name with the {@link SystemResolver}, without blocking.
  *
  * <p>Rationale: the resolver of Vert.x reads the list of DNS servers once, at its start, and uses public ones if it is
  * empty.
@@ -35,7 +34,7 @@ public final class NameResolver {
 
     private static final long IDLE_SECONDS = 10;
 
-    private static final NameResolver SYSTEM = new NameResolver(InetAddress::getAllByName);
+    private static final NameResolver SYSTEM = new NameResolver(SystemResolver::lookUp);
 
     private final Lookup lookup;
     private final Executor threads = threads();

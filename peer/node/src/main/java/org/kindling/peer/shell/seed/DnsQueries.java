@@ -59,13 +59,13 @@ final class DnsQueries {
     private boolean hasRecords;
     private @Nullable SeedFailure failure;
 
-    DnsQueries(ContextInternal context, DnsNameResolver resolver, Seed seed) {
+    /** @param port of the addresses of the name itself; not positive to ask for none */
+    DnsQueries(ContextInternal context, DnsNameResolver resolver, Seed seed, String name, int port) {
         this.context = context;
         this.resolver = resolver;
         this.seed = seed;
-        int colon = seed.name().indexOf(':');
-        this.name = colon < 0 ? seed.name() : seed.name().substring(0, colon);
-        this.port = colon < 0 ? 0 : Integer.parseInt(seed.name().substring(colon + 1));
+        this.name = name;
+        this.port = port;
     }
 
     Future<Event.SeedAnswered> ask() {

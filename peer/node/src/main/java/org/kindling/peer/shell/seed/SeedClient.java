@@ -38,7 +38,7 @@ public final class SeedClient {
     public SeedClient(
             Vertx vertx, Context context, NetworkId network, NodeId self, SeedOptions options, WayOut wayOut) {
         this.isProxied = wayOut.isProxied();
-        this.dns = new DnsSeed(vertx, context, options.dnsServer());
+        this.dns = new DnsSeed(vertx, context, options.dnsServer(), wayOut.names());
         this.lanOnDemand = new LanSeed(vertx, network, self, LanSeed.Scope.PRIVATE_NETWORKS);
         this.lan = options.seeds().contains(Seed.LAN) && !isProxied
                 ? new LanSeed(vertx, network, self, LanSeed.Scope.ALL_NETWORKS)

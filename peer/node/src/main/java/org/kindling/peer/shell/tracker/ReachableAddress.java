@@ -83,7 +83,8 @@ final class ReachableAddress extends AddressResolverGroup<InetSocketAddress> {
 
     /** The HTTP client keeps the brackets of an IPv6 address in a URL. */
     private static Endpoint endpoint(InetSocketAddress name) {
-        return new Endpoint(name.getHostString().replaceAll("[\\[\\]]", ""), name.getPort());
+        Endpoint endpoint = new Endpoint(name.getHostString().replaceAll("[\\[\\]]", ""), name.getPort());
+        return name.getHostString().endsWith(".") ? endpoint.absolute() : endpoint;
     }
 
     @Override

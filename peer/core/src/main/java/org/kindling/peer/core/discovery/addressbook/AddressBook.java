@@ -148,6 +148,19 @@ public final class AddressBook {
         return isNew && !unidentifiedAddresses.hint(endpoint, source);
     }
 
+    /**
+     * As {@link #hint}, but also if the peers that are known at this address no longer answer. Rationale: restarted
+     * containers get each other's addresses.
+     */
+    public void hintAnew(Endpoint endpoint, String source) {
+        if (!ownEndpoints.contains(endpoint)
+                && identified.values().stream()
+                        .noneMatch(known ->
+                                known.failures() == 0 && known.endpoints().contains(endpoint))) {
+            unidentifiedAddresses.hint(endpoint, source);
+        }
+    }
+
     private Optional<Contact> findAt(Endpoint endpoint) {
         return identified.values().stream()
                 .filter(known -> known.endpoints().contains(endpoint))

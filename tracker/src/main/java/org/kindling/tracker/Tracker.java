@@ -122,6 +122,11 @@ public final class Tracker {
         return verticle.stats();
     }
 
+    /** All metrics, in the text format of Prometheus. */
+    public Future<String> metrics() {
+        return verticle.metrics();
+    }
+
     /** Stops listening, closes all connections and drops the directory. Idempotent. */
     public synchronized Future<Void> close() {
         Future<Void> closing = closed;

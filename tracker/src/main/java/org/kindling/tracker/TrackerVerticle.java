@@ -10,6 +10,7 @@ import java.net.BindException;
 import java.net.InetAddress;
 import java.security.SecureRandom;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
@@ -175,6 +176,15 @@ final class TrackerVerticle extends VerticleBase {
         Context loop = context;
         loop.runOnContext(now -> stats.complete(opened().stats()));
         return stats.future();
+    }
+
+    /** The statistics come first, because they renew the gauges. */
+    Future<String> metrics() {
+        Promise<String> text = Promise.promise();
+        Context loop = context;
+        stats().onSuccess(counted -> loop.runOnContext(
+                now -> text.complete(Objects.requireNonNull(metrics).scrape())));
+        return text.future();
     }
 
     Future<Void> serve(ServedNetworks served, ServedNetworks.Choice choice) {

@@ -65,10 +65,14 @@ public final class Logging extends ContextAwareBase implements Configurator {
         return appender;
     }
 
-    /** The pattern {@code %d{HH:mm:ss.SSS} %-5level %msg%n%ex}, without the hundred classes that interpret patterns. */
+    /**
+     * The pattern {@code %d{yyyy-MM-dd'T'HH:mm:ss.SSSXXX} %-5level %msg%n%ex}, without the hundred classes that
+     * interpret patterns.
+     */
     static final class Line extends LayoutBase<ILoggingEvent> {
-        private static final DateTimeFormatter TIME =
-                DateTimeFormatter.ofPattern("HH:mm:ss.SSS", Locale.ROOT).withZone(ZoneId.systemDefault());
+        private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern(
+                        "yyyy-MM-dd'T'HH:mm:ss.SSSXXX", Locale.ROOT)
+                .withZone(ZoneId.systemDefault());
         private static final int LEVEL_WIDTH = 6;
 
         @Override

@@ -71,7 +71,7 @@ final class LoggingTest {
         LoggerContext loggers = new LoggerContext();
         PatternLayout pattern = new PatternLayout();
         pattern.setContext(loggers);
-        pattern.setPattern("%d{HH:mm:ss.SSS} %-5level %msg%n%ex");
+        pattern.setPattern("%d{yyyy-MM-dd'T'HH:mm:ss.SSSXXX} %-5level %msg%n%ex");
         pattern.start();
         Exception failure = new IOException("outer", new IllegalStateException("inner"));
 

@@ -7,6 +7,8 @@ import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 import org.kindling.cli.lifecycle.ShutdownSignal;
+import org.kindling.cli.monitor.MonitorOption;
+import org.kindling.cli.monitor.Monitoring;
 import org.kindling.cli.option.DirectoryOption;
 import org.kindling.cli.option.DirectoryProbe;
 import org.kindling.cli.option.HttpsOption;
@@ -15,6 +17,7 @@ import org.kindling.cli.option.file.StorageOption;
 import org.kindling.cli.settings.BorrowedOptions;
 import org.kindling.cli.settings.StoredOptions;
 import org.kindling.cli.support.CommandFailed;
+import org.kindling.cli.support.Mixins;
 import org.kindling.cli.support.Printer;
 import org.kindling.cli.support.ShellWord;
 import org.kindling.localnet.process.RunningPeer;
@@ -42,6 +45,9 @@ public final class PeerRun {
 
     @Mixin
     private VerboseOption verbosity;
+
+    @Mixin
+    private MonitorOption monitor;
 
     @Option(names = "--json", description = "Print one JSON object when ready.")
     private boolean isJson;
@@ -88,6 +94,7 @@ public final class PeerRun {
             peer.isJson = choices.isJson();
             peer.isOnlySetUp = choices.isOnlySetUp();
             peer.listening.apply(choices);
+            Mixins.find(command, MonitorOption.class).ifPresent(peer.monitor::apply);
             peer.service.apply(network, choices);
             work.accept(peer, options);
         });
@@ -95,6 +102,7 @@ public final class PeerRun {
 
     /** Fails if an option is wrong, or if the directory or a port cannot be used. Needs no network. */
     public void check() {
+        monitor.open(1).close();
         service.check(listening
                 .choose(service.optionsWithoutNetwork(directory.directory()), service.isProxied())
                 .options());
@@ -113,12 +121,14 @@ public final class PeerRun {
      */
     public void run(CommandSpec spec, Function<RunningPeer, List<String>> firstSteps) {
         verbosity.apply();
+        monitor.formatLog(spec);
         if (isRemembering) {
             service.keepValidatorKey();
         }
         PeerOptions given = service.options(directory.directory());
         ListenOption.Choice choice = listening.choose(given, service.isProxied());
-        try {
+        try (Monitoring monitoring = monitor.open(1)) {
+            service.reportTo(monitoring);
             service.run(choice.options(), spec, peer -> ready(peer, choice, spec, firstSteps));
         } catch (CommandFailed e) {
             // After a late failure the next start is no longer the first.

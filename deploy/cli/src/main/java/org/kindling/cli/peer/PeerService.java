@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 import org.kindling.cli.key.ValidatorKey;
 import org.kindling.cli.lifecycle.ShutdownSignal;
 import org.kindling.cli.lifecycle.StopRequest;
+import org.kindling.cli.monitor.Monitoring;
 import org.kindling.cli.option.CapsuleArgument;
 import org.kindling.cli.option.DirectoryProbe;
 import org.kindling.cli.option.HostPort;
@@ -36,6 +37,7 @@ import org.kindling.localnet.process.Stopper;
 import org.kindling.peer.boundary.TrackerService;
 import org.kindling.peer.shell.Facilities;
 import org.kindling.peer.shell.PeerOptions;
+import org.kindling.peer.shell.api.MonitoredPeer;
 import org.kindling.peer.shell.api.wallet.PublicOptions;
 import org.kindling.peer.shell.disk.store.PeerFiles;
 import org.kindling.protocol.announce.TrackerUrl;
@@ -119,6 +121,7 @@ public final class PeerService {
     private StorageOption storage;
 
     private boolean servesWallets = true;
+    private Monitoring monitoring = Monitoring.off();
 
     void apply(PeerRun.Network chosen, PeerRun.Choices choices) {
         if (chosen instanceof PeerRun.Network.Founded founded) {
@@ -136,6 +139,11 @@ public final class PeerService {
         storage.apply(choices.storage());
         wallets.apply(choices.publicListen(), choices.publicUrl(), choices.https());
         servesWallets = !choices.isOnlySetUp();
+    }
+
+    /** Has the next run report to this listener. */
+    public void reportTo(Monitoring listener) {
+        monitoring = listener;
     }
 
     void keepValidatorKey() {
@@ -194,7 +202,7 @@ public final class PeerService {
 
     /** @param printer receives the warnings */
     public StartReport report(RunningPeer peer, PeerOptions options, Printer printer) {
-        return new StartReport(peer, options, production, printer);
+        return new StartReport(peer, options, production, monitoring, printer);
     }
 
     private void serve(PeerOptions locked, CommandSpec command, Consumer<RunningPeer> whenReady) {
@@ -224,10 +232,12 @@ public final class PeerService {
             production.requireSupported(peer.node().spec());
             production.requireHistory(StartReport.ownValidator(peer), canFindPeers(peer, options), data);
             Stopper watch = new StopRequest(data).watch(ShutdownSignal::stop);
-            whenReady.accept(peer);
-            peer.node().stopped().onFailure(failure -> ShutdownSignal.stop());
-            peer.node().listen(heap::count);
-            ShutdownSignal.await();
+            monitoring.during(() -> new MonitoredPeer(facilities.vertx(), peer.node()), () -> {
+                whenReady.accept(peer);
+                peer.node().stopped().onFailure(failure -> ShutdownSignal.stop());
+                peer.node().listen(heap::count);
+                ShutdownSignal.await();
+            });
             watch.stop();
         } catch (StartFailed e) {
             ShutdownSignal.started();

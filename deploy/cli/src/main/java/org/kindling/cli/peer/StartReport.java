@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.kindling.api.status.StatusAnswer;
 import org.kindling.api.wallet.WalletsAnswer;
+import org.kindling.cli.monitor.Monitoring;
 import org.kindling.cli.option.CapsuleAdvice;
 import org.kindling.cli.settings.StoredOptions;
 import org.kindling.cli.support.Printer;
@@ -30,6 +31,7 @@ public final class StartReport {
     private final PeerOptions options;
     private final ProductionOption production;
     private final Path data;
+    private final Optional<String> metrics;
     private final List<String> trackers;
     private final Optional<Capsule> capsule;
     private final PeerView.OwnValidator status;
@@ -52,10 +54,17 @@ public final class StartReport {
             List<String> trackers,
             Optional<String> capsule,
             Optional<StatusAnswer.MissingKey> missingKey,
-            Optional<String> wallets) {}
+            Optional<String> wallets,
+            Optional<String> metrics) {}
 
     /** @param printer receives the warnings */
-    StartReport(RunningPeer peer, PeerOptions options, ProductionOption production, Printer printer) {
+    StartReport(
+            RunningPeer peer,
+            PeerOptions options,
+            ProductionOption production,
+            Monitoring monitoring,
+            Printer printer) {
+        this.metrics = monitoring.url();
         this.peer = peer;
         this.options = options;
         this.production = production;
@@ -85,7 +94,8 @@ public final class StartReport {
                 trackers,
                 capsule.map(Capsule::text),
                 missingKey,
-                peer.walletUrl().map(WalletUrl::text));
+                peer.walletUrl().map(WalletUrl::text),
+                metrics);
     }
 
     public List<String> lines() {
@@ -100,6 +110,7 @@ public final class StartReport {
                 .publicListener()
                 .flatMap(WalletsAnswer.Listener::describe)
                 .ifPresent(words -> lines.add("wallets   " + words));
+        metrics.ifPresent(url -> lines.add("metrics   " + url));
         lines.add(
                 "trackers  " + (trackers.isEmpty() ? "none; add one with --tracker URL" : String.join(", ", trackers)));
         lines.add(production.describe(peer.node().spec(), status, data, missingKey.isPresent()));

@@ -5,6 +5,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.kindling.cli.lifecycle.Service;
 import org.kindling.cli.lifecycle.ShutdownSignal;
+import org.kindling.cli.monitor.MonitorOption;
+import org.kindling.cli.monitor.Monitoring;
 import org.kindling.cli.option.HostPort;
 import org.kindling.cli.option.VerboseOption;
 import org.kindling.cli.support.Printer;
@@ -62,22 +64,29 @@ public final class TrackerCommand implements Runnable {
     @Mixin
     private VerboseOption verbosity;
 
+    @Mixin
+    private MonitorOption monitor;
+
     @Option(names = "--json", description = "Print one JSON object when ready.")
     private boolean isJson;
 
     @Override
     public void run() {
         verbosity.apply();
+        monitor.formatLog(spec);
         HostPort at = HostPort.parse(listen, "--listen");
         Printer printer = new Printer(spec);
-        service.run(new TrackerOption.Place(data, at, "--listen"), printer, running -> {
-            String url = running.tracker().url();
-            announce(running, printer);
-            printer.message(running.served());
-            printer.message("peers use it with: kindling peer --network SPEC --tracker " + url + " --data DIR");
-            scope(TrackerUrl.parse(url), at.host()).ifPresent(printer::message);
-            ShutdownSignal.await();
-        });
+        try (Monitoring monitoring = monitor.open(1)) {
+            service.reportTo(monitoring);
+            service.run(new TrackerOption.Place(data, at, "--listen"), printer, running -> {
+                String url = running.tracker().url();
+                announce(running, printer);
+                printer.message(running.served());
+                printer.message("peers use it with: kindling peer --network SPEC --tracker " + url + " --data DIR");
+                scope(TrackerUrl.parse(url), at.host()).ifPresent(printer::message);
+                ShutdownSignal.await();
+            });
+        }
     }
 
     /** From where the URL can be used; empty if it works everywhere. */
@@ -96,7 +105,12 @@ public final class TrackerCommand implements Runnable {
                         : "only for this machine; for others, start it with --listen 0.0.0.0:" + url.port());
     }
 
-    private record Started(String tracker, Optional<String> udp, Optional<String> admin, Optional<Path> adminToken) {}
+    private record Started(
+            String tracker,
+            Optional<String> udp,
+            Optional<String> admin,
+            Optional<Path> adminToken,
+            Optional<String> metrics) {}
 
     private void announce(TrackerOption.Running running, Printer printer) {
         Tracker tracker = running.tracker();
@@ -106,12 +120,14 @@ public final class TrackerCommand implements Runnable {
                     tracker.url(),
                     tracker.udpUrl(),
                     administration.map(TrackerAdministration.Opened::url),
-                    administration.map(TrackerAdministration.Opened::token)));
+                    administration.map(TrackerAdministration.Opened::token),
+                    running.metrics()));
             return;
         }
         printer.line("tracker at " + tracker.url());
         printer.line("BitTorrent clients announce to " + tracker.url() + "/announce"
                 + tracker.udpUrl().map(url -> " or " + url).orElse(""));
         administration.ifPresent(at -> printer.line("admin API at " + at.url() + "; the token is in " + at.token()));
+        running.metrics().ifPresent(url -> printer.line("metrics at " + url));
     }
 }

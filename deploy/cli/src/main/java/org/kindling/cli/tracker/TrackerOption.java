@@ -13,6 +13,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.kindling.cli.lifecycle.ShutdownSignal;
 import org.kindling.cli.lifecycle.StopRequest;
+import org.kindling.cli.monitor.Monitoring;
 import org.kindling.cli.option.HostPort;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.ExitCode;
@@ -82,6 +83,8 @@ public final class TrackerOption {
     @Mixin
     private ClusterOption cluster;
 
+    private Monitoring monitoring = Monitoring.off();
+
     /**
      * Where a tracker runs.
      *
@@ -91,7 +94,16 @@ public final class TrackerOption {
     public record Place(@Nullable Path data, HostPort at, String option) {}
 
     /** @param served which networks it serves, in words */
-    public record Running(Tracker tracker, Optional<TrackerAdministration.Opened> administration, String served) {}
+    public record Running(
+            Tracker tracker,
+            Optional<TrackerAdministration.Opened> administration,
+            String served,
+            Optional<String> metrics) {}
+
+    /** Has the next run report to this listener. */
+    public void reportTo(Monitoring listener) {
+        monitoring = listener;
+    }
 
     /** Starts the tracker, and stops it when {@code whileRunning} returns. */
     public void run(Place place, Printer printer, Consumer<Running> whileRunning) {
@@ -144,7 +156,10 @@ public final class TrackerOption {
             HangupSignal.handle(() -> reload(administration, tracker, printer));
             Optional<Stopper> watch = Optional.ofNullable(place.data())
                     .map(directoryPath -> new StopRequest(directoryPath).watch(ShutdownSignal::stop));
-            whileRunning.accept(new Running(tracker, opened, administration.describe()));
+            monitoring.during(
+                    () -> new MonitoredTracker(tracker),
+                    () -> whileRunning.accept(
+                            new Running(tracker, opened, administration.describe(), monitoring.url())));
             watch.ifPresent(Stopper::stop);
             Await.result(tracker.close(), "the tracker did not stop");
         } catch (StartFailed e) {

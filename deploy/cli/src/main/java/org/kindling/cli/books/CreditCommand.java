@@ -7,9 +7,12 @@ import java.util.OptionalLong;
 import org.kindling.api.books.SettingAnswer;
 import org.kindling.api.member.People;
 import org.kindling.cli.key.PassphraseOption;
+import org.kindling.cli.member.Roster;
+import org.kindling.cli.member.invitation.Exposure;
 import org.kindling.cli.option.AccountArgument;
 import org.kindling.cli.option.PeerOption;
 import org.kindling.cli.support.CommandFailed;
+import org.kindling.cli.support.Count;
 import org.kindling.cli.support.ExitCode;
 import org.kindling.cli.support.Printer;
 import org.kindling.cli.transaction.Actor;
@@ -92,6 +95,7 @@ public final class CreditCommand {
                             .map(file -> Actor.ofKey(file, passphrase.readAny(file)))
                             .toList());
             if (keys.isEmpty()) {
+                warnAboutInvitations(club, limit.orElse(0));
                 votes.cast(
                         new Payload.Configure(Setting.CREDIT_LIMIT, Optional.empty(), limit),
                         "each member without a limit of its own may owe " + club.text(limit.orElse(0)));
@@ -104,6 +108,18 @@ public final class CreditCommand {
                                 + (limit.isEmpty() ? ", the default" : ""));
             }
             dispatch.finish();
+        }
+
+        private void warnAboutInvitations(Club club, long limit) {
+            long places = limit == 0
+                    ? 0
+                    : Roster.of(dispatch.peer(), dispatch.printer()).openPlaces();
+            if (places > 0) {
+                dispatch.printer()
+                        .message("open invitations admit " + Count.of(places, "more member")
+                                + "; with this limit their holders can take "
+                                + club.text(Exposure.credit(places, limit)));
+            }
         }
     }
 

@@ -219,8 +219,9 @@ public final class AdminOption {
         return WalletFile.exclusively(NodeKey.file(files.get(0)), action);
     }
 
-    /** The option as it was given, for commands in messages. */
-    String asTyped() {
-        return files.stream().map(file -> " --admin-key " + ShellWord.of(file)).collect(Collectors.joining());
+    /** The option as it was given, and the peer, for commands in messages. */
+    String asTyped(PeerOption peer) {
+        return files.stream().map(file -> " --admin-key " + ShellWord.of(file)).collect(Collectors.joining())
+                + peer.directory().map(data -> " --data " + ShellWord.of(data)).orElse(" --api URL --token-file FILE");
     }
 }

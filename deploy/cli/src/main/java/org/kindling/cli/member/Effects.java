@@ -5,12 +5,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import org.kindling.api.member.MemberAnswer;
+import org.kindling.api.member.People;
 import org.kindling.cli.member.invitation.KnownInvitation;
 import org.kindling.cli.support.Count;
 import org.kindling.cli.support.Durations;
 import org.kindling.peer.boundary.Forecast;
 import org.kindling.protocol.Slug;
 import org.kindling.protocol.crypto.PublicKey;
+import org.kindling.protocol.ledger.Amount;
 import org.kindling.protocol.membership.MemberRole;
 
 /** What a decision or an invitation does, in sentences for an administrator. */
@@ -52,6 +54,7 @@ record Effects(Roster roster, Prediction prediction) {
         }
         if (prediction.role().isEmpty()) {
             openInvitation().ifPresent(lines::add);
+            remainingCredit().ifPresent(lines::add);
             boolean isCarried = prediction
                     .presence()
                     .flatMap(MemberAnswer.Presence::carrier)
@@ -148,6 +151,24 @@ record Effects(Roster roster, Prediction prediction) {
                 .collect(Collectors.joining(", "));
         return "the invitations that need its approval admit no more members"
                 + (known.isEmpty() ? "" : ", among them " + known) + "; members that have joined stay";
+    }
+
+    /** What the members of a withdrawn invitation have borrowed, and still can. */
+    private Optional<String> remainingCredit() {
+        long owed = 0;
+        long unused = 0;
+        for (PublicKey key : roster.admittedBy(prediction.key())) {
+            MemberAnswer member = roster.entry(key).orElseThrow();
+            long debt = Math.max(0, -People.net(member));
+            owed += debt;
+            unused = Math.min(
+                    Amount.MAX_UNITS, unused + Math.max(0, member.creditLimit().orElse(0L) - debt));
+        }
+        return owed + unused == 0
+                ? Optional.empty()
+                : Optional.of("its members owe " + roster.unit().text(owed) + " and can borrow "
+                        + roster.unit().text(unused) + " more"
+                        + (unused == 0 ? "" : "; 'kindling credit set 0' ends the default credit"));
     }
 
     /** A warning if the invitation with which the member joined would admit it again under a new key. */

@@ -59,11 +59,15 @@ final class InvitationOutput {
 
     /** Rejects an impossible combination before anything is signed. */
     void check(Printer printer) {
-        if (isQr && printer.isJson()) {
-            throw new CommandFailed(ExitCode.USAGE, "--qr and --json cannot be combined; leave one of them out");
-        }
+        checkQr(isQr, printer);
         if (save != null) {
             NewFile.requireAbsent(save);
+        }
+    }
+
+    static void checkQr(boolean isQr, Printer printer) {
+        if (isQr && printer.isJson()) {
+            throw new CommandFailed(ExitCode.USAGE, "--qr and --json cannot be combined; leave one of them out");
         }
     }
 

@@ -7,7 +7,12 @@ import picocli.CommandLine.Command;
         name = "invite",
         description = "Invite members to a private or community network.",
         mixinStandardHelpOptions = true,
-        subcommands = {InviteCreateCommand.class, InviteListCommand.class, InviteApproveCommand.class},
+        subcommands = {
+            InviteCreateCommand.class,
+            InvitePublishCommand.class,
+            InviteListCommand.class,
+            InviteApproveCommand.class
+        },
         footerHeading = "%nExample:%n",
         footer = "  kindling invite create --data me --admin-key club/founder.wallet")
 public final class InviteCommand {}

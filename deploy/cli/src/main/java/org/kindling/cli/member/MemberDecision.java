@@ -20,7 +20,6 @@ import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.Count;
 import org.kindling.cli.support.ExitCode;
 import org.kindling.cli.support.Printer;
-import org.kindling.cli.support.ShellWord;
 import org.kindling.cli.transaction.Actor;
 import org.kindling.cli.transaction.Club;
 import org.kindling.cli.transaction.Dispatch;
@@ -368,9 +367,7 @@ public final class MemberDecision {
 
     /** States the effect, and fails if there is an objection that {@code --force} does not override. */
     private void check(Roster roster, Prediction prediction, MemberChange.Content content) {
-        String options = admin.asTyped()
-                + peer.directory().map(data -> " --data " + ShellWord.of(data)).orElse(" --api URL --token-file FILE");
-        Objections objections = new Objections(roster, prediction, options);
+        Objections objections = new Objections(roster, prediction, admin.asTyped(peer));
         Optional<String> objection = objections.words();
         boolean isPossible = objection.isEmpty() || prediction.canBeForced();
         if (isPossible) {

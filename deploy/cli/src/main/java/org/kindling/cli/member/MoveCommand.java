@@ -352,7 +352,7 @@ public final class MoveCommand implements Runnable {
         Roster roster = Roster.of(peer, printer);
         return admin.exclusively(() -> {
             Prediction prediction = Prediction.afterContact(peer, key, role);
-            Optional<String> objection = new Objections(roster, prediction, admin.asTyped()).words();
+            Optional<String> objection = new Objections(roster, prediction, admin.asTyped(peer)).words();
             if (objection.isPresent()) {
                 return objection;
             }

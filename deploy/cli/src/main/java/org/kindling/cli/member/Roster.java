@@ -274,6 +274,14 @@ public final class Roster {
         return invitation.uses() - admittedBy(invitation.key()).size();
     }
 
+    /** How many members the known invitations still admit. */
+    public long openPlaces() {
+        return invitations.values().stream()
+                .filter(invitation -> state(invitation) == State.OPEN)
+                .mapToLong(this::usesLeft)
+                .sum();
+    }
+
     /** The time until it expires, if a block is made in every interval. */
     Duration timeLeft(KnownInvitation invitation) {
         if (invitation.expiry().isPresent()) {

@@ -39,6 +39,16 @@ public final class CapsuleArgument {
         return new MailedText(argument).mentions(Capsule.SCHEME) && !isFile(argument);
     }
 
+    /** Whether an argument, or its file, has a wallet link. A pipe is left unread for {@link #accept}. */
+    public static boolean hasWalletLink(String argument) {
+        return isFile(argument) && Files.isRegularFile(Path.of(argument))
+                ? content(argument)
+                        .map(TextFile::decodeLeniently)
+                        .filter(WalletLink::isIn)
+                        .isPresent()
+                : WalletLink.isIn(argument);
+    }
+
     public static PeerOptions accept(PeerOptions options, String text) {
         return accept(options, text, content(text));
     }

@@ -3,10 +3,12 @@ package org.kindling.cli.start;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.kindling.cli.lifecycle.Service;
+import org.kindling.cli.option.CapsuleArgument;
 import org.kindling.cli.peer.PeerRun;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.ExitCode;
@@ -36,7 +38,8 @@ import picocli.CommandLine.Parameters;
 public final class JoinCommand implements Runnable {
     @Parameters(
             paramLabel = "INVITATION",
-            description = "The invitation, or a file or text that contains it; - reads standard input.")
+            description =
+                    "The invitation or published link, or a file or text that contains it; - reads standard input.")
     private String invitation;
 
     @Option(
@@ -54,18 +57,26 @@ public final class JoinCommand implements Runnable {
         if (earlier != null) {
             copyKey(earlier, start.directory());
         }
-        String own = ShellWord.of(start.directory());
-        start.runPeer(
-                new PeerRun.Network.Joined(invitation),
-                peer -> start.isOnlySetUp()
-                        ? List.of("")
-                        : List.of(
-                                "",
-                                "This peer keeps a copy of the ledger while this command runs. Next, in another terminal:",
-                                "  check that you are a member    kindling status" + start.dataOption(),
-                                "  see the members                kindling member list" + start.dataOption(),
-                                "  pay a member                   kindling wallet send " + own
-                                        + " --to NAME=25 --wait final" + start.dataOption()));
+        boolean isPublished = CapsuleArgument.hasWalletLink(invitation);
+        start.runPeer(new PeerRun.Network.Joined(invitation), peer -> {
+            List<String> lines = new ArrayList<>(List.of(""));
+            if (isPublished) {
+                lines.add(Admittance.await(peer.node()));
+            }
+            if (!start.isOnlySetUp()) {
+                lines.addAll(nextSteps());
+            }
+            return lines;
+        });
+    }
+
+    private List<String> nextSteps() {
+        return List.of(
+                "This peer keeps a copy of the ledger while this command runs. Next, in another terminal:",
+                "  check that you are a member    kindling status" + start.dataOption(),
+                "  see the members                kindling member list" + start.dataOption(),
+                "  pay a member                   kindling wallet send " + ShellWord.of(start.directory())
+                        + " --to NAME=25 --wait final" + start.dataOption());
     }
 
     private static void copyKey(Path from, Path to) {

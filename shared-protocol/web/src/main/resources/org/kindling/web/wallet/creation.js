@@ -1,6 +1,7 @@
 // The ways in which a wallet comes into this browser: with a link, with the words alone, or with a code.
-import {Client, fromHex, keyOfWords, linkText, parseLink} from '../kindling/index.js';
+import {Client, Key, entries, fromHex, keyOfWords, linkText, parseLink} from '../kindling/index.js';
 import {Peer} from '../kindling/peers.js';
+import {isPast, stateOf} from '../kindling/state.js';
 import {parseCode} from './handover.js';
 import {t} from './language.js';
 import {merged, migrate} from './migration.js';
@@ -12,6 +13,29 @@ const PATIENCE_MILLIS = 3_000;
 /** Signs in without knowing the network; see docs/protocol/proofs.md. */
 const ANY_NETWORK = '0'.repeat(64);
 
+/** The uses of a withdrawn invitation; see docs/protocol/theory.md. */
+const WITHDRAWN = Number.MAX_SAFE_INTEGER;
+
+const usedUp = (uses = 1) => t(uses > 1 ? 'invitationFull' : 'invitationUsed');
+
+/**
+ * Spares a newcomer the 24 words if the invitation is spent. Without a proof, the ledger's answer to the join says so.
+ * @type {(client: Client, link: import('../kindling/schema.js').Fields<'WalletLink'>) => Promise<void>}
+ */
+async function requireOpen(client, {invitation}) {
+  // A private network has checked it at the sign-in.
+  if (!invitation || !isCommunity(client)) return;
+  const key = new Key(invitation.seed).publicKey;
+  const proven = await client.prove([entries.uses(key)]).catch(() => undefined);
+  if (!proven) return;
+  const uses = stateOf(proven).uses(key);
+  demand(uses !== WITHDRAWN && !isPast(invitation.last, proven.header.height, Date.now()), t('invitationOver'));
+  demand(uses < invitation.uses, usedUp(invitation.uses));
+}
+
+/** Whether everyone reads, and only members write. @param {Client} client */
+export const isCommunity = client => client.charter.rules.membership?.access === 1;
+
 /** @type {(text: string, words: string, isBackedUp: boolean, account?: string) => Promise<storage.Stored>} */
 async function connected(text, words, isBackedUp, account) {
   const link = parseLink(text);
@@ -21,7 +45,10 @@ async function connected(text, words, isBackedUp, account) {
     key,
     account: account ? fromHex(account) : undefined,
     patienceMillis: PATIENCE_MILLIS
+  }).catch(error => {
+    throw hasCode(error, 'invitation-used-up') ? new Refusal(usedUp(link.invitation?.uses)) : error;
   });
+  if (!isBackedUp) await requireOpen(client, link);
   return {
     words,
     isBackedUp,

@@ -10,6 +10,7 @@ import {
   transactionOf
 } from '../kindling/index.js';
 import {subjectsOf} from './attachments.js';
+import {isCommunity} from './creation.js';
 import {deed} from './deeds.js';
 import {receiptScreen} from './documents.js';
 import {button, confirmation, fill, h, open, p, part} from './dom.js';
@@ -274,6 +275,7 @@ export function homeScreen(wallet, onSwitch) {
       pledges,
       club,
       h('h2', {}, t('history')),
+      isCommunity(wallet.client) && p(t('allPublic'), 'quiet'),
       uploads.element,
       lines,
       empty,

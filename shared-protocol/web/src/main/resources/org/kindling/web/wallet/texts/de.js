@@ -113,6 +113,7 @@ export default {
   fromName: 'Von {name}',
   carriedOver: 'Übertrag',
   notarised: 'Datei beglaubigt',
+  allPublic: 'Die Zahlungen dieses Netzwerks sind öffentlich.',
   joined: 'Beigetreten',
   named: 'Mitglied in {name} umbenannt',
   keysSet: 'Schlüssel und Rettung festgelegt',
@@ -355,11 +356,14 @@ export default {
   badReference: 'Ein Betreff ist eine Zeile mit höchstens 140 Zeichen.',
   unknownMember: 'Kein Mitglied hat diesen Namen. Wähle einen aus der Liste.',
   ambiguousMember: 'Mehrere Mitglieder haben diesen Namen. Bitte das richtige um den Code unter „Erhalten“.',
-  notMember: 'Diese Wallet gehört zu keinem aktuellen Mitglied. Frage den Kassenwart.',
+  notMember: 'Diese Wallet gehört zu keinem aktuellen Mitglied. Öffne eine Einladung oder frage den Kassenwart.',
   alreadyMember: 'Diese Wallet ist oder war Mitglied und kann deshalb keine Einladung nutzen. Frage den Kassenwart.',
   invitationUsed:
     'Diese Einladung wurde schon benutzt. Wenn du das warst, wähle „Ich habe schon 24 Wörter“. Sonst bitte um ' +
     'eine neue.',
+  invitationFull:
+    'Alle Plätze dieses Links sind vergeben. ' +
+    'Wenn einer dir gehört, wähle „Ich habe schon 24 Wörter“. Sonst bitte um einen neuen Link.',
   invitationOver: 'Diese Einladung ist abgelaufen oder wurde zurückgezogen. Bitte um eine neue.',
   balanceTooLow: 'Dein Guthaben reicht dafür nicht.',
   feeTooLow: 'Die Gebühr ist im Moment zu niedrig. Versuche es später noch einmal.',

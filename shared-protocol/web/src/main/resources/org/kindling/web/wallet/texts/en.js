@@ -105,6 +105,7 @@ export default {
   fromName: 'From {name}',
   carriedOver: 'Carried over',
   notarised: 'Notarised a file',
+  allPublic: 'Everyone can read the payments of this network.',
   joined: 'Joined',
   named: 'Named a member {name}',
   keysSet: 'Set the keys and the recovery',
@@ -335,11 +336,14 @@ export default {
   badReference: 'A reference is one line of at most 140 characters.',
   unknownMember: 'No member has this name. Choose one from the list.',
   ambiguousMember: 'Several members have this name. Ask the one you mean for the code under “Receive”.',
-  notMember: 'This wallet belongs to no present member. Ask the treasurer.',
+  notMember: 'This wallet belongs to no present member. Open an invitation, or ask the treasurer.',
   alreadyMember: 'This wallet is or was a member, so it cannot use an invitation. Ask the treasurer.',
   invitationUsed:
     'This invitation was used already. If that was you, choose “I already have 24 words”. Otherwise ask for a ' +
     'new one.',
+  invitationFull:
+    'All places of this link are taken. ' +
+    'If one is yours, choose “I already have 24 words”. Otherwise ask for a new link.',
   invitationOver: 'This invitation has expired or was withdrawn. Ask for a new one.',
   balanceTooLow: 'Your balance is too low for this.',
   feeTooLow: 'The fee is too low at the moment. Try again later.',

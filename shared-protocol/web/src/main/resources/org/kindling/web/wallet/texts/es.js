@@ -109,6 +109,7 @@ export default {
   fromName: 'De {name}',
   carriedOver: 'Saldo anterior',
   notarised: 'Archivo certificado',
+  allPublic: 'Los pagos de esta red son públicos.',
   joined: 'Alta',
   named: 'Miembro renombrado como {name}',
   keysSet: 'Claves y recuperación definidas',
@@ -345,9 +346,12 @@ export default {
   badReference: 'Un concepto es una línea de 140 caracteres como máximo.',
   unknownMember: 'Ningún miembro tiene este nombre. Elige uno de la lista.',
   ambiguousMember: 'Varios miembros tienen este nombre. Pide a la persona correcta su código de «Cobrar».',
-  notMember: 'Este monedero no es de ningún miembro actual. Pregunta al tesorero.',
+  notMember: 'Este monedero no es de ningún miembro actual. Abre una invitación o pregunta al tesorero.',
   alreadyMember: 'Este monedero es o fue miembro, así que no puede usar una invitación. Pregunta al tesorero.',
   invitationUsed: 'Esta invitación ya se usó. Si fuiste tú, elige «Ya tengo 24 palabras». Si no, pide una nueva.',
+  invitationFull:
+    'Todas las plazas de este enlace están ocupadas. ' +
+    'Si una es tuya, elige «Ya tengo 24 palabras». Si no, pide un enlace nuevo.',
   invitationOver: 'Esta invitación ha caducado o se revocó. Pide una nueva.',
   balanceTooLow: 'Tu saldo no alcanza.',
   feeTooLow: 'La comisión es demasiado baja ahora. Inténtalo más tarde.',

@@ -113,6 +113,7 @@ export default {
   fromName: 'De {name}',
   carriedOver: 'Report',
   notarised: 'Fichier certifié',
+  allPublic: 'Les paiements de ce réseau sont publics.',
   joined: 'Adhésion',
   named: 'Membre renommé en {name}',
   keysSet: 'Clés et récupération définies',
@@ -348,12 +349,15 @@ export default {
   badReference: 'Un libellé tient sur une ligne de 140 caractères au plus.',
   unknownMember: 'Aucun membre ne porte ce nom. Choisissez-en un dans la liste.',
   ambiguousMember: 'Plusieurs membres portent ce nom. Demandez à la bonne personne son code sous « Recevoir ».',
-  notMember: 'Ce portefeuille n’appartient à aucun membre actuel. Demandez au trésorier.',
+  notMember: 'Ce portefeuille n’appartient à aucun membre actuel. Ouvrez une invitation ou demandez au trésorier.',
   alreadyMember:
     'Ce portefeuille est ou a été membre, et ne peut donc pas utiliser d’invitation. Demandez au trésorier.',
   invitationUsed:
     'Cette invitation a déjà servi. Si c’était vous, choisissez « J’ai déjà 24 mots ». Sinon, demandez-en une ' +
     'nouvelle.',
+  invitationFull:
+    'Toutes les places de ce lien sont prises. ' +
+    'Si l’une est la vôtre, choisissez « J’ai déjà 24 mots ». Sinon, demandez un nouveau lien.',
   invitationOver: 'Cette invitation a expiré ou a été révoquée. Demandez-en une nouvelle.',
   balanceTooLow: 'Votre solde est insuffisant.',
   feeTooLow: 'Les frais sont trop bas pour l’instant. Réessayez plus tard.',

@@ -12,7 +12,6 @@ import org.kindling.cli.member.invitation.Exposure;
 import org.kindling.cli.option.AccountArgument;
 import org.kindling.cli.option.PeerOption;
 import org.kindling.cli.support.CommandFailed;
-import org.kindling.cli.support.Count;
 import org.kindling.cli.support.ExitCode;
 import org.kindling.cli.support.Printer;
 import org.kindling.cli.transaction.Actor;
@@ -95,7 +94,8 @@ public final class CreditCommand {
                             .map(file -> Actor.ofKey(file, passphrase.readAny(file)))
                             .toList());
             if (keys.isEmpty()) {
-                warnAboutInvitations(club, limit.orElse(0));
+                long places = Roster.of(dispatch.peer(), dispatch.printer()).openPlaces();
+                Exposure.ofOpen(places, limit.orElse(0), club::text).ifPresent(dispatch.printer()::message);
                 votes.cast(
                         new Payload.Configure(Setting.CREDIT_LIMIT, Optional.empty(), limit),
                         "each member without a limit of its own may owe " + club.text(limit.orElse(0)));
@@ -108,18 +108,6 @@ public final class CreditCommand {
                                 + (limit.isEmpty() ? ", the default" : ""));
             }
             dispatch.finish();
-        }
-
-        private void warnAboutInvitations(Club club, long limit) {
-            long places = limit == 0
-                    ? 0
-                    : Roster.of(dispatch.peer(), dispatch.printer()).openPlaces();
-            if (places > 0) {
-                dispatch.printer()
-                        .message("open invitations admit " + Count.of(places, "more member")
-                                + "; with this limit their holders can take "
-                                + club.text(Exposure.credit(places, limit)));
-            }
         }
     }
 

@@ -92,7 +92,11 @@ final class InvitePublishCommand implements Runnable {
     }
 
     private record Result(
-            @JsonInline MembersAnswer.Invitation invitation, String link, String walletLink, Exposure exposure) {}
+            @JsonInline MembersAnswer.Invitation invitation,
+            String link,
+            String walletLink,
+            Exposure exposure,
+            long otherPlaces) {}
 
     @Override
     public void run() {
@@ -106,7 +110,7 @@ final class InvitePublishCommand implements Runnable {
         admins.forEach(key -> club.awaitBlock(key.publicKey()));
         Roster roster = Roster.of(peer, printer);
         Exposure exposure = Exposure.of(
-                uses + roster.openPlaces(),
+                uses,
                 club.setting(Setting.CREDIT_LIMIT, Optional.empty()).value().orElse(0L),
                 club.state().quotaBytes());
         object(roster, exposure);
@@ -117,17 +121,20 @@ final class InvitePublishCommand implements Runnable {
         KnownInvitation invitation =
                 KnownInvitation.of(capsule.invitation().orElseThrow().grant());
         InvitationOutput.record(invitation, peer, printer);
+        long otherPlaces = roster.openPlaces();
         roster.learn(invitation);
 
         printer.result(
-                new Result(invitation.json(), link.text(), link.forWallets().text(), exposure), link.text());
+                new Result(invitation.json(), link.text(), link.forWallets().text(), exposure, otherPlaces),
+                link.text());
         if (isQr) {
             printer.qr(link.forWallets().text());
         }
         printer.message("admits " + uses + " members until "
                 + invitation.expiry().orElseThrow().truncatedTo(ChronoUnit.SECONDS) + "; each may owe "
                 + club.text(exposure.creditEach()));
-        exposure.lines(uses, club::text).forEach(printer::message);
+        exposure.lines(club::text).forEach(printer::message);
+        Exposure.ofOpen(otherPlaces, exposure.creditEach(), club::text).ifPresent(printer::message);
         link.directions().forEach(printer::message);
         printer.message("to close it: kindling member revoke "
                 + (peer.directory().isPresent() ? roster.shortKey(invitation.key()) : "LINK") + admin.asTyped(peer));

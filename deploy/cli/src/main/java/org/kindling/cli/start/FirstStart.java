@@ -9,6 +9,7 @@ import java.util.function.BiConsumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.kindling.cli.lifecycle.ShutdownSignal;
+import org.kindling.cli.monitor.MonitorOption;
 import org.kindling.cli.option.DirectoryOption;
 import org.kindling.cli.option.HttpsOption;
 import org.kindling.cli.option.WaitOption;
@@ -88,6 +89,10 @@ final class FirstStart {
     @Mixin
     private StorageOption storage;
 
+    /** {@link PeerRun#first} finds it. */
+    @Mixin
+    private MonitorOption monitor;
+
     @Option(
             names = "--then-stop",
             description = "End once the peer is a member and its options are stored, so that a service can run it.")
@@ -101,6 +106,7 @@ final class FirstStart {
 
     /** Rejects wrong options before anything is created. */
     void check() {
+        monitor.formatLog(command.commandLine().getCommandSpec());
         https.check();
         FileSettings unused = storage.settings();
     }

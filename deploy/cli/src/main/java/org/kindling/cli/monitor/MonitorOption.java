@@ -27,11 +27,17 @@ public final class MonitorOption {
         format = other.format == null ? format : other.format;
     }
 
-    /** Gives the log and the messages of this command the chosen format. */
-    public void formatLog(CommandSpec command) {
+    /** As {@link #formatLog}, but leaves a wrong value for the command to refuse. */
+    public void formatMessages(CommandSpec command) {
         if ("json".equalsIgnoreCase(format)) {
             JsonLog.start(command.root().commandLine());
-        } else if (format != null && !"text".equalsIgnoreCase(format)) {
+        }
+    }
+
+    /** Gives the log and the messages of this command the chosen format. */
+    public void formatLog(CommandSpec command) {
+        formatMessages(command);
+        if (format != null && !format.matches("(?i)text|json")) {
             throw new CommandFailed(ExitCode.USAGE, "--log-format is '" + format + "'; it must be text or json");
         }
     }

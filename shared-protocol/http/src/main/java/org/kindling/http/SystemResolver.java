@@ -1,6 +1,8 @@
 package org.kindling.http;
 
+import java.io.IOException;
 import java.net.InetAddress;
+import java.net.NetworkInterface;
 import java.net.UnknownHostException;
 import java.security.Security;
 import java.util.List;
@@ -39,6 +41,18 @@ public final class SystemResolver {
                 throw unknown;
             }
             return InetAddress.getAllByName(host.substring(0, host.length() - 1));
+        }
+    }
+
+    /** Whether this machine has the address now. */
+    public static boolean isOwn(IpAddress ip) {
+        try {
+            return ip.isLoopback()
+                    || NetworkInterface.getByInetAddress(
+                                    InetAddress.getByAddress(ip.bytes().toArray()))
+                            != null;
+        } catch (IOException noInterfaces) {
+            return false;
         }
     }
 

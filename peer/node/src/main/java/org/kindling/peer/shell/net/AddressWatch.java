@@ -12,7 +12,8 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /**
- * Notices when this machine gets or loses a network address. Runs on one event loop, which it does not block.
+ * Notices when this machine gets or loses a network address, and when an interface gets its link back. Runs on one event
+ * loop, which it does not block.
  *
  * <p>It looks every two seconds. Rationale: Java reports no changes, and one look takes a tenth of a millisecond.
  */
@@ -25,7 +26,7 @@ public final class AddressWatch {
 
     private final Callable<Set<InetAddress>> addresses;
     private final Consumer<Set<InetAddress>> onChange;
-    private Set<InetAddress> known = Set.of();
+    private Snapshot known = new Snapshot(Set.of(), Set.of());
     private boolean isStopped;
 
     /** @param onChange receives the addresses that this machine has lost; there are none if it only got new ones */
@@ -43,8 +44,21 @@ public final class AddressWatch {
                 .collect(Collectors.toSet());
     }
 
+    /** @param linked the indexes of the interfaces that have a link. A pulled cable leaves the address in place */
+    private record Snapshot(Set<InetAddress> addresses, Set<Integer> linked) {}
+
+    private Snapshot look() throws Exception {
+        Set<Integer> linked = new LinkedHashSet<>();
+        for (NetworkInterface network : NetworkInterface.networkInterfaces().toList()) {
+            if (network.isUp()) {
+                linked.add(network.getIndex());
+            }
+        }
+        return new Snapshot(addresses.call(), linked);
+    }
+
     public void start() {
-        worker.executeBlocking(addresses, false).onComplete(first -> {
+        worker.executeBlocking(this::look, false).onComplete(first -> {
             known = first.succeeded() ? first.result() : known;
             lookLater();
         });
@@ -53,17 +67,20 @@ public final class AddressWatch {
     private void lookLater() {
         if (!isStopped) {
             vertx.timer(INTERVAL_MILLIS)
-                    .compose(due -> worker.executeBlocking(addresses, false))
+                    .compose(due -> worker.executeBlocking(this::look, false))
                     .onSuccess(this::compare)
                     .onComplete(looked -> lookLater());
         }
     }
 
-    private void compare(Set<InetAddress> current) {
-        if (!isStopped && !current.equals(known)) {
-            Set<InetAddress> lost = new LinkedHashSet<>(known);
-            lost.removeAll(current);
-            known = current;
+    private void compare(Snapshot current) {
+        Snapshot before = known;
+        known = current;
+        boolean isChanged = !current.addresses().equals(before.addresses())
+                || !before.linked().containsAll(current.linked());
+        if (!isStopped && isChanged) {
+            Set<InetAddress> lost = new LinkedHashSet<>(before.addresses());
+            lost.removeAll(current.addresses());
             onChange.accept(lost);
         }
     }

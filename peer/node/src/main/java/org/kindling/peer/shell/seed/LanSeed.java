@@ -18,6 +18,7 @@ import java.util.concurrent.TimeUnit;
 import javax.jmdns.JmDNS;
 import javax.jmdns.ServiceInfo;
 import org.jspecify.annotations.Nullable;
+import org.kindling.http.SystemResolver;
 import org.kindling.peer.boundary.Seed;
 import org.kindling.peer.boundary.SourceReason;
 import org.kindling.peer.boundary.step.Event;
@@ -47,6 +48,11 @@ public final class LanSeed {
     private static final long LISTEN_MILLIS = 1_500;
 
     private static final long CLOSE_MILLIS_MAX = 5_000;
+
+    static {
+        // RFC 6762 §10. With the default of jmdns, a peer that missed a change would keep the old address for an hour.
+        System.getProperties().putIfAbsent("net.dns.ttl", "120");
+    }
 
     private final Vertx vertx;
     private final NetworkId network;
@@ -104,7 +110,7 @@ public final class LanSeed {
         List<JmDNS> joined = new ArrayList<>();
         try {
             for (InetAddress address : LanAddresses.of(reached, scope)) {
-                JmDNS responder = Responders.open(address, "kindling-" + self.hex());
+                JmDNS responder = JmDNS.create(address, "kindling-" + self.hex());
                 joined.add(responder);
                 if (scope != Scope.NONE) {
                     responder.registerService(ServiceInfo.create(
@@ -131,6 +137,9 @@ public final class LanSeed {
 
     /** The neighbours known already or, if there are none, those that answer within a moment. */
     public Future<Event.SeedAnswered> ask() {
+        if (opened.failed()) {
+            reopen();
+        }
         return opened.recover(failure -> Future.failedFuture(
                         failure instanceof SeedFailure
                                 ? failure
@@ -180,6 +189,11 @@ public final class LanSeed {
             InetAddress named = NetUtil.createInetAddressFromIpAddressString(reached.host());
             if (named != null && !named.isAnyLocalAddress()) {
                 return List.of(named);
+            }
+            for (IpAddress own : named == null ? SystemResolver.addresses(reached.host()) : List.<IpAddress>of()) {
+                if (SystemResolver.isOwn(own)) {
+                    return List.of(NetUtil.createInetAddressFromIpAddressString(own.text()));
+                }
             }
             List<InetAddress> addresses = new ArrayList<>();
             for (NetworkInterface network : Collections.list(NetworkInterface.getNetworkInterfaces())) {

@@ -7,6 +7,7 @@ import java.time.InstantSource;
 import java.util.concurrent.TimeUnit;
 import org.kindling.http.ApiHttp;
 import org.kindling.http.ConnectionLimiter;
+import org.kindling.http.ListenAddress;
 import org.kindling.tracker.directory.service.Directory;
 import org.kindling.tracker.gate.HostNames;
 
@@ -46,8 +47,7 @@ public final class AdminFront {
     /** Starts to listen; fails if the address cannot be bound. */
     public static Future<AdminFront> open(Vertx vertx, Directory directory, InstantSource clock, AdminOptions options) {
         AdminFront front = new AdminFront(vertx, new AdminRoutes(vertx, directory, clock, options), options);
-        return front.server
-                .listen(options.port(), options.names().host())
+        return ListenAddress.listen(vertx, front.server, options.names().host(), options.port())
                 .map(front)
                 .recover(refused -> front.close().transform(closed -> Future.failedFuture(refused)));
     }

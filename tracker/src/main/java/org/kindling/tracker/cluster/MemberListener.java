@@ -4,10 +4,9 @@ import java.io.IOException;
 import java.net.BindException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.NetworkInterface;
 import java.net.ServerSocket;
-import java.util.ArrayList;
 import java.util.List;
+import org.kindling.http.SystemResolver;
 import org.kindling.protocol.identity.Endpoint;
 import org.kindling.protocol.identity.IpAddress;
 
@@ -36,7 +35,8 @@ record MemberListener(IpAddress ip, int port) {
     static List<MemberListener> candidates(ClusterOptions options, MemberAddresses members) throws IOException {
         boolean isExplicit = !options.seats().isEmpty();
         MemberAddresses named = isExplicit ? MemberAddresses.resolve(options.seats()) : members;
-        List<MemberListener> local = local(named.all());
+        List<MemberListener> local =
+                named.all().stream().filter(one -> SystemResolver.isOwn(one.ip)).toList();
         if (local.isEmpty()) {
             String message = isExplicit
                     ? options.seats().get(0) + " is no address of this machine, so no member can be there"
@@ -92,19 +92,6 @@ record MemberListener(IpAddress ip, int port) {
 
     boolean isIpv4() {
         return ip.isIpv4();
-    }
-
-    private static List<MemberListener> local(List<MemberListener> all) throws IOException {
-        List<MemberListener> local = new ArrayList<>();
-        for (MemberListener one : all) {
-            if (one.isLoopback()
-                    || NetworkInterface.getByInetAddress(
-                                    InetAddress.getByAddress(one.ip.bytes().toArray()))
-                            != null) {
-                local.add(one);
-            }
-        }
-        return local;
     }
 
     private boolean isFree() throws IOException {

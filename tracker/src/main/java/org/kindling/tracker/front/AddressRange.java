@@ -30,7 +30,7 @@ public record AddressRange(IpAddress address, int bits) {
     public static AddressRange parse(String text) {
         int slash = text.indexOf('/');
         String literal = slash < 0 ? text : text.substring(0, slash);
-        Optional<IpAddress> address = IpAddress.parse(literal);
+        Optional<IpAddress> address = IpAddress.parse(literal.replaceFirst("^\\[(.*:.*)]$", "$1"));
         Check.argument(address.isPresent(), "'%s' is not an IP address", literal);
         Bytes bytes = address.orElseThrow().bytes();
         if (slash < 0) {

@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.kindling.bench.ServerUse;
 import org.kindling.localnet.process.StartFailed;
+import org.kindling.protocol.identity.UrlHost;
 
 /** A running tracker that is measured. {@link #close} ends it if this program started it. */
 final class TrackerServer implements AutoCloseable {
@@ -48,13 +49,14 @@ final class TrackerServer implements AutoCloseable {
     static TrackerServer at(URI url, Optional<ProcessHandle> process) {
         String scheme = String.valueOf(url.getScheme()).toLowerCase(Locale.ROOT);
         boolean isUdp = scheme.equals("udp");
-        if (url.getHost() == null || !isUdp && !scheme.equals("http") || isUdp && url.getPort() < 0) {
+        UrlHost at = UrlHost.of(url).orElse(null);
+        if (at == null || !isUdp && !scheme.equals("http") || isUdp && at.port() < 0) {
             throw new IllegalArgumentException(
                     "'" + url + "' is neither udp://HOST:PORT nor http://HOST:PORT/announce");
         }
-        InetSocketAddress address = new InetSocketAddress(url.getHost(), url.getPort() < 0 ? HTTP_PORT : url.getPort());
+        InetSocketAddress address = new InetSocketAddress(at.host(), at.port() < 0 ? HTTP_PORT : at.port());
         if (address.isUnresolved()) {
-            throw new IllegalArgumentException("unknown host '" + url.getHost() + "'");
+            throw new IllegalArgumentException("unknown host '" + at.host() + "'");
         }
         Optional<InetSocketAddress> location = Optional.of(address);
         return new TrackerServer(

@@ -10,6 +10,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.kindling.cli.lifecycle.Service;
 import org.kindling.cli.lifecycle.ShutdownSignal;
+import org.kindling.cli.monitor.MonitorOption;
+import org.kindling.cli.monitor.Monitoring;
 import org.kindling.cli.option.DirectoryOption;
 import org.kindling.cli.option.DirectoryProbe;
 import org.kindling.cli.option.HostPort;
@@ -92,6 +94,9 @@ public final class HostCommand implements Runnable {
     @Mixin
     private VerboseOption verbosity;
 
+    @Mixin
+    private MonitorOption monitor;
+
     @Option(names = "--json", description = "Print one JSON object when ready.")
     private boolean isJson;
 
@@ -101,6 +106,7 @@ public final class HostCommand implements Runnable {
     @Override
     public void run() {
         verbosity.apply();
+        monitor.formatLog(spec);
         HostPort peerAt = HostPort.parse(listen, "--listen");
         HostPort trackerAt = HostPort.parse(trackerListen, "--tracker-listen");
         Optional<String> told = Optional.ofNullable(publicAddress).map(PublicAddress::parse);
@@ -118,20 +124,24 @@ public final class HostCommand implements Runnable {
         warnAboutIgnored(options, printer);
         TrackerOption.Place place =
                 new TrackerOption.Place(DirectoryProbe.trackerOf(data), trackerAt, "--tracker-listen");
-        tracker.run(place, printer, running -> {
-            PublicAddress address = PublicAddress.of(running.tracker().url(), told);
-            note(data, address.trackerUrl());
-            address.warning().ifPresent(printer::message);
-            if (!isJson) {
-                printer.line("tracker   " + address.trackerUrl() + "  (" + running.served() + ")");
-            }
-            if (hasNetwork(options)) {
-                join(address.addTo(options), running.tracker(), address.trackerUrl(), printer);
-            } else {
-                announceAlone(address.trackerUrl(), data, printer);
-                ShutdownSignal.await();
-            }
-        });
+        try (Monitoring monitoring = monitor.open(hasNetwork(options) ? 2 : 1)) {
+            tracker.reportTo(monitoring);
+            peer.reportTo(monitoring);
+            tracker.run(place, printer, running -> {
+                PublicAddress address = PublicAddress.of(running.tracker().url(), told);
+                note(data, address.trackerUrl());
+                address.warning().ifPresent(printer::message);
+                if (!isJson) {
+                    printer.line("tracker   " + address.trackerUrl() + "  (" + running.served() + ")");
+                }
+                if (hasNetwork(options)) {
+                    join(address.addTo(options), running.tracker(), address.trackerUrl(), printer);
+                } else {
+                    announceAlone(address.trackerUrl(), data, printer);
+                    ShutdownSignal.await();
+                }
+            });
+        }
     }
 
     private void warnAboutIgnored(PeerOptions options, Printer printer) {

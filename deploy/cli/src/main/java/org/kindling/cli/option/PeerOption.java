@@ -23,6 +23,7 @@ import org.kindling.client.http.ProblemException;
 import org.kindling.client.http.RouteClient;
 import org.kindling.files.DirectoryLock;
 import org.kindling.files.TextFile;
+import org.kindling.protocol.identity.UrlHost;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -225,8 +226,14 @@ public final class PeerOption {
         try {
             URI url = new URI(text);
             boolean isWeb = "http".equals(url.getScheme()) || "https".equals(url.getScheme());
-            boolean isPlain = url.getQuery() == null && url.getFragment() == null && url.getUserInfo() == null;
-            return isWeb && url.getHost() != null && isPlain && url.getPort() != 0 && url.getPort() <= PORT_MAX;
+            boolean isPlain = url.getQuery() == null
+                    && url.getFragment() == null
+                    && !String.valueOf(url.getRawAuthority()).contains("@");
+            return isWeb
+                    && isPlain
+                    && UrlHost.of(url)
+                            .filter(at -> at.port() != 0 && at.port() <= PORT_MAX)
+                            .isPresent();
         } catch (URISyntaxException e) {
             return false;
         }

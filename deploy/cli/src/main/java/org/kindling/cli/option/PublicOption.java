@@ -59,6 +59,13 @@ public final class PublicOption {
     @Mixin
     private HttpsOption https;
 
+    private @Nullable String publicHost;
+
+    /** Links name this host instead of an address of this machine. */
+    public void reachedAt(String host) {
+        publicHost = host;
+    }
+
     /** Replaces the values of these options with those that are given. */
     public void apply(Optional<String> givenListen, Optional<String> givenUrl, HttpsOption givenHttps) {
         listen = givenListen.orElse(listen);
@@ -96,7 +103,8 @@ public final class PublicOption {
                 acme,
                 new TrustedProxies(Optional.ofNullable(proxies).orElse(List.of()).stream()
                         .map(text -> parsed("--public-proxy", text, AddressRange::parse))
-                        .toList())));
+                        .toList()),
+                Optional.ofNullable(publicHost)));
     }
 
     private static <T> T parsed(String option, String text, Function<String, T> parser) {

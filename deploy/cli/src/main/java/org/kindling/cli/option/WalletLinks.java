@@ -33,6 +33,12 @@ public final class WalletLinks {
                 printer.message(
                         "warning: this wallet link works only on this machine; for phones, start the peer with --public-listen 0.0.0.0:8080");
             }
+            if (wallets.listener().flatMap(WalletsAnswer.Listener::url).isEmpty()
+                    && peer.command().findOption("--page") == null) {
+                printer.message(
+                        "the page comes from another peer, " + link.peers().get(0)
+                                + "; use the link only if you trust its operator with the keys of phones");
+            }
             return link;
         } catch (MalformedException e) {
             throw new CommandFailed(

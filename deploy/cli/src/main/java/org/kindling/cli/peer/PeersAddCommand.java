@@ -10,6 +10,7 @@ import org.kindling.api.link.ConnectError;
 import org.kindling.api.link.DiscoveryAnswer;
 import org.kindling.api.link.FailedDial;
 import org.kindling.api.status.InstructionRequest;
+import org.kindling.cli.option.HostPort;
 import org.kindling.cli.option.PeerOption;
 import org.kindling.cli.option.WaitOption;
 import org.kindling.cli.support.Printer;
@@ -112,11 +113,9 @@ final class PeersAddCommand implements Runnable {
     static final class EndpointConverter implements ITypeConverter<Endpoint> {
         @Override
         public Endpoint convert(String text) {
-            try {
-                return Endpoint.parse(text);
-            } catch (IllegalArgumentException e) {
-                throw new TypeConversionException("'" + text + "' is not HOST:PORT, such as 203.0.113.7:4711");
-            }
+            return HostPort.endpoint(text)
+                    .orElseThrow(() ->
+                            new TypeConversionException("'" + text + "' is not HOST:PORT, such as 203.0.113.7:4711"));
         }
     }
 }

@@ -1,11 +1,9 @@
 package org.kindling.localnet.process;
 
-import java.io.IOException;
 import java.net.BindException;
-import java.net.InetAddress;
-import java.net.NetworkInterface;
 import java.net.UnknownHostException;
 import java.util.Optional;
+import org.kindling.http.SystemResolver;
 
 /** Explains why a socket cannot listen at an address. Rationale: Java throws one exception for all reasons. */
 public final class ListenFailure {
@@ -41,13 +39,6 @@ public final class ListenFailure {
     }
 
     private static boolean isLocal(String host) {
-        try {
-            InetAddress address = InetAddress.getByName(host);
-            return address.isAnyLocalAddress()
-                    || address.isLoopbackAddress()
-                    || NetworkInterface.getByInetAddress(address) != null;
-        } catch (IOException e) {
-            return false;
-        }
+        return SystemResolver.addresses(host).stream().anyMatch(ip -> ip.isUnspecified() || SystemResolver.isOwn(ip));
     }
 }

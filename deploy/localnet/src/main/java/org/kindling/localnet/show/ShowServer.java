@@ -25,6 +25,7 @@ import org.kindling.http.ApiHttp;
 import org.kindling.http.ConnectionLimiter;
 import org.kindling.http.EventReaders;
 import org.kindling.http.Gate;
+import org.kindling.http.ListenAddress;
 import org.kindling.http.Page;
 import org.kindling.http.PathMethods;
 import org.kindling.http.Problem;
@@ -92,7 +93,9 @@ final class ShowServer {
         Context loop = vertx.getOrCreateContext();
         loop.runOnContext(now -> {
             ShowServer created = new ShowServer(vertx, loop, show, names, token, isOpenToOthers);
-            created.server.listen(port, names.host()).map(created).onComplete(started);
+            ListenAddress.listen(vertx, created.server, names.host(), port)
+                    .map(created)
+                    .onComplete(started);
         });
         return started.future();
     }

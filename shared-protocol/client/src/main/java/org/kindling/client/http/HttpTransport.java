@@ -12,6 +12,7 @@ import java.net.ProxySelector;
 import java.net.SocketTimeoutException;
 import java.net.URI;
 import java.net.URISyntaxException;
+import java.net.URL;
 import java.net.UnknownHostException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -20,6 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
+import org.kindling.protocol.identity.UrlHost;
 
 /**
  * Sends HTTP requests to one server, over connections that the JDK keeps alive, or over a {@link KeptConnection}.
@@ -70,9 +72,10 @@ final class HttpTransport {
 
     private Response post(URI uri, byte[] body, Duration timeout) throws IOException {
         requireNotInterrupted();
-        int port = uri.getPort() < 0 ? HTTP_PORT : uri.getPort();
+        URL url = uri.toURL(); // unlike a URI, it knows a host with an underscore
+        int port = url.getPort() < 0 ? HTTP_PORT : url.getPort();
         byte[] head = ("POST " + uri.getRawPath() + (uri.getRawQuery() == null ? "" : "?" + uri.getRawQuery())
-                        + " HTTP/1.1\r\nHost: " + uri.getHost() + (port == HTTP_PORT ? "" : ":" + port)
+                        + " HTTP/1.1\r\nHost: " + url.getHost() + (port == HTTP_PORT ? "" : ":" + port)
                         + "\r\nAccept: " + ACCEPTED + "\r\nPrefer: " + PREFERRED
                         + (token.isEmpty() ? "" : "\r\nAuthorization: Bearer " + token)
                         + "\r\nContent-Type: application/json\r\nContent-Length: " + body.length + "\r\n\r\n")
@@ -83,7 +86,7 @@ final class HttpTransport {
                 .flip();
         KeptConnection connection;
         try {
-            connection = KeptConnection.to(uri.getHost(), port, CONNECT_TIMEOUT_MILLIS);
+            connection = KeptConnection.to(url.getHost(), port, CONNECT_TIMEOUT_MILLIS);
         } catch (IOException e) {
             throw new UnreachableException(notConnected(e), /* isUnsent= */ true, e);
         }
@@ -221,8 +224,8 @@ final class HttpTransport {
         try {
             URI uri = new URI(base + target);
             if (("http".equals(uri.getScheme()) || "https".equals(uri.getScheme()))
-                    && uri.getHost() != null
-                    && uri.getPort() <= Character.MAX_VALUE) {
+                    && (uri.getHost() != null || UrlHost.of(uri).isPresent())
+                    && uri.toURL().getPort() <= Character.MAX_VALUE) {
                 return uri;
             }
             throw new URISyntaxException(base, "not an HTTP URL");

@@ -10,6 +10,7 @@ import java.util.concurrent.TimeUnit;
 import org.kindling.http.ApiHttp;
 import org.kindling.http.ConnectionLimiter;
 import org.kindling.http.Gate;
+import org.kindling.http.ListenAddress;
 import org.kindling.peer.shell.PeerAccess;
 import org.kindling.tracker.gate.HostNames;
 
@@ -59,14 +60,14 @@ public final class ApiServer {
             vertx.cancelTimer(sweep);
             routes.close();
         };
-        loop.runOnContext(here -> vertx.createHttpServer(http(options))
+        HttpServer created = vertx.createHttpServer(http(options))
                 .connectionHandler(connections::opened)
                 .invalidRequestHandler(ApiHttp::refuseInvalid)
                 .requestHandler(request -> {
                     connections.heard(request.connection());
                     routes.router().handle(request);
-                })
-                .listen()
+                });
+        loop.runOnContext(here -> ListenAddress.listen(vertx, created, options.host(), options.port())
                 .map(server ->
                         new ApiServer(server, routes, release, options.names().reachable()))
                 .onFailure(failed -> release.run())
@@ -75,11 +76,7 @@ public final class ApiServer {
     }
 
     private static HttpServerOptions http(ApiOptions options) {
-        return ApiHttp.options()
-                .setHost(options.host())
-                .setPort(options.port())
-                .setIdleTimeout(IDLE_SECONDS)
-                .setSendBufferSize(SEND_BUFFER_BYTES);
+        return ApiHttp.options().setIdleTimeout(IDLE_SECONDS).setSendBufferSize(SEND_BUFFER_BYTES);
     }
 
     public int port() {

@@ -48,7 +48,7 @@ public final class PeerPort {
         this.accepted = accepted;
     }
 
-    /** @return the bound port */
+    /** Replaces an earlier listener, and returns the bound port. */
     Future<Integer> listen(InetSocketAddress address) {
         ChannelFuture binding = new ServerBootstrap()
                 .group(context.nettyEventLoop())
@@ -65,8 +65,17 @@ public final class PeerPort {
                     }
                 })
                 .bind(address);
+        Channel earlier = listener;
+        if (earlier != null && earlier.isOpen()) {
+            Connections.on(earlier);
+        }
         listener = binding.channel();
-        return outcome(binding).map(bound -> ((InetSocketAddress) bound.localAddress()).getPort());
+        return outcome(binding).map(bound -> {
+            if (isShared()) {
+                share();
+            }
+            return ((InetSocketAddress) bound.localAddress()).getPort();
+        });
     }
 
     /**

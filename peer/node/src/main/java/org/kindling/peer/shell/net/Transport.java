@@ -23,11 +23,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.kindling.http.ListenAddress;
 import org.kindling.peer.boundary.Direction;
 import org.kindling.peer.boundary.LinkId;
 import org.kindling.peer.boundary.step.Action;
@@ -125,9 +127,19 @@ public final class Transport {
      * @return the bound port
      */
     public Future<Integer> listen(String host, int number) {
-        return wayOut.names()
-                .resolve(vertx, host)
-                .compose(addresses -> port.listen(new InetSocketAddress(addresses.get(0), number)));
+        AtomicInteger actual = new AtomicInteger(number);
+        Future<String> own = wayOut.names() == NameResolver.system()
+                ? Future.succeededFuture(host)
+                : wayOut.names()
+                        .resolve(vertx, host)
+                        .map(addresses -> addresses.get(0).getHostAddress());
+        return own.compose(name -> ListenAddress.bind(
+                        vertx,
+                        name,
+                        address -> port.listen(new InetSocketAddress(address, actual.get()))
+                                .onSuccess(actual::set),
+                        () -> isClosed))
+                .map(bound -> actual.get());
     }
 
     /** The listening port; it must be shared before a punch or a dial from it. */

@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
+import org.kindling.http.ListenAddress;
 import org.kindling.peer.boundary.Seed;
 import org.kindling.peer.boundary.SourceReason;
 import org.kindling.peer.boundary.step.Event;
@@ -44,6 +45,7 @@ final class DhtSeed {
     private @Nullable DhtNode node;
     private String remark = "";
     private long timer = NO_TIMER;
+    private boolean isStarted;
     private boolean isClosed;
 
     /** @param entryNodes names or addresses of other nodes */
@@ -64,24 +66,40 @@ final class DhtSeed {
     }
 
     private void start() {
-        if (socket != null || isClosed) {
+        if (isStarted || isClosed) {
             return;
         }
+        isStarted = true;
         Endpoint listening = reached;
-        DatagramSocket opened = vertx.createDatagramSocket().handler(this::received);
-        socket = opened;
         String host = listening == null || listening.host().equals("::") ? ANY_IPV4 : listening.host();
         int port = listening == null ? 0 : listening.port();
-        opened.listen(port, host)
-                .recover(taken -> {
-                    remark = "UDP port " + port + " is in use, so another one was taken";
-                    return opened.listen(0, host);
-                })
-                .onSuccess(bound -> begin(port))
+        ListenAddress.bind(vertx, host, address -> bind(address, port), () -> isClosed)
                 .onFailure(failure -> {
-                    socket = null;
+                    isStarted = false;
                     fail(SourceReason.NOT_LISTENING, "no UDP port can be opened: " + failure.getMessage());
                 });
+    }
+
+    private Future<?> bind(String address, int port) {
+        if (isClosed) {
+            return Future.succeededFuture();
+        }
+        if (socket != null) {
+            socket.close();
+        }
+        DatagramSocket opened = vertx.createDatagramSocket().handler(this::received);
+        socket = opened;
+        return opened.listen(port, address)
+                .recover(taken -> {
+                    remark = "UDP port " + port + " is in use, so another one was taken";
+                    return opened.listen(0, address);
+                })
+                .onSuccess(bound -> begin(port));
+    }
+
+    /** Announces the peer at once, because its address may be a new one. */
+    void reopen() {
+        context.runOnContext(here -> search());
     }
 
     private void begin(int announcedPort) {
@@ -109,17 +127,24 @@ final class DhtSeed {
     }
 
     private void search() {
-        List<Endpoint> known = new ArrayList<>();
-        List<Future<List<Endpoint>>> lookups =
-                entryNodes.stream().map(this::resolved).toList();
-        lookups.forEach(lookup -> lookup.onSuccess(known::addAll));
-        Future<?> resolved = lookups.isEmpty() ? Future.succeededFuture() : Future.join(lookups);
-        resolved.onComplete(all -> {
+        resolveEntryNodes().onComplete(all -> {
             DhtNode running = node;
             if (running != null) {
-                running.setEntryNodes(known);
                 running.search(millis());
                 schedule(running);
+            }
+        });
+    }
+
+    private Future<?> resolveEntryNodes() {
+        List<Endpoint> known = new ArrayList<>();
+        List<Future<Boolean>> lookups = entryNodes.stream()
+                .map(entry -> resolved(entry).map(known::addAll))
+                .toList();
+        Future<?> resolved = lookups.isEmpty() ? Future.succeededFuture() : Future.join(lookups);
+        return resolved.andThen(all -> {
+            if (node != null) {
+                node.setEntryNodes(known);
             }
         });
     }
@@ -130,6 +155,8 @@ final class DhtSeed {
                         .filter(Inet4Address.class::isInstance)
                         .map(address -> new Endpoint(address.getHostAddress(), entry.port()))
                         .toList())
+                .onSuccess(usable -> remark =
+                        usable.isEmpty() ? entry.host() + " has no IPv4 address, which the hash table needs" : remark)
                 .onFailure(unknown -> remark = entry.host() + " is an unknown name");
     }
 
@@ -160,11 +187,12 @@ final class DhtSeed {
     }
 
     private void found(List<Endpoint> peers, int nodes) {
+        resolveEntryNodes(); // for the next search, which the node starts by itself
         List<Endpoint> others =
                 peers.stream().filter(peer -> !peer.equals(reached)).toList();
         boolean isAlone = nodes == 0 && others.isEmpty();
         if (isAlone && !entryNodes.isEmpty()) {
-            fail(SourceReason.NO_ANSWER, "no node of the hash table answers");
+            fail(SourceReason.NO_ANSWER, "no node of the hash table answers" + (remark.isEmpty() ? "" : "; " + remark));
             return;
         }
         String text = isAlone ? "this is the first node, others may join through it" : remark;

@@ -80,6 +80,9 @@ public final class SeedClient {
         if (lan != null) {
             lan.reopen();
         }
+        if (dht != null) {
+            dht.reopen();
+        }
     }
 
     /** @return the answer; fails with {@link SeedFailure} within half a minute */

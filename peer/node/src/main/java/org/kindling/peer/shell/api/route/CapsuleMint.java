@@ -59,7 +59,7 @@ public final class CapsuleMint {
         List<Endpoint> advertised = view.self().endpoints();
         Optional<Endpoint> ofInterface = own.port() == 0 || !configured.isEmpty()
                 ? Optional.empty()
-                : OwnAddress.forOthers("0.0.0.0").map(host -> new Endpoint(host, own.port()));
+                : OwnAddress.forOthers("::").map(host -> new Endpoint(host, own.port()));
         // Until another peer has tried, the word of the router and a public interface count.
         boolean isRefuted = own.kind() == Reachability.Kind.PUNCHED || own.kind() == Reachability.Kind.OUTBOUND_ONLY;
         Stream<Endpoint> likely =

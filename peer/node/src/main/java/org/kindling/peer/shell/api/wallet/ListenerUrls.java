@@ -4,9 +4,11 @@ import io.vertx.core.Future;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.kindling.api.wallet.WalletsAnswer.Warning;
 import org.kindling.peer.boundary.Instruction;
 import org.kindling.peer.shell.PeerAccess;
 import org.kindling.peer.shell.seed.LanName;
+import org.kindling.protocol.identity.Endpoint;
 import org.kindling.protocol.identity.IpAddress;
 import org.kindling.protocol.identity.WalletUrl;
 import org.kindling.tracker.OwnAddress;
@@ -41,6 +43,15 @@ final class ListenerUrls {
         return name;
     }
 
+    /** Present while another machine answers for the name in the local network. */
+    Optional<Warning> conflict() {
+        return lanName.rival()
+                .map(other -> new Warning(
+                        "the machine at " + other + " also answers for " + lanName.host()
+                                + ", so phones may open its page instead",
+                        "stop the copy of this peer there, or take that machine out of the network"));
+    }
+
     List<WalletUrl> all() {
         return Stream.concat(url.stream(), name.stream()).toList();
     }
@@ -58,13 +69,14 @@ final class ListenerUrls {
                     .map(host -> url("https", host, port)));
         }
         Future<Void> told = serve(Optional.of(url("http", own, port)));
-        return lanName.announce(IpAddress.parse(own)).compose(isAnnounced -> {
-            if (!isAnnounced || name.isPresent()) {
-                return told;
-            }
-            name = Optional.of(url("http", lanName.host(), port));
-            return peer.instruct(new Instruction.ServeWallets(name.get()));
-        });
+        return lanName.announce(OwnAddress.forOthers(options.host(), advertised).flatMap(IpAddress::parse))
+                .compose(isAnnounced -> {
+                    if (!isAnnounced || name.isPresent()) {
+                        return told;
+                    }
+                    name = Optional.of(url("http", lanName.host(), port));
+                    return peer.instruct(new Instruction.ServeWallets(name.get()));
+                });
     }
 
     /** The URL before the listener is open; empty if it depends on a free port or on a certificate. */
@@ -77,8 +89,12 @@ final class ListenerUrls {
     }
 
     private static String ownHost(PublicOptions options, List<String> advertised) {
-        return OwnAddress.forOthers(options.host(), advertised)
-                .orElseGet(() -> new HostNames(options.host(), List.of()).reachable());
+        // A wallet URL cannot have an underscore.
+        String listening = options.host().contains("_") ? "::" : options.host();
+        return options.publicHost()
+                .filter(host -> !host.contains("_") && !new Endpoint(options.host(), 1).isLoopback())
+                .or(() -> OwnAddress.forOthers(listening, advertised))
+                .orElseGet(() -> new HostNames(listening, List.of()).reachable());
     }
 
     private Future<Void> serve(Optional<WalletUrl> present) {

@@ -14,6 +14,7 @@ import org.kindling.tracker.tls.CertificateFiles;
  * @param certificate files of the operator; empty for plain HTTP or an ordered certificate
  * @param acme present if the peer orders its certificate
  * @param proxies whose forwarded addresses are believed
+ * @param publicHost at which others reach this machine, if the operator has named it
  */
 @SuppressWarnings("OptionalUsedAsFieldOrParameterType")
 public record PublicOptions(
@@ -22,7 +23,19 @@ public record PublicOptions(
         Optional<WalletUrl> url,
         Optional<CertificateFiles> certificate,
         Optional<AcmeOptions> acme,
-        TrustedProxies proxies) {
+        TrustedProxies proxies,
+        Optional<String> publicHost) {
+    /** Without a public host. */
+    public PublicOptions(
+            String host,
+            int port,
+            Optional<WalletUrl> url,
+            Optional<CertificateFiles> certificate,
+            Optional<AcmeOptions> acme,
+            TrustedProxies proxies) {
+        this(host, port, url, certificate, acme, proxies, Optional.empty());
+    }
+
     /** Without ACME. */
     public PublicOptions(
             String host,

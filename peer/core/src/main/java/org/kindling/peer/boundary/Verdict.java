@@ -42,7 +42,9 @@ public sealed interface Verdict {
             STORAGE_REFUSES("the disk of this peer refuses writes; submit to another peer"),
             STORAGE_FAILED("disk write failed: "),
             /** The detail is the whole text. */
-            OTHER("");
+            OTHER(""),
+            UPDATE_NEEDED(
+                    "this peer needs an update for the new rules of the network; submit to another peer, or update Kindling on its machine");
 
             private final String text;
 

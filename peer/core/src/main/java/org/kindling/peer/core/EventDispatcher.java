@@ -244,7 +244,7 @@ record EventDispatcher(PeerComponents components, Handlers handlers, long nowMil
                     event.token(), event.transaction().id(), new Verdict.Rejected(Fault.NOT_A_MEMBER)));
         } else {
             components.witness.submitted(event.transaction(), nowMillis);
-            handlers.submissions.submitted(event, nowMillis);
+            handlers.submissions.submitted(event, components.rules.mayBeOutdated(), nowMillis);
         }
     }
 

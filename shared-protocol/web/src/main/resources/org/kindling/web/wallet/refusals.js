@@ -10,7 +10,8 @@ export const CODES = {
     'busy too-fast too-slow too-many-requests too-many-connections too-many-readers too-many-unsettled ' +
     'mempool-full undecided too-many-transfers not-yet',
   catchingUp: 'syncing indexing history-missing incomplete ledger-behind inheritance-open',
-  outOfOrder: 'stopped paused isolated storage-failed block-damaged our-mistake untrusted-proxy session challenge',
+  outOfOrder:
+    'stopped paused isolated storage-failed update-needed block-damaged our-mistake untrusted-proxy session challenge',
   misdirected: 'misdirected',
   forged: 'forged claim-unproven',
   untrusted: 'untrusted',

@@ -326,6 +326,11 @@ public final class RuleHandler {
         return versionNeeded > 0;
     }
 
+    /** Also true while no link shows that decided, unknown rules do not apply yet, as after a restart. */
+    public boolean mayBeOutdated() {
+        return isOutdated() || (sessions.established().isEmpty() && deciders.unknownVersion(current) > 0);
+    }
+
     // ------------------------------------------------------------------ time
 
     public void wake(long nowMillis, boolean canWrite) {

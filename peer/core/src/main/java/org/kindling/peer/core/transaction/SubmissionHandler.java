@@ -86,10 +86,16 @@ public final class SubmissionHandler {
         return undecided > 0;
     }
 
-    public void submitted(Event.Submitted event, long nowMillis) {
+    /** @param needsUpdate whether this peer can neither judge a transaction nor pass it on */
+    public void submitted(Event.Submitted event, boolean needsUpdate, long nowMillis) {
         Transaction transaction = event.transaction();
         if (mempool.contains(transaction.id()) || own.waiting(transaction.id()).isPresent()) {
             report(event.token(), transaction, Verdict.ALREADY_KNOWN);
+            return;
+        }
+        // One with a used nonce may be in a block, which its sender must learn.
+        if (needsUpdate && !OwnTransactions.isNonceUsed(transaction, chain)) {
+            report(event.token(), transaction, new Verdict.Waiting(Obstacle.UPDATE_NEEDED));
             return;
         }
         Verdict verdict = storage.isBroken()

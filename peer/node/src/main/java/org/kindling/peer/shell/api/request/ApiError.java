@@ -116,6 +116,7 @@ public enum ApiError {
     BUSY(Problem::unavailable, "%s"),
     STOPPED(Problem::unavailable, "%s"),
     STORAGE_FAILED(Problem::unavailable, "%s"),
+    UPDATE_NEEDED(Problem::unavailable, "%s"),
     SYNCING(Problem::unavailable, "catching up: at height %s of %s", "height", "target"),
     ISOLATED(
             Problem::unavailable,

@@ -271,12 +271,12 @@ public final class SubmissionRoutes {
             return peer.ask(
                     view -> new Answer.Refused(ApiError.NONCE_GAP.problem(view.nextNonce(transaction.sender()))));
         }
-        if (fault.equals(Optional.of(Fault.NOT_A_MEMBER))
-                && peer.spec().membership().isPrivate()) {
-            return peer.ask(view -> NoMember.of(view)
-                    .<Answer>map(why ->
-                            new Answer.Refused(new Problem(422, Fault.NOT_A_MEMBER.slug(), "Refused", why.text())))
-                    .orElseGet(() -> answer(transaction, verdict)));
+        if (fault.equals(Optional.of(Fault.NOT_A_MEMBER))) {
+            return peer.ask(view -> new Answer.Refused(new Problem(
+                    422,
+                    Fault.NOT_A_MEMBER.slug(),
+                    "Refused",
+                    NoMember.refusalOf(transaction.body().sender(), view))));
         }
         return Future.succeededFuture(answer(transaction, verdict));
     }
@@ -317,7 +317,10 @@ public final class SubmissionRoutes {
 
             @Override
             public Answer waiting(Verdict.Waiting waiting) {
-                return new Answer.Refused(ApiError.STORAGE_FAILED.problem(waiting.reason()));
+                ApiError error = waiting.obstacle() == Verdict.Waiting.Obstacle.UPDATE_NEEDED
+                        ? ApiError.UPDATE_NEEDED
+                        : ApiError.STORAGE_FAILED;
+                return new Answer.Refused(error.problem(waiting.reason()));
             }
 
             @Override

@@ -31,6 +31,7 @@ set "k_command=-%~1"
 if "%k_command:~1,1%"=="@" set k_role=other
 
 set k_options=--add-opens=java.base/java.nio=ALL-UNNAMED --add-opens=java.base/sun.nio.ch=ALL-UNNAMED -XX:+DisplayVMOutputToStderr
+for %%c in (peer tracker host init join up demo show) do if "%~1"=="%%c" set k_options=%k_options% -XX:+ExitOnOutOfMemoryError
 if %k_major% geq 22 set k_options=%k_options% --enable-native-access=ALL-UNNAMED
 if %k_major% geq 23 set k_options=%k_options% --sun-misc-unsafe-memory-access=allow
 

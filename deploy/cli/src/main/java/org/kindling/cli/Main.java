@@ -6,8 +6,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.IntSupplier;
 import org.kindling.cli.lifecycle.Failures;
+import org.kindling.cli.lifecycle.FatalErrors;
 import org.kindling.cli.lifecycle.Service;
 import org.kindling.cli.lifecycle.ShutdownSignal;
+import org.kindling.cli.monitor.MonitorOption;
 import org.kindling.cli.settings.Settings;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.ExitCode;
@@ -16,6 +18,7 @@ import org.kindling.cli.support.Mixins;
 import org.kindling.cli.support.Printer;
 import org.kindling.cli.support.Redaction;
 import org.kindling.cli.transaction.journal.Continuation;
+import org.kindling.http.SystemResolver;
 import org.kindling.protocol.crypto.NativeTls;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -56,6 +59,7 @@ public final class Main implements Commands {
     public static void main(String[] args) {
         ShutdownSignal.install();
         Printer.preferUtf8();
+        SystemResolver.cacheBriefly();
         prepareFor(args.length == 0 ? "" : args[0]);
         // Netty's events for the flight recorder load it into every process.
         System.getProperties().putIfAbsent("io.netty.jfr.enabled", "false");
@@ -130,13 +134,15 @@ public final class Main implements Commands {
         List<CommandLine> commands = parsed.asCommandLineList();
         CommandLine command = commands.get(commands.size() - 1);
         Failures.expect(command);
+        Mixins.find(command.getCommandSpec(), MonitorOption.class)
+                .ifPresent(option -> option.formatMessages(command.getCommandSpec()));
         List<String> warnings = new ArrayList<>(warnings(settings, root));
         warnings.addAll(settings.storedWarnings(command.getCommandSpec()));
         warnings.forEach(warning -> root.getErr().println(Redaction.of("kindling: warning: " + warning)));
-        boolean isService = parsed.hasSubcommand()
-                && TopCommand.named(parsed.subcommand().commandSpec().name())
-                        .filter(TopCommand::isService)
-                        .isPresent();
+        Optional<TopCommand> top = parsed.hasSubcommand()
+                ? TopCommand.named(parsed.subcommand().commandSpec().name())
+                : Optional.empty();
+        boolean isService = top.filter(TopCommand::isService).isPresent();
         // Setting a level starts Logback. Most commands log nothing, and 'warn' is the level that it starts with.
         if (isService || settings.logLevel().isPresent() || System.getProperty(Logging.FILE) != null) {
             Logging.setLevel(settings.logLevel().orElse(isService ? "info" : "warn"));
@@ -145,6 +151,9 @@ public final class Main implements Commands {
         IntSupplier body = () -> new CommandLine.RunLast().execute(parsed);
         boolean isHelp =
                 commands.stream().anyMatch(each -> each.isUsageHelpRequested() || each.isVersionHelpRequested());
+        if (!isHelp && top.flatMap(TopCommand::service).isPresent()) {
+            FatalErrors.install();
+        }
         Optional<Continuation> writing =
                 isHelp ? Optional.empty() : Mixins.find(command.getCommandSpec(), Continuation.class);
         int exitCode = writing.isPresent() ? writing.get().around(command.getCommandSpec(), body) : body.getAsInt();

@@ -17,6 +17,7 @@ public final class ShutdownSignal {
     private static final CountDownLatch REQUESTED = new CountDownLatch(1);
     private static final CountDownLatch CLEANED_UP = new CountDownLatch(1);
     private static volatile int exitCode;
+    private static volatile boolean isInstalled;
     private static volatile boolean isStarted;
 
     /** Whether the process ends without waiting for its command. */
@@ -28,11 +29,21 @@ public final class ShutdownSignal {
 
     /** Called once, before the command runs. */
     public static void install() {
+        isInstalled = true;
         try {
             Runtime.getRuntime().addShutdownHook(new Thread(ShutdownSignal::handle, "ctrl-c"));
         } catch (IllegalStateException e) {
             waitForEnd();
         }
+    }
+
+    /** Whether the command is the program of this process. */
+    static boolean isInstalled() {
+        return isInstalled;
+    }
+
+    static boolean isRequested() {
+        return REQUESTED.getCount() == 0;
     }
 
     /** From now on, SIGINT and SIGTERM end {@link #await} instead of the process. */

@@ -26,6 +26,7 @@ public record PeerProcess(Process process) {
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.add("-Xmx256m");
+        command.add("-XX:+ExitOnOutOfMemoryError");
         // As in the launcher, the options of an operator replace the defaults, with which they could conflict.
         if (System.getenv("KINDLING_JAVA_OPTS") == null) {
             command.addAll(GarbageCollector.isChosenForThisJvm() ? List.of() : JvmOptions.PEER.read());

@@ -27,6 +27,7 @@ import org.jspecify.annotations.Nullable;
 import org.kindling.api.TrackerRoutes;
 import org.kindling.http.ApiHttp;
 import org.kindling.http.ConnectionLimiter;
+import org.kindling.http.ListenAddress;
 import org.kindling.http.StandardHeaders;
 import org.kindling.protocol.Printable;
 import org.kindling.protocol.crypto.SignatureRule;
@@ -155,8 +156,12 @@ public final class HttpFront {
 
     private static Future<HttpFront> listen(HttpContext context, ConnectionLimiter openConnections, Doorway doorway) {
         HttpFront front = new HttpFront(context, openConnections, doorway);
-        return front.server
-                .listen(doorway.port(), doorway.host())
+        return ListenAddress.listen(
+                        context.vertx(),
+                        front.server,
+                        doorway.host(),
+                        doorway.port(),
+                        () -> context.certificate().ifPresent(RenewedCertificate::restore))
                 .map(front)
                 .recover(refused -> front.close().transform(closed -> Future.failedFuture(refused)));
     }

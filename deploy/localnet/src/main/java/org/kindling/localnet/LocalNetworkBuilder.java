@@ -9,6 +9,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import org.kindling.client.wallet.WalletFile;
 import org.kindling.localnet.process.MachineShare;
+import org.kindling.localnet.process.PeerMemory;
 import org.kindling.localnet.process.StartFailed;
 import org.kindling.localnet.process.Stopper;
 import org.kindling.localnet.spec.DevKeys;
@@ -142,7 +143,7 @@ public final class LocalNetworkBuilder {
         return this;
     }
 
-    /** The limits of peers in this JVM; by default the standard ones, with fewer links in a large network. */
+    /** The limits of peers in this JVM; by default the standard ones, lowered to a share of cores and heap. */
     public LocalNetworkBuilder limits(Limits ofEachPeer) {
         limits = Optional.of(ofEachPeer);
         return this;
@@ -222,7 +223,8 @@ public final class LocalNetworkBuilder {
                 peers,
                 hasTracker,
                 isProcesses,
-                limits.orElseGet(() -> MachineShare.limits(peers)),
+                limits.orElseGet(() -> PeerMemory.fit(
+                        MachineShare.limits(peers), Runtime.getRuntime().maxMemory() / peers)),
                 files,
                 host,
                 firstAtHome,

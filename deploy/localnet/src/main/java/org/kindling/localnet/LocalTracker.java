@@ -12,6 +12,7 @@ import org.kindling.peer.shell.disk.store.RememberedPort;
 import org.kindling.protocol.crypto.KeyPair;
 import org.kindling.protocol.identity.NodeId;
 import org.kindling.tracker.Tracker;
+import org.kindling.tracker.TrackerMemory;
 import org.kindling.tracker.TrackerOptions;
 
 /**
@@ -48,7 +49,10 @@ public final class LocalTracker {
     }
 
     private Future<Tracker> listen(int wanted) {
-        return Tracker.start(vertx, TrackerOptions.standard().with(key).listeningOn(LOOPBACK, wanted));
+        // The peers of this JVM need the other half.
+        TrackerOptions options = TrackerMemory.fit(
+                TrackerOptions.standard(), Runtime.getRuntime().maxMemory() / 2);
+        return Tracker.start(vertx, options.with(key).listeningOn(LOOPBACK, wanted));
     }
 
     /** Runs a tracker in its place that names only peers that do not exist. */

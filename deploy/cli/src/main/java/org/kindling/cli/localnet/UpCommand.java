@@ -20,6 +20,7 @@ import org.kindling.cli.network.StakeOption;
 import org.kindling.cli.option.file.StorageOption;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.ExitCode;
+import org.kindling.cli.support.IgnoredOption;
 import org.kindling.cli.support.NetworkFiles;
 import org.kindling.cli.support.NewFile;
 import org.kindling.cli.support.Printer;
@@ -42,6 +43,7 @@ import org.kindling.protocol.crypto.KeyPair;
 import org.kindling.protocol.identity.NetworkId;
 import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.NetworkSpec;
+import org.kindling.protocol.ledger.RuleSet;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -59,6 +61,7 @@ import picocli.CommandLine.Spec;
         mixinStandardHelpOptions = true,
         footerHeading = "%nExamples:%n",
         footer = {
+            "  kindling up                                    a tracker and four peers in the directory net",
             "  kindling up --peers 4 --data net               all peers in this process",
             "  kindling up --peers 4 --data net --processes   one process per peer",
             "  kindling up --peers 4 --data net --no-tracker  without a tracker",
@@ -70,6 +73,7 @@ public final class UpCommand implements Runnable {
     private static final int PEERS = 4;
     private static final long REWARD = 50;
     private static final long INTERVAL_MILLIS = 2_000;
+    private static final Duration REST = Duration.ofHours(1);
     private static final Duration PROGRESS_INTERVAL = Duration.ofSeconds(5);
 
     @Spec
@@ -91,8 +95,18 @@ public final class UpCommand implements Runnable {
 
     private int peers;
 
-    @Option(names = "--data", required = true, paramLabel = "DIR", description = "Data directory of the network.")
-    private Path data;
+    @Option(
+            names = "--data",
+            paramLabel = "DIR",
+            description = "Data directory of the network (default: net, with --rest).")
+    private @Nullable Path named;
+
+    private Path data = Path.of("net");
+
+    @Option(
+            names = "--rest",
+            description = "A new network with validators makes blocks only for transactions, and once an hour.")
+    private boolean rests;
 
     @Mixin
     private ConsensusOption consensus;
@@ -117,6 +131,7 @@ public final class UpCommand implements Runnable {
 
     @Override
     public void run() {
+        data = named == null ? data : named;
         List<Path> clubs = PartnerClubs.directories(data);
         boolean hasClubs = ledgers != null || !clubs.isEmpty();
         int existing = peerDirectories(clubs.isEmpty() ? data : clubs.get(0)).size();
@@ -258,9 +273,13 @@ public final class UpCommand implements Runnable {
             NetworkSpec existing = NetworkFiles.read(data);
             consensus.requireKind(existing, data);
             slot.requireSame(existing, data);
+            if (!existing.firstRules().rests()) {
+                IgnoredOption.warn(spec, "--rest", "this network was founded without it");
+            }
             return existing;
         }
         consensus.rejectExplicit(ConsensusOption.Consensus.STAKE, StakeOption.FLAGS);
+        consensus.rejectExplicit(ConsensusOption.Consensus.STAKE, List.of("--rest"));
         Path last = data.toAbsolutePath().normalize().getFileName();
         if (last == null) {
             throw new CommandFailed(ExitCode.USAGE, "--data is '" + data + "'; name a directory for the network");
@@ -290,7 +309,10 @@ public final class UpCommand implements Runnable {
     private NetworkSpec onStake(String name, Path keyDirectory) {
         List<KeyPair> validators = StakeNetwork.freshKeys(Math.min(peers, StakeNetwork.VALIDATORS_MAX));
         StakeNetwork.writeKeys(keyDirectory, validators);
-        return StakeNetwork.development(name, validators, slot.millis(peers, INTERVAL_MILLIS), DEV_ACCOUNTS);
+        NetworkSpec network =
+                StakeNetwork.development(name, validators, slot.millis(peers, INTERVAL_MILLIS), DEV_ACCOUNTS);
+        long restMillis = Math.max(REST.toMillis(), 2 * network.blockIntervalMillis());
+        return rests || named == null ? network.with(new RuleSet(RuleSet.LATEST_VERSION, restMillis, 0)) : network;
     }
 
     private NetworkSpec onWork(String name) {
@@ -340,7 +362,7 @@ public final class UpCommand implements Runnable {
             }
         }
         printer.line("");
-        printer.line("until Ctrl-C or 'kindling stop'; in another terminal: kindling status --data "
-                + ShellWord.of(NetworkDirectory.peer(data, 0)));
+        printer.line("until Ctrl-C or 'kindling stop --data " + ShellWord.of(data)
+                + "'; in another terminal: kindling status --data " + ShellWord.of(NetworkDirectory.peer(data, 0)));
     }
 }

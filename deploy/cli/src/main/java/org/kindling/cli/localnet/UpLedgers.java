@@ -37,7 +37,7 @@ final class UpLedgers {
             if (isJson) {
                 printer.json(ready);
             } else {
-                print(ready.ledgers(), printer);
+                print(ready.ledgers(), plan.directory(), printer);
             }
             ShutdownSignal.await();
         }
@@ -56,7 +56,7 @@ final class UpLedgers {
                         .toList());
     }
 
-    private static void print(List<Ready.Ledger> ledgers, Printer printer) {
+    private static void print(List<Ready.Ledger> ledgers, Path directory, Printer printer) {
         printer.table(
                 List.of("ledger", "data", "API and page"),
                 ledgers.stream()
@@ -68,7 +68,7 @@ final class UpLedgers {
         printer.line("");
         printer.line("All are partners of each other. Each has a treasury, and the members "
                 + String.join(", ", PartnerClubs.MEMBERS) + ".");
-        printer.line("until Ctrl-C or 'kindling stop'; in another terminal:");
+        printer.line("until Ctrl-C or 'kindling stop --data " + ShellWord.of(directory) + "'; in another terminal:");
         printer.line("  kindling wallet send " + ShellWord.of(first.wallets().get(1)) + " --to "
                 + PartnerClubs.MEMBERS.get(1) + "@" + second.name() + "=12" + data(first));
         printer.line(

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 import org.kindling.cli.network.ConsensusOption.Consensus;
 import org.kindling.cli.option.CapsuleAdvice;
 import org.kindling.cli.support.NetworkFiles;
@@ -39,7 +40,7 @@ import picocli.CommandLine.Spec;
         mixinStandardHelpOptions = true,
         footerHeading = "%nExamples:%n",
         footer = {
-            "  kindling network create village --out village",
+            "  kindling network create village",
             "  kindling network create village --out village --validators 4 --slot 1s",
             "  kindling network create club --profile private --out club --idle 1h",
             "  kindling network create club --profile private --out club --invite 20 --tracker http://192.0.2.7:7070",
@@ -58,8 +59,10 @@ public final class NetworkCreateCommand implements Runnable {
     @Parameters(paramLabel = "NAME", description = "Name of the network: 1 to 32 letters, digits or hyphens.")
     private String name;
 
-    @Option(names = "--out", required = true, paramLabel = "DIR", description = "Directory to write the files to.")
-    private Path out;
+    @Option(names = "--out", paramLabel = "DIR", description = "Directory to write the files to (default: NAME).")
+    private @Nullable Path namedOut;
+
+    private Path out = Path.of("");
 
     @Mixin
     private NetworkFounder founder;
@@ -96,6 +99,8 @@ public final class NetworkCreateCommand implements Runnable {
 
     @Override
     public void run() {
+        out = namedOut == null ? Path.of(name) : namedOut;
+        founder.keepRewardsOutOfMoney(spec);
         NetworkFounder.Founded founded = founder.found(name, out, new NetworkFounder.Admins() {}, spec);
         if (printer.isJson()) {
             printer.json(result(founded));
@@ -123,8 +128,9 @@ public final class NetworkCreateCommand implements Runnable {
             printer.line("arbiter   " + StakeNetwork.operatorFile(out, i + 1) + "  "
                     + founded.address(keys.operators().get(i)) + "  owns " + NetworkFounder.OPERATOR_UNITS + " units");
         }
-        ProfileOption.describe(network, out, keys.admins().size()).forEach(printer::line);
+        ProfileOption.describe(network, out, keys).forEach(printer::line);
         printer.line("disk      " + RulesOption.describeDisk(network));
+        founder.describeRewards(network).ifPresent(words -> printer.line("rewards   " + words));
         if (founded.devAccounts() > 0) {
             printer.line("dev       " + founded.devAccounts() + " accounts with public keys, each owns "
                     + NetworkFounder.DEV_UNITS + " units");

@@ -10,6 +10,7 @@ import java.util.stream.Stream;
 import org.kindling.cli.network.ConsensusOption.Consensus;
 import org.kindling.cli.option.LedgerArguments;
 import org.kindling.cli.settings.BorrowedOptions;
+import org.kindling.cli.settings.Settings;
 import org.kindling.cli.support.Count;
 import org.kindling.cli.support.IgnoredOption;
 import org.kindling.cli.support.NetworkFiles;
@@ -66,7 +67,8 @@ public final class NetworkFounder {
             defaultValue = "50",
             paramLabel = "UNITS",
             converter = Count.FromZero.class,
-            description = "Units created with every block for its producer (default: ${DEFAULT-VALUE}).")
+            description =
+                    "Units created with every block for its producer (default: ${DEFAULT-VALUE}; 0 with members and a --unit).")
     private long reward;
 
     @Option(
@@ -144,6 +146,30 @@ public final class NetworkFounder {
         });
     }
 
+    /** In the books of members who count money, each reward would be a debt of the club. */
+    void keepRewardsOutOfMoney(CommandSpec command) {
+        if (profile.hasMembers() && unit.hasSymbol() && rules.hasBooks()) {
+            reward = isChosen(command, "--reward") ? reward : 0;
+            if (!isChosen(command, "--vote-reward")) {
+                stake.withoutReward();
+            }
+        }
+    }
+
+    private static boolean isChosen(CommandSpec command, String option) {
+        return command.commandLine().getParseResult().hasMatchedOption(option)
+                || Settings.of(command).find(command.findOption(option)).isPresent();
+    }
+
+    /** Empty unless rewards enter the books. */
+    Optional<String> describeRewards(NetworkSpec network) {
+        return Optional.of(
+                        network.unit().text(reward) + " for each block and "
+                                + network.unit().text(stake.voteReward())
+                                + " for each vote, which the books count as owed to members; none with --reward 0 --vote-reward 0")
+                .filter(any -> profile.hasMembers() && rules.hasBooks() && (reward > 0 || stake.voteReward() > 0));
+    }
+
     Founded found(String name, Path out, Admins admins, CommandSpec spec) {
         consensus.rejectExplicit(Consensus.STAKE, StakeOption.FLAGS);
         consensus.rejectExplicit(Consensus.POW, WorkOption.FLAGS);
@@ -157,7 +183,8 @@ public final class NetworkFounder {
                 founder,
                 StakeNetwork.freshKeys(stake.validators(consensus)),
                 stake.validators(consensus) == 0 ? List.of() : operators.freshKeys(stake),
-                profile.keys(founder, admins::newAdmin));
+                profile.keys(founder, admins::newAdmin),
+                profile.foundingPeers());
         List<NetworkSpec.Allocation> allocations = new ArrayList<>(DevKeys.allocations(name, devAccounts, DEV_UNITS));
         allocations.add(allocation(keys.founder(), FOUNDER_UNITS));
         keys.operators().forEach(operator -> allocations.add(allocation(operator, OPERATOR_UNITS)));
@@ -184,7 +211,7 @@ public final class NetworkFounder {
                                 + Capsule.TRACKERS_MAX + " of --tracker that are valid URLs without a personal key");
             }
         } else {
-            Stream.of("--admins", "--admins-needed", "--tracker")
+            Stream.of("--admins", "--admins-needed", "--founding-peers", "--tracker")
                     .forEach(option -> IgnoredOption.warn(
                             spec, option, "this network is open; it belongs to --profile private or community"));
         }

@@ -14,9 +14,15 @@ import org.kindling.protocol.ledger.NetworkSpec;
  * The keys with which a network begins, and their files.
  *
  * @param admins the founder is the first one; none in an open network
+ * @param foundingPeers how many peers the founders' invitation admits
  */
-record NetworkKeys(KeyPair founder, List<KeyPair> validators, List<KeyPair> operators, List<KeyPair> admins) {
+record NetworkKeys(
+        KeyPair founder, List<KeyPair> validators, List<KeyPair> operators, List<KeyPair> admins, int foundingPeers) {
     static final String FOUNDER_FILE = "founder.wallet";
+
+    NetworkKeys(KeyPair founder, List<KeyPair> validators, List<KeyPair> operators, List<KeyPair> admins) {
+        this(founder, validators, operators, admins, ProfileOption.FOUNDING_PEERS);
+    }
 
     /** Writes the keys, the invitation for the founders' peers, and the spec, to be moved to the destination. */
     void write(NetworkSpec network, List<String> trackers, Path directory, Path destination) {
@@ -33,8 +39,8 @@ record NetworkKeys(KeyPair founder, List<KeyPair> validators, List<KeyPair> oper
             WalletFile.create(StakeNetwork.operatorFile(directory, i + 1), operators.get(i));
         }
         if (network.membership().isOn()) {
-            String invitation =
-                    ProfileOption.foundersInvitation(network, founder, trackers).text() + "\n";
+            String invitation = ProfileOption.foundersInvitation(network, founder, trackers, foundingPeers)
+                            .text() + "\n";
             NewFile.write(
                     directory.resolve(NetworkFiles.FOUNDERS_FILE),
                     invitation.getBytes(StandardCharsets.US_ASCII),

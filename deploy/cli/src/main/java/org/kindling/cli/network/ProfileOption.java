@@ -21,13 +21,14 @@ import org.kindling.protocol.crypto.KeyPair;
 import org.kindling.protocol.identity.Capsule;
 import org.kindling.protocol.ledger.Height;
 import org.kindling.protocol.ledger.NetworkSpec;
+import org.kindling.protocol.membership.Grant;
 import org.kindling.protocol.membership.MembershipRules;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;
 
 /** {@code --profile} and the administrators of a network with members. */
 final class ProfileOption {
-    private static final int FOUNDING_PEERS = 16;
+    static final int FOUNDING_PEERS = 16;
     private static final long FOUNDING_BLOCKS = 1_000_000;
 
     @Option(
@@ -59,6 +60,15 @@ final class ProfileOption {
                     + " at most " + MembershipRules.NEEDED_MAX + " (default: half of them).")
     private @Nullable Integer needed;
 
+    @Option(
+            names = "--founding-peers",
+            defaultValue = "" + FOUNDING_PEERS,
+            paramLabel = "N",
+            converter = FoundingPeers.class,
+            description =
+                    "With --profile private or community: number of peers that founders.capsule admits (default: ${DEFAULT-VALUE}).")
+    private int foundingPeers;
+
     enum Profile {
         OPEN,
         COMMUNITY,
@@ -81,6 +91,17 @@ final class ProfileOption {
         public Integer convert(String text) {
             return Count.between(text, 1, MembershipRules.ADMINS_MAX);
         }
+    }
+
+    static final class FoundingPeers implements ITypeConverter<Integer> {
+        @Override
+        public Integer convert(String text) {
+            return Count.between(text, 1, Grant.USES_MAX);
+        }
+    }
+
+    int foundingPeers() {
+        return foundingPeers;
     }
 
     void forClub() {
@@ -109,18 +130,18 @@ final class ProfileOption {
     }
 
     /** Lines about the administrators and their files. */
-    static List<String> describe(NetworkSpec network, Path directory, int count) {
+    static List<String> describe(NetworkSpec network, Path directory, NetworkKeys keys) {
         List<String> lines = new ArrayList<>();
         if (network.membership().isOn()) {
             lines.add("access    " + word(network) + "; the founder is an administrator and invites members");
         }
-        for (int i = 2; i <= count; i++) {
+        for (int i = 2; i <= keys.admins().size(); i++) {
             lines.add(
                     "admin     " + keyFile(directory, i) + "  keep it elsewhere: it can replace a lost administrator");
         }
         if (network.membership().isOn()) {
             lines.add("peers     " + directory.resolve(NetworkFiles.FOUNDERS_FILE) + "  keep it secret: admits "
-                    + FOUNDING_PEERS + " peers that start with --network, "
+                    + keys.foundingPeers() + " peers that start with --network, "
                     + (network.firstRules().rests()
                             ? "until " + foundingEnd(network).truncatedTo(ChronoUnit.SECONDS)
                             : "up to block " + FOUNDING_BLOCKS));
@@ -162,13 +183,13 @@ final class ProfileOption {
     }
 
     /** Admits the peers of the founders, which find it beside the network spec. */
-    static Capsule foundersInvitation(NetworkSpec network, KeyPair founder, List<String> trackers) {
+    static Capsule foundersInvitation(NetworkSpec network, KeyPair founder, List<String> trackers, int peers) {
         // A fork inherits the members that are called "founder".
         String name = network.inheritance().isEmpty()
                 ? People.FOUNDER
                 : People.FOUNDER + "-" + network.id().hex().substring(0, 4);
         return new GenesisInvitation(
-                        FOUNDING_PEERS,
+                        peers,
                         Height.of(
                                 network.firstRules().rests()
                                         ? foundingEnd(network).toEpochMilli()

@@ -69,6 +69,10 @@ public final class RulesOption {
         quota = Feature.QUOTA.isIn(version) ? "1MiB" : "off";
     }
 
+    boolean hasBooks() {
+        return Feature.BOOKS.isIn(version);
+    }
+
     NetworkSpec applyTo(NetworkSpec network) {
         long slotMillis = network.blockIntervalMillis();
         long idleMillis = idleMillisMax < 2 * slotMillis ? 0 : Math.min(idleMillisMax, idleMillis(idle, slotMillis));

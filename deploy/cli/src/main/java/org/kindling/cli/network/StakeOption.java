@@ -77,7 +77,7 @@ public final class StakeOption {
             defaultValue = "8",
             paramLabel = "UNITS",
             converter = Count.FromZero.class,
-            description = "Units created for each vote (default: ${DEFAULT-VALUE}).")
+            description = "Units created for each vote (default: ${DEFAULT-VALUE}; 0 with members and a --unit).")
     private long voteReward;
 
     @Option(
@@ -124,7 +124,15 @@ public final class StakeOption {
 
     void forClub() {
         slot = "500ms";
+        withoutReward();
+    }
+
+    void withoutReward() {
         voteReward = 0;
+    }
+
+    long voteReward() {
+        return voteReward;
     }
 
     public int validators(ConsensusOption consensus) {

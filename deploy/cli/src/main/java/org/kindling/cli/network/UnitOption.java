@@ -58,6 +58,10 @@ public final class UnitOption {
         }
     }
 
+    boolean hasSymbol() {
+        return !symbol().isEmpty();
+    }
+
     private String symbol() {
         return symbol == null ? "" : symbol;
     }

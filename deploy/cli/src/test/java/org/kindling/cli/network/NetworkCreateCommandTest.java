@@ -12,10 +12,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.kindling.cli.CommandOutput;
 import org.kindling.cli.Main;
+import org.kindling.cli.option.CapsuleArgument;
 import org.kindling.cli.settings.Settings;
 import org.kindling.cli.support.ExitCode;
 import org.kindling.cli.support.NetworkFiles;
@@ -23,6 +27,7 @@ import org.kindling.client.wallet.WalletFile;
 import org.kindling.localnet.spec.StakeNetwork;
 import org.kindling.peer.shell.disk.store.FirstStartMark;
 import org.kindling.protocol.crypto.PublicKey;
+import org.kindling.protocol.identity.Capsule;
 import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.NetworkSpec;
 import org.kindling.protocol.ledger.Voting;
@@ -41,6 +46,31 @@ final class NetworkCreateCommandTest {
         assertThat(NetworkFiles.read(directory).allocations())
                 .extracting(NetworkSpec.Allocation::owner)
                 .contains(founder);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "--profile private --unit EUR, 0, 0",
+        "--profile community --unit h --reward 3, 3, 0",
+        "--profile private --unit EUR --vote-reward 8, 0, 8",
+        "--profile private, 50, 8",
+        "--unit EUR, 50, 8"
+    })
+    void membersWhoCountMoneyGetOnlyTheRewardsThatTheyChoose(String options, long block, long vote) {
+        assertThat(create(options.split(" ", -1))).isZero();
+
+        NetworkSpec network = NetworkFiles.read(directory);
+        assertThat(network.blockReward().units()).isEqualTo(block);
+        assertThat(network.voting().staking().voteReward().units()).isEqualTo(vote);
+    }
+
+    @Test
+    void foundersInvitationAdmitsTheChosenNumberOfPeers() {
+        assertThat(create("--profile", "private", "--founding-peers", "100")).isZero();
+
+        Capsule capsule =
+                CapsuleArgument.read(directory.resolve("founders.capsule").toString());
+        assertThat(capsule.invitation().orElseThrow().grant().content().uses()).isEqualTo(100);
     }
 
     @Test
@@ -206,12 +236,15 @@ final class NetworkCreateCommandTest {
         assertThat(directory.resolve("founder.wallet")).doesNotExist();
     }
 
-    private int create() {
+    private int create(String... options) {
         return Main.commandLine()
                 .setDefaultValueProvider(new Settings(Map.of(), new Properties()))
                 .setOut(new PrintWriter(new StringWriter()))
                 .setErr(new PrintWriter(new StringWriter()))
-                .execute("network", "create", "village", "--out", directory.toString());
+                .execute(Stream.concat(
+                                Stream.of("network", "create", "village", "--out", directory.toString()),
+                                Stream.of(options))
+                        .toArray(String[]::new));
     }
 
     @Test

@@ -22,7 +22,7 @@ import org.kindling.tracker.Patience;
 @Tag("interop")
 @Lengthy
 final class TutorialsInteropIT {
-    private static final Set<String> SERVICES = Set.of("peer", "tracker", "host", "init", "join");
+    private static final Set<String> SERVICES = Set.of("peer", "tracker", "host", "init", "join", "up");
     private static final Pattern INVITATION = Pattern.compile("kindling:[A-Za-z0-9_-]+");
 
     @TempDir
@@ -151,6 +151,40 @@ final class TutorialsInteropIT {
 
     private String defaultDirectory(int machine) {
         return home(machine).resolve("kindling/peer").toString();
+    }
+
+    @Test
+    void twentyPeersAndANewcomerNeedNoTracker() throws Exception {
+        try (NetworkNamespaces machines = NetworkNamespaces.lan(1)) {
+            follow(Tutorial.read("A tracker and twenty peers, then without the tracker"), machines);
+
+            awaitBalance(machines, 0, "14", "anna.wallet", "newcomer");
+            assertThat(ask(machines, 0, "status", "--data", "net/peer-20")).contains("rests up to 1h");
+            stop();
+        }
+    }
+
+    @Test
+    void threeMachinesContinueWithoutTheirTracker() throws Exception {
+        Tutorial tutorial = Tutorial.read("The same on three machines");
+        try (NetworkNamespaces machines = NetworkNamespaces.internet(
+                tutorial.machines().stream().map(List::of).toList())) {
+            follow(tutorial, machines);
+
+            awaitBalance(machines, 2, "25", home(1).resolve("anna.wallet").toString(), defaultDirectory(2));
+            stop();
+        }
+    }
+
+    private void awaitBalance(NetworkNamespaces machines, int machine, String units, String wallet, String data)
+            throws Exception {
+        Patience.until(
+                "the balance is " + units,
+                () -> Kindling.start(machines.on(machine), home(machine), "wallet", "balance", wallet, "--data", data)
+                        .end()
+                        .out()
+                        .strip()
+                        .equals(units));
     }
 
     @Test

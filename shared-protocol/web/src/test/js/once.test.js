@@ -43,6 +43,20 @@ test('a repetition gets the first receipt, and other terms are refused', async c
   assert.equal(club.waiting.size, 1);
 });
 
+test('a call does not send again what its owner is cancelling', async context => {
+  const {club} = found(context);
+  const cancel = () => {
+    for (const [id, {booking, ...body}] of club.waiting) {
+      if (booking) club.waiting.set(id, {...body, notarisation: Buffer.from(id, 'hex')});
+    }
+  };
+
+  const call = withTimers(context, club.client(ANNA, 60_000).payOnce('mistake', SHOP, 5), cancel);
+
+  await assert.rejects(call, {code: 'cancelled', outcome: 'unknown'});
+  assert.equal(club.waiting.size, 1);
+});
+
 test('concurrent ids share a request, also if one is given twice', async context => {
   const [{club, settle}, paths] = [found(context), []];
   const client = club.client(ANNA, PATIENT);

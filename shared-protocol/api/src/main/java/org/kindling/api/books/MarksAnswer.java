@@ -9,10 +9,16 @@ import org.kindling.protocol.crypto.Hash;
  *
  * @param missingNonce present if waiting transactions of the account are behind it
  * @param marks in the order of the query
+ * @param cancelled what waiting transactions of the account notarise, as a cancellation does with an id; absent if none
  */
-public record MarksAnswer(String account, Optional<Long> missingNonce, List<Entry> marks) {
+public record MarksAnswer(
+        String account, Optional<Long> missingNonce, List<Entry> marks, Optional<List<Hash>> cancelled) {
     /** So many fit into the line of a request. */
     public static final int MARKS_MAX = 48;
+
+    public MarksAnswer(String account, Optional<Long> missingNonce, List<Entry> marks) {
+        this(account, missingNonce, marks, Optional.empty());
+    }
 
     /** How far the payment with a mark has come. */
     public enum State {

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.kindling.api.books.MarksAnswer;
 import org.kindling.client.http.ProblemException;
@@ -40,6 +41,7 @@ final class IdPayment {
 
     private MarksAnswer.State state = MarksAnswer.State.UNKNOWN;
     private Optional<IOException> obstacle = Optional.empty();
+    private Optional<Hash> waiting = Optional.empty();
     private int refusals;
     private @Nullable Paid receipt;
     private @Nullable IOException failure;
@@ -53,6 +55,7 @@ final class IdPayment {
 
     void seen(Address account, MarksAnswer.Entry entry) throws UnreachableException {
         state = entry.state();
+        waiting = entry.id().or(() -> waiting);
         if (state == MarksAnswer.State.FINAL) {
             Optional<Transaction> first = IdAccount.transaction(entry);
             Optional<Hash> transaction = first.map(Transaction::id);
@@ -72,6 +75,14 @@ final class IdPayment {
         } else if (refusals >= SendRoute.REQUESTS_MIN) {
             // Only now, because the same payment by another program may have taken the funds.
             failure = sent.isEmpty() ? obstacle.orElseThrow() : new PaymentUnknownException(id, obstacle.orElseThrow());
+        }
+    }
+
+    /** Ends the call if its transaction is among these: sending it again would undo the owner's cancellation. */
+    void endIfCancelled(List<Hash> cancelled) {
+        if (isUnused() && Stream.concat(sent.stream(), waiting.stream()).anyMatch(cancelled::contains)) {
+            failure = new PaymentUnknownException(
+                    id, new IOException("its transaction is being cancelled, so this call sends no other"));
         }
     }
 

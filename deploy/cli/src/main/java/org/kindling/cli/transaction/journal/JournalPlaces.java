@@ -53,6 +53,7 @@ final class JournalPlaces {
                     .flatMap(Stream::of)
                     .map(directory::resolve)
                     .filter(this::isOwn)
+                    .filter(file -> endMark(file).filter(Files::exists).isEmpty())
                     .forEach(found::add);
         }
         found.sort(Comparator.comparing(JournalPlaces::isAnother).thenComparing(Comparator.naturalOrder()));
@@ -90,6 +91,22 @@ final class JournalPlaces {
             }
         } catch (IOException readOnly) {
             // The journal is still found beside its wallet.
+        }
+    }
+
+    private Optional<Path> endMark(Path file) {
+        return home.map(directory -> directory.resolve(file.getFileName() + ".ended"));
+    }
+
+    /** A backup may bring back a journal that has outlived its first run. It must not stand for a later command. */
+    void markEnded(Path file) {
+        try {
+            if (home.isPresent()) {
+                PrivateFiles.createDirectory(home.get());
+                Files.write(endMark(file).orElseThrow(), new byte[0]);
+            }
+        } catch (IOException readOnly) {
+            // The journal itself is deleted.
         }
     }
 

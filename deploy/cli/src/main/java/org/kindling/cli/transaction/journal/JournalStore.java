@@ -190,6 +190,9 @@ final class JournalStore implements AutoCloseable {
     void end() {
         if (file != null) {
             try {
+                if (hasEarlierRun) {
+                    places.markEnded(file.path());
+                }
                 file.delete();
                 places.updatePointer();
             } catch (IOException e) {

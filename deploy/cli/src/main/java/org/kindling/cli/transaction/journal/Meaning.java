@@ -84,7 +84,7 @@ record Meaning(Hash hash, Optional<Path> wallet, boolean isKnown) {
                     text.append('\0')
                             .append(name)
                             .append('=')
-                            .append(isPath ? identity(Path.of(value), wallets) : value);
+                            .append(isPath ? identity(Path.of(value), wallets) : withPlainAmount(argument, value));
                 }
             }
         });
@@ -92,6 +92,13 @@ record Meaning(Hash hash, Optional<Path> wallet, boolean isKnown) {
                 Hash.sha256(text.toString().getBytes(StandardCharsets.UTF_8)),
                 wallets.stream().findFirst(),
                 contents.stream().allMatch(Optional::isPresent));
+    }
+
+    /** 10, 10.0 and 10.00 are one amount. */
+    private static String withPlainAmount(ArgSpec argument, String value) {
+        return argument.paramLabel().endsWith("AMOUNT")
+                ? value.replaceFirst("(?<=\\d)(\\.0+|(\\.\\d*[1-9])0+)$", "$2")
+                : value;
     }
 
     /** The hash of a file, or a text as it is; empty for what only the command can read. */

@@ -148,8 +148,7 @@ public final class WalletCancelCommand implements Runnable {
             throw refusal(cancelled, "was signed by " + waiting.sender() + "; only that wallet can cancel it");
         }
         if (waiting.booking().isPresent()) {
-            printer.message(
-                    "warning: if this payment has an id, first stop each command or program that still pays that id; it would send the payment again");
+            printer.message("if this payment has an id, that stays unused, so a later call with it pays");
         }
         return next.withNonce(waiting.nonce()).replacing(waiting.fee(), waiting.expiry());
     }

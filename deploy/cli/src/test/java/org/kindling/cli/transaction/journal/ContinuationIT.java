@@ -1,6 +1,7 @@
 package org.kindling.cli.transaction.journal;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
@@ -10,6 +11,7 @@ import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -27,7 +29,11 @@ import org.kindling.cli.Kindling;
 import org.kindling.cli.TestNetwork;
 import org.kindling.cli.books.Clubs;
 import org.kindling.cli.transaction.journal.BreakingGateway.Fate;
+import org.kindling.client.KindlingClient;
+import org.kindling.client.payment.Paid;
+import org.kindling.client.wallet.Wallet;
 import org.kindling.files.PrivateFiles;
+import org.kindling.protocol.ledger.PaymentId;
 import org.kindling.tracker.Patience;
 
 /** What a payment that is typed again does, whatever has become of the first one. */
@@ -153,7 +159,7 @@ final class ContinuationIT {
 
     @Test
     @Tag("processes")
-    void theSameWalletInAnotherFolderContinues() throws Exception {
+    void theSameWalletInAnotherFolderContinuesButAJournalFromABackupDoesNot() throws Exception {
         String here = PAY.replace("~/", "");
         String there = PAY.replace("~/", "moved/") + " --data me --json";
         Kindling.run(
@@ -166,8 +172,16 @@ final class ContinuationIT {
                 club.directory().resolve("anna.wallet"),
                 Files.createDirectory(club.directory().resolve("moved")).resolve("anna.wallet"));
 
+        Path journal = journals().get(0);
+        byte[] backup = Files.readAllBytes(journal);
+
         assertThat(Kindling.run(club.directory(), there.split(" ", -1)).out()).contains("continues");
         assertPaid(1);
+
+        Files.write(journal, backup);
+        Kindling.run(club.directory(), (here + " --data me").split(" ", -1));
+        Files.deleteIfExists(journal);
+        assertPaid(2);
     }
 
     @Test
@@ -237,6 +251,19 @@ final class ContinuationIT {
             assertThat(other.me().run("wallet send ~/ben.wallet --to Cleo=2").err())
                     .contains("this continues");
         }
+    }
+
+    @Test
+    void anAmountMayBeWrittenWithMoreZeros() throws IOException {
+        String first = gateway.with(Fate.ANSWER_LOST)
+                .run(PAY.replace("0.01", "1"))
+                .failure()
+                .at("/transactions/0")
+                .asText();
+
+        assertThat(club.me().run(PAY.replace("0.01", "10")).text()).isNotEqualTo(first);
+        assertThat(club.me().run(PAY.replace("0.01", "1.00")).text()).isEqualTo(first);
+        assertPaid(1_100);
     }
 
     @Test
@@ -318,6 +345,27 @@ final class ContinuationIT {
         }
     }
 
+    private static void assertCancellingEndsACallWithAnId(TestNetwork stalled) throws IOException {
+        KindlingClient client =
+                KindlingClient.connect(stalled.directory().resolve("lost")).withRetryTimeout(Duration.ofMinutes(2));
+        Wallet anna = Wallet.open(stalled.directory().resolve("anna.wallet"));
+        CompletableFuture<Paid> call = client.payOnceAsync(
+                anna, "mistake", stalled.run("wallet address ~/ben.wallet").text(), 7, "");
+        String marks = "/v1/marks?account=" + anna.address().text("kd") + "&marks="
+                + new PaymentId("mistake").mark().hex();
+        Patience.until(
+                "it waits",
+                () -> stalled.peer("lost").read(marks).at("/marks/0").has("id"));
+
+        stalled.play(
+                "lost$ wallet cancel ~/anna.wallet %s",
+                stalled.peer("lost").read(marks).at("/marks/0/id").asText());
+
+        assertThatThrownBy(call::join).hasMessageContaining("is being cancelled");
+        assertThat(stalled.peer("lost").read(marks).at("/marks/0/state").asText())
+                .isEqualTo("unused");
+    }
+
     @Test
     @Tag("processes")
     void aCancelledPaymentAndOneBehindALostOneAreMadeOnce(@TempDir Path directory) throws IOException {
@@ -342,6 +390,7 @@ final class ContinuationIT {
                     exit: 3
                     err: another one has its nonce
                     """, cancelled);
+            assertCancellingEndsACallWithAnId(other);
             other.peer("lost").stop();
             other.me().start(other.asFounder());
 

@@ -2159,6 +2159,10 @@ components:
       properties:
         account: {type: string}
         missingNonce: {type: integer, minimum: 0, description: "waiting transactions of the account are behind it"}
+        cancelled:
+          type: array
+          description: what waiting transactions of the account notarise, as a cancellation does with an id
+          items: {$ref: "#/components/schemas/Hash"}
         marks:
           type: array
           items:

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.kindling.api.books.MarksAnswer;
 import org.kindling.api.books.MarksAnswer.Entry;
 import org.kindling.api.books.MarksAnswer.State;
@@ -24,6 +25,7 @@ import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.internal.MarkUse;
 import org.kindling.protocol.internal.Payloads;
 import org.kindling.protocol.ledger.Address;
+import org.kindling.protocol.ledger.Payload;
 import org.kindling.protocol.ledger.Transaction;
 
 /** Tells which transactions have used marks of an account. Only used marks cost a query of the index. */
@@ -63,8 +65,18 @@ public record MarksRoute(PeerAccess peer, FirstSync firstSync) {
                     return new MarksAnswer(
                             account.text(prefix),
                             Optional.of(seen.nextNonce()).filter(any -> hasGap),
-                            List.copyOf(entries.values()));
+                            List.copyOf(entries.values()),
+                            cancelled(seen));
                 }));
+    }
+
+    private static Optional<List<Hash>> cancelled(Seen seen) {
+        return Optional.of(seen.waiting().stream()
+                        .flatMap(waiting -> waiting.body().payload() instanceof Payload.Notarisation named
+                                ? Stream.of(named.document())
+                                : Stream.empty())
+                        .toList())
+                .filter(ids -> !ids.isEmpty());
     }
 
     private static Seen seen(PeerView view, Address account, List<Hash> marks) {

@@ -10,6 +10,7 @@ import java.security.GeneralSecurityException;
 import java.security.KeyPair;
 import java.security.KeyPairGenerator;
 import java.security.KeyStore;
+import java.security.PublicKey;
 import java.security.cert.X509Certificate;
 import java.security.spec.ECGenParameterSpec;
 import java.time.Duration;
@@ -86,6 +87,15 @@ public final class PrivateAuthority {
                 directory.resolve("privkey.pem"),
                 pem("PRIVATE KEY", subject.getPrivate().getEncoded()),
                 US_ASCII);
+    }
+
+    /** A certificate for the key of a client, as PEM. */
+    public String certify(PublicKey key, Period period, String name) throws GeneralSecurityException, IOException {
+        GeneralName[] names = {new GeneralName(GeneralName.dNSName, name)};
+        return pem(
+                "CERTIFICATE",
+                sign(keys, new KeyPair(key, null), new X500Name("CN=" + name), period, names)
+                        .getEncoded());
     }
 
     /** Writes the certificate of the authority itself. */

@@ -7,6 +7,7 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -75,7 +76,7 @@ final class HttpsInteropIT {
             assertThat(certificate(get(client(roots), "localhost"))).isEqualTo(first);
             assertThat(again.story()).doesNotContain("orders a certificate");
             List<Path> keys = files.toList();
-            assertThat(keys).hasSize(2);
+            assertThat(keys).as("account, certificate and schedule").hasSize(3);
             for (Path key : keys) {
                 PrivateFiles.requirePrivate(key);
             }
@@ -148,6 +149,38 @@ final class HttpsInteropIT {
             assertThat(doctor.exitCode()).isEqualTo(1);
             assertThat(doctor.out())
                     .contains("does not find this peer at localhost", "443 must be forwarded to port " + other);
+        }
+    }
+
+    @Test
+    void aPauseOutlastsAKillAndEndsWithThePrintedRemedy() throws Exception {
+        pebble.start("127.0.0.1", FreePort.take(), LONG);
+        try (Kindling peer = init("localhost", port)) {
+            peer.ready();
+            awaitWarning();
+            peer.kill();
+        }
+        pebble.close();
+        pebble.start("127.0.0.1", port, LONG);
+        // As after many failures, so that the pause cannot end by itself.
+        try (DirectoryStream<Path> states = Files.newDirectoryStream(directory.resolve("me/https"), "*.json")) {
+            for (Path state : states) {
+                Files.writeString(state, Files.readString(state).replaceAll("((pause|left)Millis\":)", "$1999"));
+            }
+        }
+
+        try (Kindling again = Kindling.start(directory, "peer", "--data", "me", "--json")) {
+            again.ready();
+            assertThat(awaitWarning()).contains("does not find this peer");
+            assertThat(again.story()).doesNotContain("orders a certificate");
+            String remedy = listener().at("/warning/remedy").asText();
+            assertThat(new ProcessBuilder("sh", "-c", remedy.substring(remedy.indexOf("touch ")))
+                            .start()
+                            .waitFor())
+                    .isZero();
+
+            awaitCertificate();
+            get(client(roots()), "localhost");
         }
     }
 

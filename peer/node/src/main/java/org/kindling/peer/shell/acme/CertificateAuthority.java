@@ -1,29 +1,30 @@
 package org.kindling.peer.shell.acme;
 
-import static java.nio.charset.StandardCharsets.US_ASCII;
+import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.StringReader;
 import java.io.StringWriter;
-import java.net.ProxySelector;
-import java.net.http.HttpClient;
+import java.net.URI;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
-import java.security.KeyPairGenerator;
 import java.security.KeyStore;
 import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
-import java.security.spec.ECGenParameterSpec;
 import java.time.Duration;
-import java.util.Base64;
+import java.time.Instant;
+import java.util.Arrays;
 import java.util.Optional;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLHandshakeException;
 import javax.net.ssl.TrustManagerFactory;
 import org.jspecify.annotations.Nullable;
+import org.kindling.client.http.Backoff;
 import org.kindling.files.FileFailure;
 import org.kindling.files.PrivateFiles;
 import org.kindling.peer.shell.acme.OrderFailed.Reason;
@@ -32,24 +33,27 @@ import org.shredzone.acme4j.AccountBuilder;
 import org.shredzone.acme4j.Authorization;
 import org.shredzone.acme4j.Certificate;
 import org.shredzone.acme4j.Identifier;
+import org.shredzone.acme4j.Login;
 import org.shredzone.acme4j.Order;
 import org.shredzone.acme4j.OrderBuilder;
+import org.shredzone.acme4j.PollableResource;
 import org.shredzone.acme4j.Problem;
 import org.shredzone.acme4j.Session;
 import org.shredzone.acme4j.Status;
 import org.shredzone.acme4j.challenge.TlsAlpn01Challenge;
-import org.shredzone.acme4j.connector.NetworkSettings;
 import org.shredzone.acme4j.exception.AcmeException;
 import org.shredzone.acme4j.exception.AcmeLazyLoadingException;
 import org.shredzone.acme4j.exception.AcmeNetworkException;
-import org.shredzone.acme4j.exception.AcmeProtocolException;
-import org.shredzone.acme4j.exception.AcmeRateLimitedException;
-import org.shredzone.acme4j.provider.GenericAcmeProvider;
 import org.shredzone.acme4j.util.KeyPairUtils;
 
 /** Orders one certificate at a time from an ACME server. Blocks. */
+@SuppressWarnings("OptionalUsedAsFieldOrParameterType")
 final class CertificateAuthority {
     private static final Duration WAIT_MAX = Duration.ofMinutes(2);
+    private static final Duration POLL = Duration.ofSeconds(2);
+
+    /** A longer Retry-After ends the attempt, and becomes its stored pause. */
+    private static final Duration POLL_MAX = Duration.ofSeconds(15);
 
     /** Let's Encrypt certifies IP addresses only with this profile. */
     private static final String SHORT_LIVED = "shortlived";
@@ -59,62 +63,150 @@ final class CertificateAuthority {
 
     private final AcmeOptions options;
     private final Path accountFile;
-    private final ValidationKeys validation;
+    private final Journal journal;
+    private final ValidationKeys validation = new ValidationKeys();
 
     /** Rationale for keeping it: a small machine needs many seconds for an RSA key, and this one protects nothing. */
     private @Nullable KeyPair challengeKey;
 
-    /** @param pem the key, then the chain */
-    record Issued(String pem, Duration lifetime) {}
+    /**
+     * @param pem the key, then the chain
+     * @param rest for how long it needs no renewal, whatever the clock of this machine says
+     */
+    record Issued(String pem, Duration rest) {}
 
-    CertificateAuthority(AcmeOptions options, Path accountFile, ValidationKeys validation) {
-        this.options = options;
-        this.accountFile = accountFile;
-        this.validation = validation;
+    /** Makes an order durable before its next step. */
+    interface Journal {
+        /** @param order empty if it can bring no certificate */
+        void keep(Optional<OpenOrder> order) throws OrderFailed;
     }
 
-    Issued order() throws OrderFailed, InterruptedException {
+    CertificateAuthority(AcmeOptions options, Path accountFile, Journal journal) {
+        this.options = options;
+        this.accountFile = accountFile;
+        this.journal = journal;
+    }
+
+    ValidationKeys validation() {
+        return validation;
+    }
+
+    /** Continues an order from the status that the authority names (RFC 8555 §7.4), or else creates one. */
+    Issued order(Optional<OpenOrder> open) throws OrderFailed, InterruptedException {
         KeyPair account = accountKey();
-        Session session = session();
+        AuthorityHttp http = new AuthorityHttp(
+                options.root().isEmpty()
+                        ? Optional.empty()
+                        : Optional.of(trusting(options.root().get())));
         try {
-            Order order = create(session, account);
-            for (Authorization authorization : order.getAuthorizations()) {
-                if (authorization.getStatus() != Status.VALID) {
-                    validate(authorization);
+            Login login = new AccountBuilder()
+                    .agreeToTermsOfService()
+                    .useKeyPair(account)
+                    .createLogin(new Session(options.authority(), http));
+            if (open.isPresent()) {
+                Order order = login.bindOrder(URI.create(open.get().url()).toURL());
+                if (canContinue(order, open.get(), http)) {
+                    return finish(order, open.get(), http);
                 }
+                journal.keep(Optional.empty());
             }
-            order.waitUntilReady(WAIT_MAX);
-            KeyPairGenerator generator = KeyPairGenerator.getInstance("EC");
-            generator.initialize(new ECGenParameterSpec("secp256r1"));
-            KeyPair key = generator.generateKeyPair();
-            order.execute(key);
-            if (order.waitForCompletion(WAIT_MAX) != Status.VALID) {
-                throw new OrderFailed(Reason.REFUSED, "the authority refuses the order: " + detail(order.getError()));
+            Order order = create(login);
+            OpenOrder created = new OpenOrder(order.getLocation().toString(), Optional.empty());
+            journal.keep(Optional.of(created));
+            return finish(order, created, http);
+        } catch (AcmeException | GeneralSecurityException | IOException | RuntimeException e) {
+            if (Thread.interrupted()) {
+                throw new InterruptedException();
             }
-            return issued(key, order.getCertificate());
-        } catch (AcmeLazyLoadingException e) {
-            throw failure(e.getCause() instanceof AcmeException cause ? cause : e);
-        } catch (AcmeException | AcmeProtocolException | GeneralSecurityException | IOException e) {
-            throw failure(e);
+            throw failure(
+                    e instanceof AcmeLazyLoadingException && e.getCause() instanceof AcmeException cause ? cause : e,
+                    http.latest().retryAfter());
         }
     }
 
-    private Order create(Session session, KeyPair account) throws AcmeException {
-        OrderBuilder order = new AccountBuilder()
-                .agreeToTermsOfService()
-                .useKeyPair(account)
-                .createLogin(session)
-                .newOrder();
+    /** One refusal ends only an order that cannot have cost a certificate. */
+    private static boolean canContinue(Order order, OpenOrder open, AuthorityHttp http) throws AcmeException {
+        try {
+            order.fetch();
+        } catch (AcmeException e) {
+            if (open.key().isEmpty() && http.latest().isRefusal()) {
+                return false;
+            }
+            throw e;
+        }
+        return order.getStatus() != Status.INVALID;
+    }
+
+    private Issued finish(Order order, OpenOrder open, AuthorityHttp http)
+            throws AcmeException, GeneralSecurityException, IOException, OrderFailed {
+        if (order.getStatus() == Status.PENDING) {
+            for (Authorization authorization : order.getAuthorizations()) {
+                if (authorization.getStatus() != Status.VALID) {
+                    validate(authorization, http);
+                }
+            }
+            order.fetch();
+            await(order, http);
+        }
+        validation.close();
+        OpenOrder.Key key = open.key().isPresent() ? open.key().get() : OpenOrder.Key.generate();
+        if (order.getStatus() == Status.READY) {
+            journal.keep(Optional.of(new OpenOrder(open.url(), Optional.of(key))));
+            order.execute(key.pair());
+            pause(http.latest().retryAfter());
+        }
+        if (await(order, http) != Status.VALID) {
+            journal.keep(Optional.empty());
+            throw new OrderFailed(
+                    Reason.REFUSED,
+                    "the authority refuses the order: " + detail(order.getError()),
+                    http.latest().retryAfter());
+        }
+        Certificate certificate = order.getCertificate();
+        certificate.download();
+        return issued(
+                key, certificate, http.latest().date().filter(any -> open.key().isPresent()));
+    }
+
+    private static Status await(PollableResource resource, AuthorityHttp http)
+            throws AcmeException, OrderFailed, IOException {
+        long begunNanos = System.nanoTime();
+        while (resource.getStatus() == Status.PENDING || resource.getStatus() == Status.PROCESSING) {
+            Duration demanded = http.latest().retryAfter();
+            if (System.nanoTime() - begunNanos > WAIT_MAX.toNanos()) {
+                throw unfinished(demanded);
+            }
+            pause(demanded.isZero() ? POLL : demanded);
+            resource.fetch();
+        }
+        return resource.getStatus();
+    }
+
+    private static void pause(Duration time) throws OrderFailed, IOException {
+        if (time.compareTo(POLL_MAX) > 0) {
+            throw unfinished(time);
+        }
+        new Backoff(time, time).pause();
+    }
+
+    private static OrderFailed unfinished(Duration demanded) {
+        return new OrderFailed(Reason.UNFINISHED, "the authority still works on the order", demanded);
+    }
+
+    private Order create(Login login) throws AcmeException {
+        OrderBuilder order = login.newOrder();
         if (IpAddress.parse(options.name()).isEmpty()) {
             return order.domain(options.name()).create();
         }
-        if (session.getMetadata().isProfileAllowed(SHORT_LIVED)) {
+        if (login.getSession().getMetadata().isProfileAllowed(SHORT_LIVED)) {
             order.profile(SHORT_LIVED);
         }
         return order.identifier(Identifier.ip(options.name())).create();
     }
 
-    private void validate(Authorization authorization) throws AcmeException, OrderFailed, InterruptedException {
+    /** The challenge stays open until it is decided, also between attempts. */
+    private void validate(Authorization authorization, AuthorityHttp http)
+            throws AcmeException, OrderFailed, IOException {
         TlsAlpn01Challenge challenge = authorization
                 .findChallenge(TlsAlpn01Challenge.class)
                 .orElseThrow(() ->
@@ -122,55 +214,55 @@ final class CertificateAuthority {
         KeyPair key = challengeKey == null ? KeyPairUtils.createKeyPair(RSA_BITS) : challengeKey;
         challengeKey = key;
         validation.open(key.getPrivate(), challenge.createCertificate(key, authorization.getIdentifier()));
-        try {
+        if (challenge.getStatus() == Status.PENDING) {
             challenge.trigger();
-            if (challenge.waitForCompletion(WAIT_MAX) != Status.VALID) {
-                throw new OrderFailed(
-                        Reason.NOT_VALIDATED,
-                        "the authority does not find this peer at " + options.name() + ": "
-                                + detail(challenge.getError()));
-            }
-        } finally {
+        }
+        if (await(challenge, http) != Status.VALID) {
             validation.close();
+            journal.keep(Optional.empty());
+            throw new OrderFailed(
+                    Reason.NOT_VALIDATED,
+                    "the authority does not find this peer at " + options.name() + ": " + detail(challenge.getError()),
+                    http.latest().retryAfter());
         }
     }
 
-    private static Issued issued(KeyPair key, Certificate certificate) throws IOException {
-        StringWriter pem = new StringWriter()
-                .append("-----BEGIN PRIVATE KEY-----\n")
-                .append(Base64.getMimeEncoder(64, new byte[] {'\n'})
-                        .encodeToString(key.getPrivate().getEncoded()))
-                .append("\n-----END PRIVATE KEY-----\n");
-        certificate.writeCertificate(pem);
+    /** @param fetchedLate the authority's time, if the certificate may have aged there */
+    private static Issued issued(OpenOrder.Key key, Certificate certificate, Optional<Instant> fetchedLate)
+            throws IOException, GeneralSecurityException {
         X509Certificate own = certificate.getCertificate();
-        return new Issued(
-                pem.toString(),
-                Duration.between(
-                        own.getNotBefore().toInstant(), own.getNotAfter().toInstant()));
+        if (!Arrays.equals(
+                own.getPublicKey().getEncoded(), key.pair().getPublic().getEncoded())) {
+            throw new GeneralSecurityException("its certificate is for another key");
+        }
+        StringWriter pem = new StringWriter().append(key.pem());
+        certificate.writeCertificate(pem);
+        Duration life = Duration.between(
+                fetchedLate.orElse(own.getNotBefore().toInstant()),
+                own.getNotAfter().toInstant());
+        return new Issued(pem.toString(), life.dividedBy(4));
     }
 
     private static String detail(Optional<Problem> problem) {
         return problem.map(Problem::toString).orElse("it names no reason");
     }
 
-    private OrderFailed failure(Exception failure) {
+    private OrderFailed failure(Exception failure, Duration retryAfter) {
         if (failure instanceof AcmeNetworkException) {
             return failure.getCause() instanceof SSLHandshakeException
                     ? new OrderFailed(Reason.UNTRUSTED, "the HTTPS of " + options.authority() + " is not trusted")
-                    : new OrderFailed(Reason.UNREACHABLE, options.authority() + " does not answer");
+                    : new OrderFailed(Reason.UNREACHABLE, options.authority() + " does not answer", retryAfter);
         }
         return new OrderFailed(
                 Reason.REFUSED,
                 "the order at " + options.authority() + " has failed: " + failure.getMessage(),
-                failure instanceof AcmeRateLimitedException limited
-                        ? limited.getRetryAfter().orElse(null)
-                        : null);
+                retryAfter);
     }
 
-    /** An account owns nothing that a new one could not get, so a damaged key is replaced. */
+    /** A damaged key is replaced, which costs at most the open order. */
     private KeyPair accountKey() throws OrderFailed {
         try {
-            return KeyPairUtils.readKeyPair(new StringReader(Files.readString(accountFile, US_ASCII)));
+            return KeyPairUtils.readKeyPair(new StringReader(read(accountFile).orElse("")));
         } catch (IOException | RuntimeException missingOrDamaged) {
             return newAccountKey();
         }
@@ -189,32 +281,25 @@ final class CertificateAuthority {
     }
 
     /** Replaces a file that only its owner may read. */
-    static void store(Path file, String pem) throws OrderFailed {
+    static void store(Path file, String text) throws OrderFailed {
         try {
             PrivateFiles.createDirectory(file.resolveSibling(""));
-            PrivateFiles.rewrite(file, pem.getBytes(US_ASCII));
+            PrivateFiles.rewrite(file, text.getBytes(UTF_8));
         } catch (IOException e) {
             throw new OrderFailed(Reason.STORAGE, "'" + file + "' cannot be written: " + FileFailure.reason(e));
         }
     }
 
-    private Session session() throws OrderFailed {
-        if (options.root().isEmpty()) {
-            Session session = new Session(options.authority(), new GenericAcmeProvider());
-            // The library would ignore the proxy of the JVM, which the client below uses.
-            session.networkSettings().setProxySelector(ProxySelector.getDefault());
-            return session;
+    /** Empty if the file is missing. */
+    static Optional<String> read(Path file) throws OrderFailed {
+        try {
+            return Optional.of(
+                    UTF_8.decode(ByteBuffer.wrap(Files.readAllBytes(file))).toString());
+        } catch (NoSuchFileException missing) {
+            return Optional.empty();
+        } catch (IOException e) {
+            throw new OrderFailed(Reason.STORAGE, "'" + file + "' cannot be read: " + FileFailure.reason(e));
         }
-        SSLContext trust = trusting(options.root().get());
-        return new Session(options.authority(), new GenericAcmeProvider() {
-            @Override
-            public HttpClient createHttpClient(NetworkSettings settings) {
-                return HttpClient.newBuilder()
-                        .connectTimeout(settings.getTimeout())
-                        .sslContext(trust)
-                        .build();
-            }
-        });
     }
 
     private static SSLContext trusting(Path file) throws OrderFailed {

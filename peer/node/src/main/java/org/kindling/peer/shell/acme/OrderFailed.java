@@ -1,8 +1,6 @@
 package org.kindling.peer.shell.acme;
 
-import java.time.Instant;
-import java.util.Optional;
-import org.jspecify.annotations.Nullable;
+import java.time.Duration;
 import org.kindling.protocol.Printable;
 
 /** An order that brought no certificate. The message says why, for people. */
@@ -11,7 +9,7 @@ final class OrderFailed extends Exception {
     private static final int CHARACTERS_MAX = 600;
 
     private final Reason reason;
-    private final @Nullable Instant retryAt;
+    private final Duration retryAfter;
 
     enum Reason {
         UNREACHABLE,
@@ -20,26 +18,28 @@ final class OrderFailed extends Exception {
         /** The authority did not find this peer under the name. */
         NOT_VALIDATED,
         REFUSED,
+        /** The authority still works on the order, or the peer has ended meanwhile. */
+        UNFINISHED,
         STORAGE
     }
 
     OrderFailed(Reason reason, String message) {
-        this(reason, message, null);
+        this(reason, message, Duration.ZERO);
     }
 
     /** @param message may quote the authority */
-    OrderFailed(Reason reason, String message, @Nullable Instant retryAt) {
+    OrderFailed(Reason reason, String message, Duration retryAfter) {
         super(Printable.of(message, CHARACTERS_MAX));
         this.reason = reason;
-        this.retryAt = retryAt;
+        this.retryAfter = retryAfter;
     }
 
     Reason reason() {
         return reason;
     }
 
-    /** The time that the authority has named for the next order. */
-    Optional<Instant> retryAt() {
-        return Optional.ofNullable(retryAt);
+    /** The pause that the authority has demanded. */
+    Duration retryAfter() {
+        return retryAfter;
     }
 }

@@ -39,7 +39,8 @@ final class PublicTls {
 
     /** Empty for plain HTTP. */
     static Future<Optional<PublicTls>> open(Context loop, PublicOptions options, Path data) {
-        Optional<CertificateOrders> orders = options.acme().map(acme -> new CertificateOrders(loop, acme, data));
+        Optional<CertificateOrders> orders =
+                options.acme().map(acme -> new CertificateOrders(loop, acme, options.port(), data));
         Optional<CertificateFiles> files = orders.map(CertificateOrders::files).or(options::certificate);
         if (files.isEmpty()) {
             return Future.succeededFuture(Optional.empty());
@@ -74,7 +75,11 @@ final class PublicTls {
     }
 
     void orderIfDue(int port) {
-        orders.ifPresent(own -> own.orderIfDue(certificate, port));
+        orderIfDue();
+    }
+
+    void orderIfDue() {
+        orders.ifPresent(own -> own.orderIfDue(certificate));
     }
 
     /** Empty without a certificate. */

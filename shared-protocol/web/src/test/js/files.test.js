@@ -31,6 +31,26 @@ test('a second add goes on where the upload broke, and lists nothing twice', asy
   assert.equal(Buffer.compare(await files.get(client, file.id), BYTES), 0);
 });
 
+for (const isDiscarded of [false, true]) {
+  test(`an upload outlasts a proxy's timeout, and learns that it is ${isDiscarded ? 'wrong' : 'whole'}`, async t => {
+    const {client} = world(t);
+    const direct = globalThis.fetch;
+    const offsets = [];
+    globalThis.fetch = async (url, options) => {
+      const answer = await direct(url, options);
+      if (options.method !== 'PUT') return answer;
+      const count = offsets.push(Number(new URL(url).searchParams.get('offset')) / MIB);
+      if (count === 6) return new Response('<h1>Gateway Time-out</h1>', {status: 504});
+      if (count === 7) return Response.json({reason: 'busy'}, {status: 503});
+      return count === 8 && isDiscarded ? Response.json({received: 0}) : answer;
+    };
+
+    await files.add(client, new Blob([BYTES]), NAME);
+
+    assert.deepEqual(offsets, [0, 0, 0.5, 1, 1.5, 2, 2.5, 2.5, ...(isDiscarded ? [0] : [])]);
+  });
+}
+
 test('nothing is signed unless a peer has room, and a peer of an earlier release hides no reason', async context => {
   const {peers, client, ledger} = world(context);
 

@@ -29,6 +29,7 @@ record TrustedFilePeer(KindlingClient client, Duration retryTimeout, Duration bl
 
     @Override
     public int uploadBytes() {
-        return UploadAnswer.BYTES_MAX;
+        // Less than the API takes, because nginx passes no more by default.
+        return UploadAnswer.PUBLIC_BYTES_MAX;
     }
 }

@@ -1,14 +1,18 @@
 package org.kindling.client.file;
 
 import java.io.IOException;
+import java.net.HttpURLConnection;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Set;
 import org.kindling.api.PeerRoutes;
 import org.kindling.api.file.FileAnswer;
 import org.kindling.api.file.UploadAnswer;
+import org.kindling.client.http.Backoff;
 import org.kindling.client.http.ProblemException;
+import org.kindling.client.http.RouteClient;
 
 /** Sends the bytes of one listed file, from where the peer has stopped. */
 final class FileUpload {
@@ -21,12 +25,15 @@ final class FileUpload {
     /** How often a peer may fall back to an earlier offset, as after a restart, without getting further. */
     private static final int SETBACKS_MAX = 32;
 
+    private static final Duration POLL = Duration.ofSeconds(1);
+
     private final FilePeer peer;
     private final FileAnswer file;
     private final Path path;
     private final StageCounter counter;
     private long offset;
     private long sent;
+    private boolean wasAnswerLost;
 
     FileUpload(FilePeer peer, FileAnswer file, Path path, StageCounter counter) {
         this.peer = peer;
@@ -56,7 +63,12 @@ final class FileUpload {
             long furthest = offset;
             for (int setbacks = 0; offset < file.size(); furthest = Math.max(furthest, offset)) {
                 long before = offset;
-                send(read(in));
+                byte[] part = read(in);
+                send(part);
+                if (offset == 0 && before > 0 && before + part.length == file.size() && wasAnswerLost) {
+                    // The peer has discarded all, so the lost answer was a refusal of the content.
+                    return false;
+                }
                 setbacks = offset > furthest ? 0 : setbacks + (offset > before ? 0 : 1);
                 if (setbacks > SETBACKS_MAX) {
                     throw new IOException("the peer does not take the bytes of '" + file.name()
@@ -85,11 +97,55 @@ final class FileUpload {
     }
 
     private void send(byte[] part) throws IOException {
-        Duration timeout = TIMEOUT.plusSeconds(file.size() / VERIFIED_BYTES_PER_SECOND);
-        UploadAnswer answer = peer.call(route ->
-                route.upload(PeerRoutes.FILE_UPLOAD.at(file.id().hex()).with("offset", offset), part, timeout));
+        UploadAnswer answer = peer.call(route -> sendTo(route, part));
         sent += part.length;
         moveTo(Math.max(0, Math.min(file.size(), answer.received())));
+    }
+
+    private UploadAnswer sendTo(RouteClient route, byte[] part) throws IOException {
+        wasAnswerLost = false;
+        try {
+            return put(route, offset, part);
+        } catch (IOException e) {
+            boolean mayBeVerifying = part.length == 0 || offset + part.length == file.size();
+            if (!mayBeVerifying || !isGatewayTimeout(e)) {
+                throw e;
+            }
+            UploadAnswer answer = awaitVerification(route);
+            wasAnswerLost = true;
+            return answer;
+        }
+    }
+
+    /** Rationale: a proxy gives up after a minute, and the peer can need longer to verify a large file. */
+    private UploadAnswer awaitVerification(RouteClient route) throws IOException {
+        long begunNanos = System.nanoTime();
+        while (true) {
+            try {
+                return put(route, file.size(), new byte[0]);
+            } catch (ProblemException e) {
+                boolean isWorking = isGatewayTimeout(e)
+                        || Set.of("busy", "too-many-transfers", "too-many-requests")
+                                .contains(e.code());
+                if (!isWorking || System.nanoTime() - begunNanos > timeout().toNanos()) {
+                    throw e;
+                }
+                new Backoff(POLL, POLL).pause();
+            }
+        }
+    }
+
+    private static boolean isGatewayTimeout(IOException failure) {
+        return failure instanceof ProblemException problem
+                && problem.status() == HttpURLConnection.HTTP_GATEWAY_TIMEOUT;
+    }
+
+    private UploadAnswer put(RouteClient route, long at, byte[] part) throws IOException {
+        return route.upload(PeerRoutes.FILE_UPLOAD.at(file.id().hex()).with("offset", at), part, timeout());
+    }
+
+    private Duration timeout() {
+        return TIMEOUT.plusSeconds(file.size() / VERIFIED_BYTES_PER_SECOND);
     }
 
     private void moveTo(long next) {

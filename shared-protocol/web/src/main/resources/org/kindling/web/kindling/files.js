@@ -43,6 +43,9 @@ const UPLOAD_BYTES = 512 * 1024;
 const DOWNLOAD_BYTES = 1024 * 1024;
 /** A transfer needs about 100 kbit/s. */
 const CHUNK_MILLIS = 90_000;
+const QUESTION_MILLIS = 15_000;
+/** After the last part a peer reads the whole file, at least this fast. */
+const VERIFIED_BYTES_PER_MILLI = 10_000;
 const MEMORY_BYTES_MAX = 2 ** 30;
 const POLL_MILLIS = 250;
 const WAIT_MILLIS = 300_000;
@@ -225,7 +228,17 @@ export async function upload(client, id, content, {onProgress, signal} = {}) {
     /** @type {(from: number, to: number) => Promise<number>} */
     const put = async (from, to) => {
       const chunk = await content.slice(from, to).arrayBuffer();
-      return (await repeatedWhileBusy(() => peer.put(`${path}?offset=${from}`, chunk, CHUNK_MILLIS))).received;
+      try {
+        return (await repeatedWhileBusy(() => peer.put(`${path}?offset=${from}`, chunk, CHUNK_MILLIS))).received;
+      } catch (error) {
+        const mayBeVerifying = from === to || to >= content.size;
+        if (!mayBeVerifying || !hasCode(error, ['unreachable'])) throw error;
+        const received = await verified(peer, path, content.size, signal);
+        // Nothing has arrived, and another peer may do better.
+        if (received === from && from !== to) throw error;
+        check(received > 0 || from === 0, 'wrong-content', 'The peer has discarded the bytes of the file.');
+        return received;
+      }
     };
     // Another upload of the same content may be ahead, and so the peer says where to go on.
     for (let at = await put(0, 0), setbacks = 0; at !== content.size && !signal?.aborted; ) {
@@ -241,6 +254,20 @@ export async function upload(client, id, content, {onProgress, signal} = {}) {
     uploadTo(peer).catch(error => (hasCode(error, ['wrong-content']) ? uploadTo(peer) : Promise.reject(error)))
   );
   checkRunning(signal);
+}
+
+/**
+ * How much a peer has once it has verified an upload. That can take longer than a proxy waits for the answer, and a
+ * browser does not show the proxy's error.
+ * @type {(peer: Peer, path: string, size: number, signal?: AbortSignal) => Promise<number>}
+ */
+async function verified(peer, path, size, signal) {
+  const look = () =>
+    peer
+      .put(`${path}?offset=${size}`, new ArrayBuffer(0), QUESTION_MILLIS)
+      .catch(error => (hasCode(error, BUSY) ? undefined : Promise.reject(error)));
+  const timeoutMillis = CHUNK_MILLIS + size / VERIFIED_BYTES_PER_MILLI;
+  return (await until(look, {signal, timeoutMillis}, 'The peer has not verified the file yet.')).received;
 }
 
 /**

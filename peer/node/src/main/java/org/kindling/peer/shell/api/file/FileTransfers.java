@@ -7,6 +7,7 @@ import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpConnection;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.ext.web.RoutingContext;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
@@ -44,6 +45,9 @@ public final class FileTransfers {
 
     /** The client of each open transfer. */
     private final Map<HttpServerRequest, Bytes> open = new HashMap<>();
+
+    /** The content of each upload that waits for the disk. */
+    private final List<Content> storing = new ArrayList<>();
 
     /**
      * @param piecesAhead of one download
@@ -119,17 +123,26 @@ public final class FileTransfers {
                 context,
                 client,
                 file -> body(context.request())
-                        .compose(bytes -> {
-                            Content content = file.entry().content();
-                            if (offset + bytes.size() > content.size()) {
-                                throw Parameters.bad("offset", "the file has only " + content.size() + " bytes");
-                            }
-                            return content.size() == 0
-                                    ? Future.succeededFuture(0L)
-                                    : ask(file, new FileRequest.Upload(content, offset, bytes), BUSY_RETRIES_MAX)
-                                            .map(reply -> ((FileReply.Received) reply).bytes());
-                        })
+                        .compose(bytes -> store(file, offset, bytes))
                         .onSuccess(received -> ApiReply.json(context, 200, new UploadAnswer(received))));
+    }
+
+    /** A request at the end of the file does not wait for its verification, which can outlast a proxy's timeout. */
+    private Future<Long> store(ListedFile file, long offset, Bytes bytes) {
+        Content content = file.entry().content();
+        if (offset + bytes.size() > content.size()) {
+            throw Parameters.bad("offset", "the file has only " + content.size() + " bytes");
+        }
+        if (content.size() == 0) {
+            return Future.succeededFuture(0L);
+        }
+        if (offset == content.size() && storing.contains(content)) {
+            throw ApiError.BUSY.rejection("the peer still stores or verifies this file; ask again in a second");
+        }
+        storing.add(content);
+        return ask(file, new FileRequest.Upload(content, offset, bytes), BUSY_RETRIES_MAX)
+                .andThen(done -> storing.remove(content))
+                .map(reply -> ((FileReply.Received) reply).bytes());
     }
 
     private void transfer(RoutingContext context, Client client, Function<ListedFile, Future<?>> work) {

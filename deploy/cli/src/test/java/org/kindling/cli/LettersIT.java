@@ -11,7 +11,10 @@ import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.IntFunction;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -21,8 +24,10 @@ import org.kindling.api.pledge.PartnerAnswer;
 import org.kindling.api.pledge.TabAnswer;
 import org.kindling.client.KindlingClient;
 import org.kindling.client.PeerClient;
+import org.kindling.client.internal.LetterPart;
 import org.kindling.client.partner.Partners;
 import org.kindling.client.wallet.Wallet;
+import org.kindling.peer.shell.pledge.PartnerPost;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.identity.WalletUrl;
 import org.kindling.protocol.ledger.Amount;
@@ -32,6 +37,8 @@ import org.kindling.protocol.ledger.PledgeAct;
 import org.kindling.protocol.ledger.Remittance;
 import org.kindling.protocol.ledger.Tab;
 import org.kindling.protocol.membership.Invitation;
+import org.kindling.protocol.proof.AccountPath;
+import org.kindling.protocol.proof.Evidence;
 import org.kindling.protocol.proof.Introduction;
 import org.kindling.protocol.proof.Letter;
 import org.kindling.protocol.proof.WalletLink;
@@ -276,6 +283,61 @@ final class LettersIT {
             chess.partners().awaitArrival("rowing", payment, Duration.ofMinutes(1));
             assertThat(rowing.client().balance(ben)).isEqualTo(300);
         }
+    }
+
+    @Test
+    @Tag("interop")
+    void paymentsAndLargeLettersPassNginxWithItsDefaults() throws Exception {
+        try (Club chess = new Club("chess");
+                Club rowing = new Club("rowing");
+                Nginx front = new Nginx(directory, rowing.network.me().url());
+                Nginx api = new Nginx(directory, rowing.client().peer().url());
+                Nginx earlier = new Nginx(
+                        directory,
+                        rowing.network.me().url(),
+                        "client_max_body_size 8m; if ($arg_upload) { return 400; }")) {
+            Wallet anna = chess.admit("Anna", Wallet.generate());
+            Wallet ben = rowing.admit("Ben", Wallet.generate());
+            add(rowing, chess, NOWHERE);
+            add(chess, rowing, new PledgeAct.Contact(List.of(new WalletUrl(front.url()))));
+            chess.await(PartnerAnswer.State.OPEN);
+            rowing.await(PartnerAnswer.State.OPEN);
+
+            chess.pay(chess.treasury, "Ben@rowing", 700);
+            rowing.awaitBalance(ben, 700);
+            rowing.pay(ben, chess.client().address(anna) + "@chess", 200);
+            chess.awaitBalance(anna, 200);
+
+            String token = Files.readString(rowing.network.me().directory().resolve("api.token"));
+            PeerClient operator = KindlingClient.connect(api.url(), token).peer();
+            byte[] largest = padded(letterOf(chess), Letter.BYTES_MAX);
+            // The public listener takes a part every three seconds.
+            byte[] large = padded(letterOf(chess), Integer.getInteger("kindling.letter.mebibytes", 2) << 20);
+            for (byte[] answer : List.of(
+                    LetterPart.post(operator, largest),
+                    PartnerPost.send(front.url(), password, large),
+                    PartnerPost.send(earlier.url(), password, large))) {
+                assertThat(Letter.decode(answer).status()).isPresent();
+            }
+            assertThat(front.log() + api.log()).doesNotContain("\" 413 ");
+            assertThatThrownBy(() -> PartnerPost.send(rowing.network.me().url(), Hash.ZERO, large))
+                    .hasMessageContaining("403");
+        }
+    }
+
+    /** Repeats a path until the letter has nearly this size. */
+    private static byte[] padded(Letter letter, int bytes) {
+        AccountPath path = new AccountPath(
+                Evidence.statusOf(letter.pledge()), Collections.nCopies(200, Hash.ZERO), Optional.empty());
+        IntFunction<byte[]> with = paths -> new Letter(
+                        letter.pledge(),
+                        letter.password(),
+                        letter.wish(),
+                        Evidence.of(Collections.nCopies(paths, path)),
+                        List.of(),
+                        List.of())
+                .encoded();
+        return with.apply((bytes - 1_000) / (with.apply(4).length - with.apply(3).length));
     }
 
     private static Letter inflated(Letter letter) {

@@ -161,7 +161,7 @@ public final class PeerRoutes {
      */
     public static final ApiRoute<byte[], byte[]> LETTERS = change(
                     Method.POST, "/v1/letters", byte[].class, byte[].class)
-            .asking("after")
+            .asking("after", "upload", "offset", "size")
             .answering("application/octet-stream");
 
     /** For a peer of another ledger, with the password of the partnership as its bearer token: a member of this one. */

@@ -17,6 +17,7 @@ import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.ExitCode;
 import org.kindling.cli.transaction.Sending;
 import org.kindling.client.PeerClient;
+import org.kindling.client.internal.LetterPart;
 import org.kindling.peer.core.chain.entry.ChildAccount;
 import org.kindling.peer.core.chain.entry.Pauses;
 import org.kindling.peer.core.chain.entry.StateView;
@@ -160,7 +161,7 @@ final class Side {
 
     /** Gives the peer a letter of the other ledger, and returns its answer. */
     Letter post(Letter letter) {
-        return decoded(query(client -> client.call(PeerRoutes.LETTERS.at(), letter.encoded())));
+        return decoded(query(client -> LetterPart.post(client, letter.encoded())));
     }
 
     /** As {@link #post}; the answer comes once all news of the letter is final here. */

@@ -198,7 +198,7 @@ final class Caller {
         line.isBusy = true;
         line.begunMillis = around.now();
         return own.compose(letter -> around.work(letter::encoded)
-                        .compose(body -> http.call(url, target, letter.password(), body, timeoutMillis(line, body)))
+                        .compose(body -> http.post(url, target, letter.password(), body, timeoutMillis(line, body)))
                         .compose(body -> body.length == 0 ? Future.succeededFuture(false) : take(url, body))
                         .onSuccess(hasNews -> succeeded(url))
                         .onFailure(failure -> failed(url, failure)))

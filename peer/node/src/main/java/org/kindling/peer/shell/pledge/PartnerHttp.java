@@ -18,12 +18,16 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.util.List;
+import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.kindling.api.ApiRoute;
 import org.kindling.api.json.Json;
 import org.kindling.api.json.MalformedJsonException;
 import org.kindling.api.problem.ProblemDetails;
+import org.kindling.client.internal.LetterPart;
 import org.kindling.peer.shell.net.WayOut;
+import org.kindling.protocol.Bytes;
 import org.kindling.protocol.Printable;
 import org.kindling.protocol.Slug;
 import org.kindling.protocol.crypto.Hash;
@@ -40,6 +44,11 @@ final class PartnerHttp {
 
     private static final int CONNECTIONS_PER_HOST_MAX = 32;
     private static final int CODE_CHARACTERS_MAX = 40;
+
+    /** A listener takes a large body from one address about every three seconds, and delays a refusal by one. */
+    private static final long PART_PAUSE_MILLIS = 2_000;
+
+    private static final int PART_RETRIES_MAX = 8;
 
     private final Vertx vertx;
     private final WayOut wayOut;
@@ -78,6 +87,41 @@ final class PartnerHttp {
         }
     }
 
+    /**
+     * Posts a letter, a large one in parts. A peer that refuses the first part, as earlier releases do, gets it whole.
+     *
+     * @param timeoutMillis of each request
+     */
+    Future<byte[]> post(
+            WalletUrl url, ApiRoute.Target<byte[], byte[]> target, Hash password, byte[] letter, long timeoutMillis) {
+        List<LetterPart> parts = LetterPart.of(target, letter);
+        if (parts.isEmpty()) {
+            return call(url, target, password, letter, timeoutMillis);
+        }
+        Function<LetterPart, Future<byte[]>> send = part ->
+                paced(() -> call(url, part.target(), password, part.body().toArray(), timeoutMillis), PART_RETRIES_MAX);
+        return send.apply(parts.get(0))
+                .compose(
+                        taken -> {
+                            Future<byte[]> answer = Future.succeededFuture(taken);
+                            for (LetterPart part : parts.subList(1, parts.size())) {
+                                answer = answer.compose(earlier -> send.apply(part));
+                            }
+                            return answer;
+                        },
+                        failure -> failure instanceof Refusal
+                                ? send.apply(new LetterPart(target, Bytes.wrap(letter)))
+                                : Future.failedFuture(failure));
+    }
+
+    private Future<byte[]> paced(Supplier<Future<byte[]>> request, int retries) {
+        return request.get()
+                .recover(failure ->
+                        retries > 0 && failure instanceof Refusal refusal && refusal.code.equals("too-many-requests")
+                                ? vertx.timer(PART_PAUSE_MILLIS).compose(due -> paced(request, retries - 1))
+                                : Future.failedFuture(failure));
+    }
+
     /** @return the body of the answer */
     Future<byte[]> call(WalletUrl url, ApiRoute.Target<?, ?> target, Hash password, byte[] body, long timeoutMillis) {
         URI origin = URI.create(url.text());
@@ -97,6 +141,8 @@ final class PartnerHttp {
                 .setFollowRedirects(false)
                 .setConnectTimeout(CONNECT_MILLIS)
                 .putHeader("Authorization", "Bearer " + password.hex())
+                // Otherwise an earlier release would take a part for a whole letter.
+                .putHeader("Prefer", "handling=strict")
                 .putHeader("Content-Type", "application/octet-stream");
         Promise<byte[]> answer = Promise.promise();
         long timer = vertx.setTimer(timeoutMillis, over -> answer.tryFail("no answer in time"));

@@ -6,6 +6,7 @@ import io.vertx.ext.web.RoutingContext;
 import io.vertx.ext.web.handler.BodyHandler;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.kindling.api.PeerRoutes;
@@ -22,6 +23,7 @@ import org.kindling.peer.shell.api.request.Visibility;
 import org.kindling.peer.shell.api.route.MemberRoutes;
 import org.kindling.peer.shell.pledge.PostFailure;
 import org.kindling.peer.shell.pledge.PostOffice;
+import org.kindling.protocol.Bytes;
 import org.kindling.protocol.MalformedException;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.ledger.Address;
@@ -40,6 +42,7 @@ public final class LetterRoutes {
 
     private final PeerAccess peer;
     private final PledgeRoutes pledges;
+    private final PartialLetters partial = new PartialLetters();
     private int large;
 
     public LetterRoutes(PeerAccess peer) {
@@ -98,11 +101,39 @@ public final class LetterRoutes {
     /** It may take longer than other requests. */
     public void exchange(RoutingContext context, boolean isOperator) {
         Optional<Hash> after = Parameters.hashes(context, "after", 1).stream().findFirst();
-        byte[] letter =
-                context.body().isEmpty() ? new byte[0] : context.body().buffer().getBytes();
-        translated(post().exchange(letter, after, isOperator))
+        PostOffice office = post();
+        whole(context, isOperator)
+                .compose(letter -> letter.isEmpty()
+                        ? Future.succeededFuture(new byte[0])
+                        : translated(office.exchange(letter.get(), after, isOperator)))
                 .onSuccess(answer -> ApiReply.end(context, 200, PeerRoutes.LETTERS.mediaType(), answer))
                 .onFailure(error -> ApiReply.failure(context, error));
+    }
+
+    /** Empty while parts of the letter are missing. */
+    private Future<Optional<byte[]>> whole(RoutingContext context, boolean isOperator) {
+        byte[] body =
+                context.body().isEmpty() ? new byte[0] : context.body().buffer().getBytes();
+        List<Hash> upload = Parameters.hashes(context, "upload", 1).stream().toList();
+        long size = Parameters.bytes(context, "size");
+        long offset = Parameters.bytes(context, "offset");
+        if (upload.isEmpty()) {
+            return Future.succeededFuture(Optional.of(body));
+        }
+        Future<Hash> sender =
+                isOperator ? Future.succeededFuture(Hash.ZERO) : admit(context).map(Pledge::id);
+        return sender.map(known -> {
+            Optional<Bytes> letter = partial.add(
+                    new PartialLetters.Id(known, upload.get(0), size), offset, Bytes.wrap(body), nowMillis());
+            if (letter.isEmpty()) {
+                context.vertx().setTimer(PartialLetters.SILENCE_MILLIS_MAX, due -> partial.expire(nowMillis()));
+            }
+            return letter.map(Bytes::toArray);
+        });
+    }
+
+    private static long nowMillis() {
+        return TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
     }
 
     public Future<byte[]> letter(RoutingContext context) {

@@ -74,6 +74,11 @@ final class PublicTls {
         certificate.renewIn(server);
     }
 
+    /** The server has moved to another address. */
+    void moved() {
+        certificate.restore();
+    }
+
     void orderIfDue(int port) {
         orderIfDue();
     }

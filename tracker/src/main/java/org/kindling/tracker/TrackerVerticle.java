@@ -7,13 +7,13 @@ import io.vertx.core.Promise;
 import io.vertx.core.VerticleBase;
 import java.io.IOException;
 import java.net.BindException;
-import java.net.InetAddress;
 import java.security.SecureRandom;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
+import org.kindling.http.ListenAddress;
 import org.kindling.protocol.InvariantBroken;
 import org.kindling.protocol.crypto.SignatureRule;
 import org.kindling.protocol.identity.PeerRecord;
@@ -47,6 +47,7 @@ final class TrackerVerticle extends VerticleBase {
     private @Nullable UdpFront udp;
     private @Nullable AdminFront admin;
     private @Nullable Cluster cluster;
+    private boolean isClosed;
 
     TrackerVerticle(TrackerOptions options) {
         this.options = options;
@@ -66,9 +67,8 @@ final class TrackerVerticle extends VerticleBase {
                     metrics = meters;
                     meters.watch(switchboard);
                     return joinCluster(meters)
-                            .compose(joined -> doorway())
-                            .compose(doorway -> openHttp(meters, doorway)
-                                    .compose(opened -> openUdp(meters, doorway.host(), opened.port())))
+                            .compose(joined -> openHttp(meters, options.doorway()))
+                            .compose(opened -> openUdp(meters, options.doorway().host(), opened.port()))
                             .onSuccess(opened -> loadSignatureProvider());
                 })
                 .recover(cause -> closeAll().transform(closed -> Future.failedFuture(cause)));
@@ -99,14 +99,6 @@ final class TrackerVerticle extends VerticleBase {
                         .onSuccess(joined -> cluster = joined);
     }
 
-    /** With an IP address. Rationale: Vert.x would ask the DNS servers that it read at its start, or others. */
-    private Future<Doorway> doorway() {
-        Doorway named = options.doorway();
-        return vertx.executeBlocking(() -> InetAddress.getByName(named.host()).getHostAddress())
-                .map(address -> named.at(address, named.port()))
-                .recover(cause -> Future.failedFuture(bindFailure("", named.port(), cause)));
-    }
-
     private Future<HttpFront> openHttp(TrackerMetrics meters, Doorway doorway) {
         return HttpFront.open(vertx, directory, switchboard, meters, options.httpLimits(), options.clock(), doorway)
                 .onSuccess(opened -> front = opened)
@@ -131,8 +123,26 @@ final class TrackerVerticle extends VerticleBase {
     }
 
     private Future<UdpFront> openUdpAt(TrackerMetrics meters, String host, int port) {
-        return UdpFront.open(vertx, directory, meters, options.udpLimits(), options.clock(), host, port)
-                .onSuccess(opened -> udp = opened);
+        return ListenAddress.bind(
+                        vertx,
+                        host,
+                        address -> {
+                            UdpFront earlier = udp;
+                            return UdpFront.open(
+                                            vertx,
+                                            directory,
+                                            meters,
+                                            options.udpLimits(),
+                                            options.clock(),
+                                            address,
+                                            earlier == null ? port : earlier.port())
+                                    .compose(opened -> {
+                                        udp = opened;
+                                        return earlier == null ? Future.<Void>succeededFuture() : earlier.close();
+                                    });
+                        },
+                        () -> isClosed)
+                .map(bound -> Objects.requireNonNull(udp));
     }
 
     /** Starts the admin API; it is closed together with the tracker. */
@@ -146,6 +156,7 @@ final class TrackerVerticle extends VerticleBase {
     }
 
     private Future<Void> closeAll() {
+        isClosed = true;
         AdminFront adminFront = admin;
         HttpFront httpFront = front;
         UdpFront udpFront = udp;

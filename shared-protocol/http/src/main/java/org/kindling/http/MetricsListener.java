@@ -53,15 +53,15 @@ public final class MetricsListener {
         Promise<Integer> bound = Promise.promise();
         vertx.runOnContext(here -> {
             vertx.setPeriodic(CONNECTIONS.sweepMillis(), timer -> connections.sweep());
-            vertx.createHttpServer(ApiHttp.options())
+            HttpServer server = vertx.createHttpServer(ApiHttp.options())
                     .connectionHandler(connections::opened)
                     .invalidRequestHandler(ApiHttp::refuseInvalid)
                     .requestHandler(request -> {
                         if (connections.heard(request.connection())) {
                             serve(request);
                         }
-                    })
-                    .listen(port, address)
+                    });
+            ListenAddress.listen(vertx, server, address, port)
                     .map(HttpServer::actualPort)
                     .onComplete(bound);
         });

@@ -3,8 +3,7 @@ package org.kindling.cli.monitor;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import io.vertx.core.file.FileSystemOptions;
-import java.net.InetAddress;
-import java.net.UnknownHostException;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.kindling.cli.option.HostPort;
@@ -41,12 +40,10 @@ public final class Monitoring implements AutoCloseable {
                         new FileSystemOptions().setFileCachingEnabled(false).setClassPathResolvingEnabled(false)));
         loop = Optional.of(vertx);
         try {
-            InetAddress address = InetAddress.getByName(at.host());
-            int port =
-                    Await.result(listener.listen(vertx, address.getHostAddress(), at.port()), "cannot serve " + OPTION);
-            String host = address.isAnyLocalAddress() ? "127.0.0.1" : HostNames.bracketed(at.host());
+            int port = Await.result(listener.listen(vertx, at.host(), at.port()), "cannot serve " + OPTION);
+            String host = HostNames.bracketed(new HostNames(at.host(), List.of()).reachable());
             url = Optional.of("http://" + host + ":" + port + "/metrics");
-        } catch (StartFailed | UnknownHostException e) {
+        } catch (StartFailed e) {
             close();
             throw new CommandFailed(
                     ExitCode.FAILED,

@@ -356,7 +356,13 @@ final class PeerCheck {
                     summary.words(),
                     advice.orElse("ask those who run the network which side goes on")));
         }
-        if (status.endpoints().isEmpty() && !remedies.isProxied() && routers.isEmpty()) {
+        if (status.endpoints().isEmpty()
+                && status.discovery()
+                        .reachability()
+                        .filter(own -> own.port() != 0)
+                        .isEmpty()
+                && !remedies.isProxied()
+                && routers.isEmpty()) {
             complaints.add(new Complaint(
                     Reason.NOT_ADVERTISED,
                     "it advertises no address, so other peers cannot dial it",

@@ -10,6 +10,7 @@ import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.kindling.cli.key.ValidatorKey;
+import org.kindling.cli.lifecycle.MemoryBudget;
 import org.kindling.cli.lifecycle.ShutdownSignal;
 import org.kindling.cli.lifecycle.StopRequest;
 import org.kindling.cli.monitor.Monitoring;
@@ -146,6 +147,11 @@ public final class PeerService {
         monitoring = listener;
     }
 
+    /** Links for phones name this host. */
+    public void reachedAt(String host) {
+        wallets.reachedAt(host);
+    }
+
     void keepValidatorKey() {
         production.keepKey();
     }
@@ -208,7 +214,7 @@ public final class PeerService {
     private void serve(PeerOptions locked, CommandSpec command, Consumer<RunningPeer> whenReady) {
         Path data = locked.directory();
         StartCheck.requireNetwork(locked).ifPresent(production::requireSupported);
-        PeerOptions options = production.unlock(locked, command);
+        PeerOptions options = MemoryBudget.of(command).fit(production.unlock(locked, command));
         ApiAddress apiAddress = apiAddress();
         Optional<PublicOptions> forWallets = wallets.options();
         if (isProxied() && forWallets.flatMap(PublicOptions::acme).isPresent()) {
@@ -317,11 +323,9 @@ public final class PeerService {
     }
 
     private static Endpoint endpoint(String text) {
-        try {
-            return Endpoint.parse(text);
-        } catch (IllegalArgumentException e) {
-            throw new CommandFailed(ExitCode.USAGE, "--advertise is '" + text + "', which is not HOST:PORT", e);
-        }
+        return HostPort.endpoint(text)
+                .orElseThrow(() ->
+                        new CommandFailed(ExitCode.USAGE, "--advertise is '" + text + "', which is not HOST:PORT"));
     }
 
     private static String trackerUrl(String text) {

@@ -11,6 +11,8 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import org.kindling.cli.lifecycle.FatalErrors;
+import org.kindling.cli.lifecycle.MemoryBudget;
 import org.kindling.cli.lifecycle.ShutdownSignal;
 import org.kindling.cli.lifecycle.StopRequest;
 import org.kindling.cli.monitor.Monitoring;
@@ -31,13 +33,18 @@ import org.kindling.tracker.cluster.ClusterOptions;
 import org.kindling.tracker.directory.ServedNetworks;
 import org.kindling.tracker.directory.ServedNetworks.Choice;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
 
 /** The options of a tracker apart from its address and its directory, and the tracker that they describe. */
 public final class TrackerOption {
     /** Rationale: a tracker serves no files, and the temporary directory may be read-only. */
     private static final FileSystemOptions WITHOUT_FILE_CACHE =
             new FileSystemOptions().setFileCachingEnabled(false).setClassPathResolvingEnabled(false);
+
+    @Spec(Spec.Target.MIXEE)
+    private CommandSpec command;
 
     @Option(
             names = "--only",
@@ -111,13 +118,22 @@ public final class TrackerOption {
         adminAt();
         Choice whitelist = only == null ? null : whitelist(only);
         ClusterOptions clusterOptions = cluster.options();
+        FatalErrors.watch(clusterOptions);
         Blocklist blocklist = Blocklist.read(blocklists);
         try (TrackerAdministration administration = TrackerAdministration.of(place.data(), whitelist)) {
             administration.served().block(blocklist.torrents());
             if (!blocklists.isEmpty()) {
                 printer.message(blocklist.describe());
             }
-            run(administration, options(place, clusterOptions), place, printer, whileRunning);
+            run(
+                    administration,
+                    MemoryBudget.of(command)
+                            .fit(
+                                    options(place, clusterOptions),
+                                    blocklist.torrents().size()),
+                    place,
+                    printer,
+                    whileRunning);
         }
     }
 

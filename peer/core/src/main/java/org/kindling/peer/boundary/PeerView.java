@@ -314,6 +314,11 @@ public interface PeerView {
         return List.of();
     }
 
+    /** Which validators could vote now, also during a rest. None in other implementations. */
+    default Attendance attendance() {
+        return Attendance.NONE;
+    }
+
     /** What to try while no block becomes final or the own validator does not vote, the most harmless step first. */
     default List<Remedy> remedies() {
         return List.of();

@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import org.kindling.peer.boundary.Attendance;
 import org.kindling.peer.boundary.Ban;
 import org.kindling.peer.boundary.ConsensusKind;
 import org.kindling.peer.boundary.Delay;
@@ -32,6 +33,7 @@ import org.kindling.peer.core.link.WalletUrls;
 import org.kindling.peer.core.membership.MemberForecasts;
 import org.kindling.peer.core.membership.MemberHandler;
 import org.kindling.peer.core.membership.MemberPresence;
+import org.kindling.peer.core.membership.ValidatorWatch;
 import org.kindling.peer.core.membership.Voters;
 import org.kindling.peer.core.rules.KnownVersion;
 import org.kindling.peer.core.session.Session;
@@ -86,6 +88,7 @@ final class CurrentPeerView implements PeerView {
     private final SnapshotJoin snapshotJoin;
     private final WalletUrls walletUrls;
     private final Voters voters;
+    private final ValidatorWatch watch;
     private final FileHandler files;
 
     /** @param now time of the latest step, Unix milliseconds */
@@ -101,6 +104,7 @@ final class CurrentPeerView implements PeerView {
         this.snapshotJoin = handlers.snapshotJoin;
         this.walletUrls = handlers.walletUrls;
         this.voters = handlers.voters;
+        this.watch = handlers.watch;
         this.files = handlers.files;
     }
 
@@ -369,6 +373,11 @@ final class CurrentPeerView implements PeerView {
     @Override
     public List<Voter> voters() {
         return spec().voting().isOn() ? voters.all(now.getAsLong()) : List.of();
+    }
+
+    @Override
+    public Attendance attendance() {
+        return watch.attendance(sync().isCaughtUp(), now.getAsLong());
     }
 
     @Override

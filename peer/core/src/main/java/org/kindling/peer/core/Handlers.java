@@ -33,6 +33,8 @@ import org.kindling.peer.core.membership.MemberLedger;
 import org.kindling.peer.core.membership.MemberPresence;
 import org.kindling.peer.core.membership.OwnAppointment;
 import org.kindling.peer.core.membership.RefusalNotices;
+import org.kindling.peer.core.membership.ValidatorPaths;
+import org.kindling.peer.core.membership.ValidatorWatch;
 import org.kindling.peer.core.membership.Voters;
 import org.kindling.peer.core.mempool.Mempool;
 import org.kindling.peer.core.operation.PendingOperations;
@@ -66,6 +68,8 @@ final class Handlers {
     final MemberHandler members;
     final MemberPresence presence;
     final Voters voters;
+    final ValidatorPaths paths;
+    final ValidatorWatch watch;
     final WalletUrls walletUrls;
     final MemberForecasts forecasts;
 
@@ -115,6 +119,8 @@ final class Handlers {
         ownVotes = ownVotes(peer, this::keyAt, recovered, nowMillis);
         MemberLedger ledger = ledger(peer);
         carriers = new CarrierHandler(setup, ledger, sessions, out, nowMillis);
+        paths = new ValidatorPaths(spec, carriers, out);
+        watch = new ValidatorWatch(setup, chain, finality, ledger, peer.participation, paths, nowMillis);
         walletUrls = new WalletUrls(out);
         ConflictEvidence evidence = new ConflictEvidence(spec, chain, finality, sessions, out);
         Admission admission = new Admission(setup, ledger, carriers, evidence, chain, sessions, out);
@@ -190,6 +196,7 @@ final class Handlers {
                 peer.localAddress,
                 peer.traversal,
                 carriers,
+                paths,
                 walletUrls,
                 files,
                 peer.gossip,

@@ -208,6 +208,12 @@ record MessageDispatcher(PeerComponents components, Handlers handlers, LinkId li
     }
 
     @Override
+    public Optional<Fault> distances(Message.Distances message) {
+        handlers.paths.received(link, message.distances());
+        return noFault();
+    }
+
+    @Override
     public Optional<Fault> servesWallets(Message.ServesWallets serves) {
         handlers.walletUrls.received(link, serves.url());
         return Optional.empty();

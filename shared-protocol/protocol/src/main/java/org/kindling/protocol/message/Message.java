@@ -108,6 +108,14 @@ public sealed interface Message {
         }
     }
 
+    /** Which validators the sender reaches; sent after Hello and when that changes. */
+    record Distances(ValidatorDistances distances) implements Message {
+        @Override
+        public <R> R fold(MessageCases<R> cases) {
+            return cases.distances(this);
+        }
+    }
+
     /** Where the sender serves wallets. It is not passed on. */
     record ServesWallets(WalletUrl url) implements Message {
         @Override

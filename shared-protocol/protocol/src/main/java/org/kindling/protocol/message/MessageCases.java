@@ -97,6 +97,11 @@ public interface MessageCases<R> {
     R unknown(Message.Unknown unknown);
 
     /** Programs written for earlier versions get it as an unknown kind. */
+    default R distances(Message.Distances message) {
+        return unknown(new Message.Unknown(/* kind= */ 35, message.distances().encoded()));
+    }
+
+    /** Programs written for earlier versions get it as an unknown kind. */
     default R servesWallets(Message.ServesWallets serves) {
         return unknown(new Message.Unknown(
                 /* kind= */ 32, Bytes.wrap(serves.url().text().getBytes(StandardCharsets.US_ASCII))));

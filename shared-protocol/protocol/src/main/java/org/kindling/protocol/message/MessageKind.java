@@ -42,7 +42,8 @@ public enum MessageKind {
     SNAPSHOT,
     WALLET_URL,
     SHORT_GOSSIP,
-    FILES;
+    FILES,
+    DISTANCES;
 
     private static final MessageCases<MessageKind> CASES = new MessageCases<>() {
         @Override
@@ -203,6 +204,11 @@ public enum MessageKind {
         @Override
         public MessageKind shortGossip(Message.ShortGossip gossip) {
             return SHORT_GOSSIP;
+        }
+
+        @Override
+        public MessageKind distances(Message.Distances message) {
+            return DISTANCES;
         }
 
         @Override

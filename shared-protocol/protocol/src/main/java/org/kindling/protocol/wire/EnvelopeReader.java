@@ -29,6 +29,7 @@ import org.kindling.protocol.membership.Carrier;
 import org.kindling.protocol.message.ChainTip;
 import org.kindling.protocol.message.Message;
 import org.kindling.protocol.message.SnapshotCodec;
+import org.kindling.protocol.message.ValidatorDistances;
 import org.kindling.protocol.schema.BlockHeaderMessage;
 import org.kindling.protocol.schema.BlockTransactionsMessage;
 import org.kindling.protocol.schema.ChainTipMessage;
@@ -103,6 +104,7 @@ final class EnvelopeReader {
                 new Message.Introduce(
                         Offer.decode(CanonicalForm.bytes(in.getIntroduce().getOffer())));
             case FILES -> new Message.Files(FileStepCodec.decode(in.getFiles().asReadOnlyByteBuffer()));
+            case DISTANCES -> new Message.Distances(ValidatorDistances.decode(CanonicalForm.bytes(in.getDistances())));
             case WALLET_URL ->
                 new Message.ServesWallets(new WalletUrl(in.getWalletUrl().getUrl()));
             case SNAPSHOT -> new Message.Snapshot(SnapshotCodec.step(in.getSnapshot()));

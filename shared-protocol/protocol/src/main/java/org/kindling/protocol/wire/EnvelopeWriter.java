@@ -248,6 +248,11 @@ record EnvelopeWriter(EnvelopeMessage.Builder out) implements MessageCases<Envel
     }
 
     @Override
+    public EnvelopeMessage.Builder distances(Message.Distances message) {
+        return out.setDistances(CanonicalForm.schema(message.distances().encoded()));
+    }
+
+    @Override
     public EnvelopeMessage.Builder servesWallets(Message.ServesWallets serves) {
         return out.setWalletUrl(
                 WalletUrlMessage.newBuilder().setUrl(serves.url().text()));

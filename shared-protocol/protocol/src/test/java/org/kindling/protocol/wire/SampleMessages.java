@@ -21,6 +21,7 @@ import org.kindling.protocol.ledger.Tab;
 import org.kindling.protocol.membership.Carrier;
 import org.kindling.protocol.membership.NetworkSecret;
 import org.kindling.protocol.message.Message;
+import org.kindling.protocol.message.ValidatorDistances;
 import org.kindling.protocol.traversal.TraversalSamples;
 
 /** One message of each kind, by the name of its golden vector. */
@@ -73,6 +74,7 @@ final class SampleMessages {
         all.put("files-challenge", new Message.Files(new FileStep.Challenge(content, -2, List.of(0, 9))));
         all.put("files-response", new Message.Files(new FileStep.Response(-2, Hash.sha256(new byte[2]))));
         all.put("files-rent", new Message.Files(rent()));
+        all.put("distances", new Message.Distances(new ValidatorDistances(3, Map.of(1L, 0, -2L, 15))));
         all.put("wallet-url", new Message.ServesWallets(new WalletUrl("https://club.example")));
         all.put(
                 "carries",

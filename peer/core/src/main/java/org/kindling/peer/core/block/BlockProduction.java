@@ -61,11 +61,7 @@ public final class BlockProduction {
      * know yet what its key has signed would create a second history.
      */
     public void wake(long nowMillis) {
-        boolean isFit = !sync.isCatchingUp(nowMillis)
-                && !storage.isBroken()
-                && !clock.isOff()
-                && !rules.isOutdated()
-                && chain.isComplete();
+        boolean isFit = isFit(nowMillis);
         boolean mayProduce = ConsensusKind.of(spec) != ConsensusKind.STAKE || ownVotes.mayPropose();
         // A removed validator would take the others for absent.
         boolean wouldLeak = spec.voting().stall() == Voting.Stall.LEAK && members.isCutOff();
@@ -76,6 +72,19 @@ public final class BlockProduction {
         }
         producer.wake(nowMillis, out).ifPresent(importer::produced);
         ownVotes.wake(nowMillis, isFit);
+    }
+
+    private boolean isFit(long nowMillis) {
+        return !sync.isCatchingUp(nowMillis)
+                && !storage.isBroken()
+                && !clock.isOff()
+                && !rules.isOutdated()
+                && chain.isComplete();
+    }
+
+    /** Whether this peer would vote now, if a vote were due. */
+    public boolean canVote(long nowMillis) {
+        return isFit(nowMillis) && ownVotes.canVote(nowMillis);
     }
 
     public long nextDeadline() {

@@ -7,6 +7,7 @@ import org.kindling.peer.core.file.FileHandler;
 import org.kindling.peer.core.gossip.CompactBlocks;
 import org.kindling.peer.core.gossip.Gossip;
 import org.kindling.peer.core.membership.CarrierHandler;
+import org.kindling.peer.core.membership.ValidatorPaths;
 import org.kindling.peer.core.mempool.Mempool;
 import org.kindling.peer.core.rules.RuleHandler;
 import org.kindling.peer.core.session.Session;
@@ -19,6 +20,7 @@ public final class LinkProtocols {
     private final LocalAddress localAddress;
     private final Traversal traversal;
     private final CarrierHandler carriers;
+    private final ValidatorPaths paths;
     private final WalletUrls walletUrls;
     private final FileHandler files;
     private final Gossip gossip;
@@ -33,6 +35,7 @@ public final class LinkProtocols {
             LocalAddress localAddress,
             Traversal traversal,
             CarrierHandler carriers,
+            ValidatorPaths paths,
             WalletUrls walletUrls,
             FileHandler files,
             Gossip gossip,
@@ -45,6 +48,7 @@ public final class LinkProtocols {
         this.localAddress = localAddress;
         this.traversal = traversal;
         this.carriers = carriers;
+        this.paths = paths;
         this.walletUrls = walletUrls;
         this.files = files;
         this.gossip = gossip;
@@ -67,6 +71,7 @@ public final class LinkProtocols {
             }
             traversal.established(session, nowMillis);
             carriers.established(link);
+            paths.established(link, nowMillis);
             walletUrls.established(link);
             files.established();
             gossip.shortForms().offer(link, out);
@@ -83,6 +88,7 @@ public final class LinkProtocols {
     void stop(LinkId link, long nowMillis) {
         traversal.ended(link, nowMillis);
         carriers.lost(link);
+        paths.lost(link);
         walletUrls.lost(link);
         files.lost(link);
         gossip.lost(link);

@@ -113,6 +113,7 @@ record MessageTraffic(TrafficClass trafficClass, int weight, Optional<ResponseKi
                     FINAL,
                     CARRIES,
                     WALLET_URL,
+                    DISTANCES,
                     NEIGHBOURS,
                     INTRODUCE,
                     PROPOSAL,

@@ -154,6 +154,15 @@ public final class OwnVotes {
                 || isHistoryMissing() && historyWait() == PeerView.HistoryWait.VALIDATORS;
     }
 
+    /** Whether key and clock would allow a vote now, if one were due. */
+    public boolean canVote(long nowMillis) {
+        return isVoting()
+                && maySign()
+                && !isHindered()
+                && nowMillis >= silentAfterStartMillis
+                && clock.isTrusted(nowMillis);
+    }
+
     public boolean isClockComparedWithVoter() {
         return clock.isComparedWithVoter();
     }

@@ -595,6 +595,11 @@ final class Fingerprint
     }
 
     @Override
+    public Fingerprint distances(Message.Distances message) {
+        return kind(50).id(Hash.sha256(message.distances().encoded().toArray()));
+    }
+
+    @Override
     public Fingerprint servesWallets(Message.ServesWallets serves) {
         return kind(40);
     }

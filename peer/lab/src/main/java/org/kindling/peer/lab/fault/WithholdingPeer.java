@@ -53,6 +53,7 @@ public final class WithholdingPeer implements Actor {
                     KNOCK,
                     CARRIES,
                     WALLET_URL,
+                    DISTANCES,
                     FILES,
                     NEIGHBOURS,
                     INTRODUCE,

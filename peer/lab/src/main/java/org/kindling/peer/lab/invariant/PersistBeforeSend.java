@@ -109,6 +109,7 @@ final class PersistBeforeSend implements Invariant {
             case KNOCK,
                     CARRIES,
                     WALLET_URL,
+                    DISTANCES,
                     FILES,
                     NEIGHBOURS,
                     INTRODUCE,

@@ -213,6 +213,11 @@ public final class MessageSize implements MessageCases<Integer> {
     }
 
     @Override
+    public Integer distances(Message.Distances message) {
+        return message.distances().encoded().size();
+    }
+
+    @Override
     public Integer servesWallets(Message.ServesWallets serves) {
         return serves.url().text().length();
     }

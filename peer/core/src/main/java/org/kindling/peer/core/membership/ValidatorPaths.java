@@ -1,0 +1,101 @@
+package org.kindling.peer.core.membership;
+
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.kindling.peer.boundary.LinkId;
+import org.kindling.peer.boundary.step.Outbox;
+import org.kindling.protocol.crypto.PublicKey;
+import org.kindling.protocol.ledger.NetworkSpec;
+import org.kindling.protocol.message.Message;
+import org.kindling.protocol.message.ValidatorDistances;
+
+/**
+ * Whether a path of links leads to each validator that could vote now. Each peer tells its links its
+ * {@link ValidatorDistances} when they change; those to a lost validator rise until they mean "unreachable".
+ *
+ * <p>Rationale: pings already watch every link, so a resting network needs no further traffic, signature or write.
+ */
+public final class ValidatorPaths {
+    /** A link that has told nothing for so long is of an earlier release. */
+    private static final long SILENT_MILLIS = 3_000;
+
+    private final boolean isOn;
+    private final CarrierHandler carriers;
+    private final Outbox out;
+    private final Map<LinkId, Long> linkedSinceMillis = new LinkedHashMap<>();
+    private final Map<LinkId, ValidatorDistances> told = new LinkedHashMap<>();
+    private ValidatorDistances own = ValidatorDistances.NONE;
+    private boolean hasNews;
+
+    public ValidatorPaths(NetworkSpec spec, CarrierHandler carriers, Outbox out) {
+        this.isOn = spec.voting().isOn();
+        this.carriers = carriers;
+        this.out = out;
+    }
+
+    public void established(LinkId link, long nowMillis) {
+        if (isOn) {
+            linkedSinceMillis.put(link, nowMillis);
+            out.send(link, new Message.Distances(own));
+        }
+    }
+
+    public void lost(LinkId link) {
+        linkedSinceMillis.remove(link);
+        hasNews |= told.remove(link) != null;
+    }
+
+    public void received(LinkId link, ValidatorDistances distances) {
+        if (linkedSinceMillis.containsKey(link)) {
+            told.put(link, distances);
+            hasNews = true;
+        }
+    }
+
+    /** Whether {@link #update} should follow soon. */
+    boolean hasNews() {
+        return hasNews;
+    }
+
+    /**
+     * @param validators the ids of those to look for
+     * @param here the key of this peer, if it could vote
+     */
+    void update(Set<Long> validators, Optional<PublicKey> here, long nowMillis) {
+        Map<Long, Integer> nearest = new LinkedHashMap<>();
+        here.ifPresent(key -> nearest.put(ValidatorDistances.idOf(key), 0));
+        int toSilentPeer = ValidatorDistances.UNREACHABLE;
+        for (Map.Entry<LinkId, Long> link : linkedSinceMillis.entrySet()) {
+            ValidatorDistances distances = told.get(link.getKey());
+            if (distances != null) {
+                distances.toValidators().forEach((id, links) -> nearest.merge(id, links + 1, Math::min));
+                toSilentPeer = Math.min(toSilentPeer, distances.toSilentPeer() + 1);
+            } else if (nowMillis - link.getValue() >= SILENT_MILLIS) {
+                toSilentPeer = 1;
+                carriers.of(link.getKey())
+                        .filter(Message.Carries::isSynced)
+                        .ifPresent(said -> nearest.merge(
+                                ValidatorDistances.idOf(said.carrier().validator()), 1, Math::min));
+            }
+        }
+        nearest.keySet().retainAll(validators);
+        nearest.values().removeIf(links -> links == ValidatorDistances.UNREACHABLE);
+        hasNews = false;
+        if (toSilentPeer != own.toSilentPeer() || !nearest.equals(own.toValidators())) {
+            own = new ValidatorDistances(toSilentPeer, nearest);
+            Message message = new Message.Distances(own);
+            linkedSinceMillis.keySet().forEach(link -> out.send(link, message));
+        }
+    }
+
+    boolean reaches(long validator) {
+        return own.toValidators().containsKey(validator);
+    }
+
+    /** Whether every reachable peer tells its distances, so that the lack of a path means something. */
+    boolean isComplete() {
+        return own.toSilentPeer() == ValidatorDistances.UNREACHABLE;
+    }
+}

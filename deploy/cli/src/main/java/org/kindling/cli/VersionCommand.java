@@ -2,8 +2,8 @@ package org.kindling.cli;
 
 import org.kindling.api.status.StatusAnswer;
 import org.kindling.cli.support.Printer;
-import org.kindling.peer.shell.api.answer.OwnBuild;
 import org.kindling.protocol.crypto.SignatureRule;
+import org.kindling.tracker.process.OwnBuild;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 

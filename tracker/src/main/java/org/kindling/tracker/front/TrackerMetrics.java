@@ -8,7 +8,6 @@ import io.micrometer.core.instrument.Timer;
 import io.micrometer.core.instrument.binder.jvm.JvmMemoryMetrics;
 import io.micrometer.core.instrument.binder.jvm.JvmThreadMetrics;
 import io.micrometer.core.instrument.binder.system.ProcessorMetrics;
-import io.micrometer.core.instrument.binder.system.UptimeMetrics;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.util.EnumMap;
@@ -26,6 +25,7 @@ import org.kindling.tracker.directory.lease.DirectoryCounts;
 import org.kindling.tracker.directory.signalling.Dismissal;
 import org.kindling.tracker.directory.signalling.OfferFate;
 import org.kindling.tracker.directory.signalling.Switchboard;
+import org.kindling.tracker.process.ProcessMeters;
 
 /**
  * Counts events once, for the Prometheus metrics and for the statistics.
@@ -54,6 +54,7 @@ public final class TrackerMetrics {
     private final AnnounceHistory signedHistory = new AnnounceHistory();
     private final AnnounceHistory bareHistory = new AnnounceHistory();
     private final ClientTally clients = new ClientTally();
+    private final PeerVersions versions = new PeerVersions();
     private final AtomicInteger networks = gauge("networks", "Networks with at least one peer");
     private final AtomicInteger peers = gauge("peers", "Peers listed in all networks");
     private final AtomicInteger vettedPeers = gauge("peers.vetted", "Listed peers that answered a dial-back");
@@ -241,6 +242,10 @@ public final class TrackerMetrics {
                 clients.versions());
     }
 
+    public PeerVersions versions() {
+        return versions;
+    }
+
     /** The registry, for components with metrics of their own. */
     public MeterRegistry registry() {
         return registry;
@@ -263,7 +268,7 @@ public final class TrackerMetrics {
         new JvmMemoryMetrics().bindTo(registry);
         new JvmThreadMetrics().bindTo(registry);
         new ProcessorMetrics().bindTo(registry);
-        new UptimeMetrics().bindTo(registry);
+        ProcessMeters.addTo(registry);
         hasJvmMetrics = true;
     }
 

@@ -9,6 +9,7 @@ import io.vertx.core.http.HttpServerResponse;
 import java.util.Locale;
 import java.util.function.Consumer;
 import org.kindling.protocol.announce.AnnounceJson;
+import org.kindling.protocol.identity.NodeId;
 import org.kindling.tracker.directory.SeenHost;
 import org.kindling.tracker.directory.lease.VerifiedAnnounce;
 import org.kindling.tracker.http.AnnounceParser.Admission;
@@ -91,6 +92,13 @@ final class AnnounceRoute {
     private Future<Void> announce(HttpServerRequest request, VerifiedAnnounce announce) {
         SeenHost seen = httpContext.clients().seen(request);
         httpContext.metrics().announced(httpContext.now());
+        httpContext
+                .metrics()
+                .versions()
+                .announced(
+                        NodeId.of(announce.record().content().key()),
+                        request.getHeader("User-Agent"),
+                        httpContext.now());
         httpContext.clients().announced(seen, announce, httpContext.now());
         return httpContext
                 .directory()

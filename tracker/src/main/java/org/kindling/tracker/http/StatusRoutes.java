@@ -1,5 +1,6 @@
 package org.kindling.tracker.http;
 
+import io.micrometer.core.instrument.Gauge;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpServerRequest;
 import java.time.Instant;
@@ -20,6 +21,7 @@ import org.kindling.tracker.directory.signalling.OfferFate;
 import org.kindling.tracker.directory.signalling.Switchboard;
 import org.kindling.tracker.front.TrackerActivity;
 import org.kindling.tracker.front.TrackerStats;
+import org.kindling.tracker.tls.RenewedCertificate;
 
 /**
  * The status endpoints: a page for users, health checks, statistics and Prometheus metrics. They contain only totals
@@ -47,6 +49,27 @@ final class StatusRoutes {
         this.connections = connections;
         this.httpReply = new HttpReply(httpContext.metrics());
         this.startMillis = httpContext.now();
+        httpContext.certificate().ifPresent(this::measure);
+    }
+
+    private void measure(RenewedCertificate certificate) {
+        Gauge.builder(
+                        "kindling.tracker.certificate.expiry.timestamp.seconds",
+                        () -> certificate
+                                .hosts()
+                                .map(hosts -> hosts.until().getEpochSecond())
+                                .orElse(0L))
+                .description("End of the TLS certificate")
+                .register(httpContext.metrics().registry());
+        Gauge.builder(
+                        "kindling.tracker.certificate.fine",
+                        () -> certificate
+                                        .warnings(Instant.ofEpochMilli(httpContext.now()))
+                                        .isEmpty()
+                                ? 1
+                                : 0)
+                .description("0 once the renewal of the TLS certificate is overdue, else 1")
+                .register(httpContext.metrics().registry());
     }
 
     void closing() {
@@ -116,6 +139,14 @@ final class StatusRoutes {
                 .certificate()
                 .ifPresent(
                         certificate -> warnings.addAll(certificate.warnings(Instant.ofEpochMilli(httpContext.now()))));
+        Optional.ofNullable(httpContext
+                        .metrics()
+                        .registry()
+                        .find("kindling.tracker.cluster.members.missing")
+                        .gauge())
+                .map(missing -> (int) missing.value())
+                .filter(missing -> missing > 0)
+                .ifPresent(missing -> warnings.add("Missing replicas of this tracker: " + missing + "."));
         return warnings;
     }
 
@@ -126,7 +157,13 @@ final class StatusRoutes {
                 .toList();
         answer(
                 request,
-                new AnnouncesAnswer(VERSION, activity.stepSeconds(), activity.signed(), activity.bare(), clients));
+                new AnnouncesAnswer(
+                        VERSION,
+                        activity.stepSeconds(),
+                        activity.signed(),
+                        activity.bare(),
+                        clients,
+                        Optional.of(httpContext.metrics().versions().all(httpContext.now()))));
     }
 
     private void answer(HttpServerRequest request, Record answer) {

@@ -94,6 +94,8 @@ record DoctorReport(List<String> lines, List<Way> ways, List<Complaint> complain
         CHAIN_PAUSED,
         NOT_VOTING,
         OVERLOADED,
+        /** Finality has not stalled yet, but fewer failures would stop it. */
+        VALIDATORS_MISSING,
         FINALITY_STALLED,
         FINALITY_CONFLICT,
         NOT_ADVERTISED,

@@ -75,6 +75,7 @@ final class PeerCheck {
                 .toList();
         Remedies remedies = Remedies.of(ways, failures(status.discovery()));
         List<Complaint> complaints = complaints(status, finality, isReady, remedies, Steps.of(status, members));
+        missingValidators(status, members).ifPresent(complaints::add);
         ways.forEach(way -> complaint(way, status).ifPresent(complaints::add));
         FileHealth.of(status).ifPresent(health -> {
             health.storage()
@@ -156,11 +157,14 @@ final class PeerCheck {
                     + " if whole network groups go), and the network stays one with " + percent(survival.network()));
         }
         independence.waysBack().forEach(way -> lines.add("way back          " + way));
+        Steps.margin(status, members).ifPresent(words -> lines.add("validators        " + words));
         status.history().ifPresent(history -> lines.add("history           " + history.words()));
         status.rules().ifPresent(rules -> {
             lines.add("rules             " + rules.words());
             rules.proposals().forEach(proposal -> lines.add("proposed          " + proposal.words()));
-            if (rules.restsUntil().isPresent() && !absent(finality).isEmpty()) {
+            if (status.finality().margin().isEmpty()
+                    && rules.restsUntil().isPresent()
+                    && !absent(finality).isEmpty()) {
                 lines.add("validators        did not vote before this rest" + absent(finality));
             }
         });
@@ -175,6 +179,18 @@ final class PeerCheck {
                 .ifPresent(parts -> lines.add("not checked       " + String.join(", ", parts)
                         + ": the peer runs an older release, which does not report them"));
         return lines;
+    }
+
+    /** A stall and the lack of links have complaints of their own. */
+    private static Optional<Complaint> missingValidators(StatusAnswer status, List<MemberAnswer> members) {
+        return Steps.margin(status, members)
+                .filter(words -> Steps.isValidatorMissing(status)
+                        && status.links() > 0
+                        && status.finality().state() == FinalitySummary.State.WORKS)
+                .map(words -> new Complaint(
+                        Reason.VALIDATORS_MISSING,
+                        "validators: " + words,
+                        "start each missing validator with its key; if its peer runs, run 'kindling doctor' there"));
     }
 
     /** What an older peer leaves out, so that silence does not mean health. Every later one has an {@code index}. */
@@ -325,7 +341,10 @@ final class PeerCheck {
             complaints.add(new Complaint(Reason.ISOLATED, "it has no link", "the cause and its remedy follow"));
         } else if (isAlone && !isRefused(status)) {
             complaints.add(new Complaint(Reason.ISOLATED, solitude(known), againstSolitude(status, remedies)));
-        } else if (!isReady && !isRefused(status) && status.pause().isEmpty()) {
+        } else if (!isReady
+                && !isRefused(status)
+                && status.missingKey().isEmpty()
+                && status.pause().isEmpty()) {
             complaints.add(new Complaint(Reason.NOT_READY, "it is not ready yet", "wait: kindling status --ready"));
         }
         complaints.addAll(routers);

@@ -10,6 +10,7 @@ import org.kindling.api.chain.FinalitySummary;
 import org.kindling.api.chain.HeadAnswer;
 import org.kindling.api.json.Answer;
 import org.kindling.api.link.DiscoveryAnswer;
+import org.kindling.api.member.MemberAnswer;
 import org.kindling.api.member.RoleName;
 import org.kindling.api.status.OwnMembership;
 import org.kindling.api.status.StatusAnswer;
@@ -108,10 +109,12 @@ public final class StatusCommand implements Runnable {
         printer.line("height    " + status.head().height() + "  "
                 + status.head().id().hex());
         printFinality(status.finality(), PeerCheck.isRefused(status) && isIsolated(status));
+        List<MemberAnswer> members = CutPeers.members(status, peer.client());
+        Steps.margin(status, members).ifPresent(words -> printer.line("validators " + words));
         if (status.pause().isEmpty()
                 && !PeerCheck.isRefused(status)
                 && status.finality().remedies().isPresent()) {
-            List<String> steps = Steps.of(status, CutPeers.members(status, peer.client()));
+            List<String> steps = Steps.of(status, members);
             for (int i = 0; i < steps.size(); i++) {
                 printer.line((i == 0 ? "to do     " : "          ") + (i + 1) + ". " + steps.get(i));
             }
@@ -137,7 +140,7 @@ public final class StatusCommand implements Runnable {
         printRoles(status);
         status.load().ifPresent(load -> printer.line("load      " + load.words()));
         printer.line("links     " + status.links());
-        printReachability(status);
+        printReachability(status, members);
         status.duplicateNode()
                 .ifPresent(duplicate -> printer.line("duplicate " + duplicate.words() + "; " + duplicate.remedy()));
         if (isIsolated(status)) {
@@ -172,10 +175,9 @@ public final class StatusCommand implements Runnable {
         PeerCheck.repairs(status).forEach(repair -> printer.line("repair    " + PeerCheck.words(repair)));
     }
 
-    private void printReachability(StatusAnswer status) {
+    private void printReachability(StatusAnswer status, List<MemberAnswer> members) {
         status.discovery().reachability().ifPresent(own -> printer.line("reachable " + own.words()));
-        CutPeers.names(status, CutPeers.members(status, peer.client()))
-                .ifPresent(names -> printer.line("depends   on " + names));
+        CutPeers.names(status, members).ifPresent(names -> printer.line("depends   on " + names));
         PeerCheck.routerComplaints(status)
                 .forEach(complaint ->
                         printer.line("problem   " + complaint.words() + "; 'kindling doctor' has the remedy"));

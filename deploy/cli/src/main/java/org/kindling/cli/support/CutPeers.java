@@ -16,7 +16,7 @@ public final class CutPeers {
 
     /** The members, if there are cut peers or validators to name. Empty if the peer cannot list them now. */
     public static List<MemberAnswer> members(StatusAnswer status, PeerClient peer) {
-        if (nodes(status).isEmpty() && status.finality().remedies().isEmpty()
+        if (nodes(status).isEmpty() && status.finality().remedies().isEmpty() && !Steps.isValidatorMissing(status)
                 || status.membership().isEmpty()) {
             return List.of();
         }

@@ -15,14 +15,30 @@ public final class Steps {
     public static List<String> of(StatusAnswer status, List<MemberAnswer> members) {
         return status.finality().remedies().orElse(List.of()).stream()
                 .map(step -> step.words()
-                        + (step.validators().isEmpty()
-                                ? ""
-                                : step.validators().stream()
-                                        .map(key -> name(key, members)
-                                                .orElseGet(() -> Address.of(key)
-                                                        .text(status.network().addressPrefix())))
-                                        .collect(Collectors.joining(", ", ": ", ""))))
+                        + (step.validators().isEmpty() ? "" : ": " + names(step.validators(), status, members)))
                 .toList();
+    }
+
+    /** Which validators run, with the names of the missing ones. */
+    public static Optional<String> margin(StatusAnswer status, List<MemberAnswer> members) {
+        return status.finality()
+                .margin()
+                .map(margin -> margin.words()
+                        + (margin.missing().isEmpty() ? "" : "; missing: " + names(margin.missing(), status, members)));
+    }
+
+    public static boolean isValidatorMissing(StatusAnswer status) {
+        return status.finality()
+                .margin()
+                .filter(margin -> !margin.missing().isEmpty())
+                .isPresent();
+    }
+
+    private static String names(List<PublicKey> validators, StatusAnswer status, List<MemberAnswer> members) {
+        return validators.stream()
+                .map(key -> name(key, members)
+                        .orElseGet(() -> Address.of(key).text(status.network().addressPrefix())))
+                .collect(Collectors.joining(", "));
     }
 
     /** Such as "Anna (3fa9c1d2)"; empty for a key that is no member. */

@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 import org.kindling.api.status.StatusAnswer;
 import org.kindling.files.ShellQuoting;
+import org.kindling.peer.boundary.Attendance;
 import org.kindling.peer.boundary.LastSigned;
 import org.kindling.peer.boundary.PeerView;
 import org.kindling.peer.shell.disk.store.SigningKeyFile;
@@ -84,6 +85,11 @@ public record AbsentKey(Optional<PublicKey> key, Optional<String> wallet, Slot l
         if (isCounted(view.ownValidator().key(), view)
                 || key.filter(known -> !isCounted(known, view)).isPresent()) {
             return false;
+        }
+        Attendance attendance = view.attendance();
+        Attendance.State state = key.map(attendance.validators()::get).orElse(Attendance.State.UNKNOWN);
+        if (attendance.isSettled() && state != Attendance.State.UNKNOWN) {
+            return state == Attendance.State.MISSING;
         }
         Slot quietFrom =
                 lastVote.plus(ELSEWHERE_CHECKPOINTS * view.spec().voting().checkpointSlots());

@@ -1,6 +1,7 @@
 package org.kindling.peer.shell;
 
 import io.vertx.core.Future;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
@@ -106,6 +107,11 @@ public interface PeerAccess extends OwnLedger {
 
     /** What happened to the files of the peer since its start; empty if it has none. Never waits for the disk. */
     default Optional<DiskHealth> diskHealth() {
+        return Optional.empty();
+    }
+
+    /** The data directory; empty if it has none. */
+    default Optional<Path> directory() {
         return Optional.empty();
     }
 

@@ -83,6 +83,7 @@ public final class PeerNode implements PeerAccess {
     private final Context context;
     private final ShellLimits limits;
     private final OpenDirectory openDirectory;
+    private final Path directory;
     private final NodeId node;
     private final MonotonicClock clock = MonotonicClock.ofThisMachine();
     private final FactPublisher publisher;
@@ -130,6 +131,7 @@ public final class PeerNode implements PeerAccess {
         this.context = context;
         this.limits = limits;
         this.openDirectory = openDirectory;
+        this.directory = directory;
         this.node = openDirectory.node();
         this.publisher = new FactPublisher(node);
         this.pendingSubmissions = new PendingSubmissions(limits.submissionsMax());
@@ -174,13 +176,13 @@ public final class PeerNode implements PeerAccess {
         this.addressWatch = new AddressWatch(facilities.vertx(), AddressWatch::ofThisMachine, this::addressesChanged);
         LongSupplier nowMillis = () -> clock.now().toEpochMilli();
         this.collector = new Collector(facilities.vertx(), this, nowMillis);
-        this.postOffice = newPostOffice(directory, nowMillis);
+        this.postOffice = newPostOffice(nowMillis);
         this.rent = new RentTill(
                 facilities.vertx(), new RentTill.Peer(this::ask, this::files, this::submit), directory, nowMillis);
         transport.onSameKey(this::sameKeyProven);
     }
 
-    private PostOffice newPostOffice(Path directory, LongSupplier nowMillis) {
+    private PostOffice newPostOffice(LongSupplier nowMillis) {
         return new PostOffice(
                 context,
                 this,
@@ -338,6 +340,11 @@ public final class PeerNode implements PeerAccess {
     @Override
     public long sentBytes(LinkId link) {
         return transport.sentBytes(link);
+    }
+
+    @Override
+    public Optional<Path> directory() {
+        return Optional.of(directory);
     }
 
     @Override

@@ -16,6 +16,7 @@ import org.kindling.protocol.crypto.PublicKey;
  * @param whenStalled of a stall; absent from earlier peers
  * @param agreedHeight of a conflict: no block above it can be relied on; absent from earlier peers
  * @param remedies what to try, the most harmless step first; absent if all is well, and from earlier peers
+ * @param margin absent without validators, at a peer that the members refuse, and from earlier peers
  */
 public record FinalitySummary(
         State state,
@@ -26,7 +27,32 @@ public record FinalitySummary(
         Optional<StallReason> reason,
         Optional<StallPolicy> whenStalled,
         Optional<Long> agreedHeight,
-        Optional<List<Step>> remedies) {
+        Optional<List<Step>> remedies,
+        Optional<Margin> margin) {
+    /** Without a margin. */
+    public FinalitySummary(
+            State state,
+            String words,
+            Checkpoint finalised,
+            Checkpoint justified,
+            double votedLately,
+            Optional<StallReason> reason,
+            Optional<StallPolicy> whenStalled,
+            Optional<Long> agreedHeight,
+            Optional<List<Step>> remedies) {
+        this(
+                state,
+                words,
+                finalised,
+                justified,
+                votedLately,
+                reason,
+                whenStalled,
+                agreedHeight,
+                remedies,
+                Optional.empty());
+    }
+
     /** Without remedies. */
     public FinalitySummary(
             State state,
@@ -47,6 +73,16 @@ public record FinalitySummary(
      * @param validators those that it concerns
      */
     public record Step(String kind, String words, List<PublicKey> validators) {}
+
+    /**
+     * How far the network is from a stall, as this peer sees it.
+     *
+     * @param running how many validators could vote now
+     * @param missing those that could not, the heaviest first
+     * @param unknown those of which this peer cannot tell
+     * @param mayFail how many more may fail, the heaviest first, if the unknown ones run; -1 if too many are missing
+     */
+    public record Margin(int running, List<PublicKey> missing, List<PublicKey> unknown, int mayFail, String words) {}
 
     /** Progress of finality. */
     public enum State {

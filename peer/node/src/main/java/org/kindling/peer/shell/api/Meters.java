@@ -5,23 +5,30 @@ import io.micrometer.core.instrument.Gauge;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
 import java.util.function.ToDoubleFunction;
 import org.kindling.api.file.FilesSummary;
+import org.kindling.api.wallet.WalletsAnswer;
+import org.kindling.peer.boundary.Attendance;
 import org.kindling.peer.boundary.PeerView;
+import org.kindling.peer.boundary.RuleStatus;
 import org.kindling.peer.boundary.nat.Reachability;
 import org.kindling.peer.shell.PeerAccess;
 import org.kindling.peer.shell.api.answer.FileAnswers;
+import org.kindling.tracker.process.ProcessMeters;
 
 /**
  * The meters behind {@link Metrics}: a counter of facts by verb, and gauges of the peer's state.
  *
- * <p>The verb is the only label. Rationale: their number is fixed, so remote peers cannot inflate it.
+ * <p>No label has values that remote peers can choose. Rationale: each new value creates a time series.
  */
 final class Meters {
     private static final long TIMEOUT_SECONDS = 5;
@@ -60,14 +67,28 @@ final class Meters {
     private final AtomicLong auditsFailed =
             counter("kindling.files.audits.failed", "audits that linked peers have failed");
     private final AtomicLong filesDamaged = counter("kindling.files.damaged", "stored files found damaged or missing");
+    private final AtomicLong keyMissing =
+            gauge("kindling.own.key.missing", "1 if this peer lacks the key of a validator that the network misses");
+    private final AtomicLong hindered =
+            gauge("kindling.own.validator.hindered", "1 if the key of this peer is a validator and could not vote now");
+    private final AtomicLong conflict = gauge("kindling.finality.conflict", "1 if contradicting blocks are final");
+    private final AtomicLong resting = gauge("kindling.chain.resting", "1 while the network rests");
+    private final AtomicLong outdated =
+            gauge("kindling.update.needed", "1 if the network has rules that this release does not know");
+    private final FinalityMeters finalityMeters;
+    private final Vertx vertx;
     private final Set<String> registeredVerbs = ConcurrentHashMap.newKeySet();
     private final AtomicLong calls = new AtomicLong();
     private final AtomicLong needed = new AtomicLong();
 
     /** @param facts number of facts by verb; the caller keeps it up to date */
-    Meters(PeerAccess peer, Map<String, AtomicLong> facts) {
+    Meters(Vertx vertx, PeerAccess peer, Map<String, AtomicLong> facts) {
         this.facts = facts;
         this.peer = peer;
+        this.vertx = vertx;
+        this.finalityMeters = new FinalityMeters(peer, registry);
+        ProcessMeters.addTo(registry);
+        addSurroundings();
         counter("kindling.discovery.tracker.calls", calls, AtomicLong::get, "announces to trackers");
         counter(
                 "kindling.discovery.tracker.calls.needed",
@@ -104,6 +125,32 @@ final class Meters {
                 .register(registry);
     }
 
+    private void addSurroundings() {
+        peer.directory().map(Path::toFile).ifPresent(directory -> {
+            gauge("kindling.disk.free.bytes", directory::getUsableSpace, "room on the disk of the data directory");
+            gauge("kindling.disk.size.bytes", directory::getTotalSpace, "size of the disk of the data directory");
+        });
+        gauge(
+                "kindling.certificate.expiry.timestamp.seconds",
+                () -> peer.publicListener()
+                        .flatMap(WalletsAnswer.Listener::certifiedUntil)
+                        .map(end -> (double) end.getEpochSecond())
+                        .orElse(Double.POSITIVE_INFINITY),
+                "end of the certificate for wallets; +Inf without one");
+        gauge(
+                "kindling.certificate.fine",
+                () -> peer.publicListener()
+                                .flatMap(WalletsAnswer.Listener::warning)
+                                .isEmpty()
+                        ? 1
+                        : 0,
+                "0 if the listener for wallets lacks a valid certificate or a URL, now or soon, else 1");
+    }
+
+    private void gauge(String name, Supplier<Number> value, String description) {
+        Gauge.builder(name, value).description(description).register(registry);
+    }
+
     private AtomicLong gauge(String name, String description) {
         AtomicLong value = new AtomicLong();
         Gauge.builder(name, value, AtomicLong::get).description(description).register(registry);
@@ -120,11 +167,14 @@ final class Meters {
         FunctionCounter.builder(name, of, count).description(description).register(registry);
     }
 
-    private String text() {
+    /** Asks the file system. */
+    private synchronized String text(Attendance attendance) {
+        finalityMeters.show(attendance);
         facts.forEach((verb, count) -> {
             if (registeredVerbs.add(verb)) {
                 FunctionCounter.builder("kindling.facts", count, AtomicLong::get)
                         .tag("verb", verb)
+                        .description("events that the peer has reported")
                         .register(registry);
             }
         });
@@ -135,14 +185,15 @@ final class Meters {
     Future<String> scrape() {
         return peer.ask(this::measure)
                 .timeout(TIMEOUT_SECONDS, TimeUnit.SECONDS)
-                .map(done -> text());
+                .compose(attendance -> vertx.executeBlocking(() -> text(attendance), false));
     }
 
     void close() {
+        finalityMeters.close();
         registry.close();
     }
 
-    private boolean measure(PeerView view) {
+    private Attendance measure(PeerView view) {
         PeerView.Neighbourhood neighbourhood = view.neighbourhood();
         height.set(view.head().height().value());
         target.set(view.sync().target().value());
@@ -164,7 +215,15 @@ final class Meters {
         calls.set(neighbourhood.trackerCalls());
         needed.set(neighbourhood.trackerCallsNeeded());
         view.files().map(FileAnswers::summary).ifPresent(this::measureFiles);
-        return true;
+        keyMissing.set(peer.absentKey().flatMap(key -> key.report(view)).isPresent() ? 1 : 0);
+        conflict.set(finality.hasConflict() ? 1 : 0);
+        RuleStatus rules = view.rules();
+        resting.set(rules.isResting() ? 1 : 0);
+        outdated.set(rules.versionNeeded() > 0 ? 1 : 0);
+        finalityMeters.timeBlocks(view);
+        Attendance attendance = view.attendance();
+        hindered.set(attendance.isOwnHindered() ? 1 : 0);
+        return attendance;
     }
 
     private void measureFiles(FilesSummary summary) {

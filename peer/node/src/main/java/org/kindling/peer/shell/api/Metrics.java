@@ -34,7 +34,7 @@ final class Metrics {
     /** In the text format of Prometheus. */
     synchronized Future<String> scrape() {
         if (meters == null) {
-            meters = vertx.executeBlocking(() -> new Meters(peer, facts), false);
+            meters = vertx.executeBlocking(() -> new Meters(vertx, peer, facts), false);
         }
         return meters.compose(Meters::scrape);
     }

@@ -35,7 +35,7 @@ public final class MonitoredPeer implements Monitored {
     @Override
     public Future<Optional<String>> unready() {
         return readiness
-                .check()
+                .checkWithValidator()
                 .map(Optional.<String>empty())
                 .recover(failure -> failure instanceof RequestRejected rejected
                         ? Future.succeededFuture(Optional.of(rejected.problem().reason()))

@@ -11,9 +11,11 @@ import org.kindling.api.chain.FinalitySummary;
 import org.kindling.api.chain.FinalitySummary.StallPolicy;
 import org.kindling.api.chain.FinalitySummary.StallReason;
 import org.kindling.api.chain.FinalitySummary.State;
+import org.kindling.peer.boundary.Attendance;
 import org.kindling.peer.boundary.PeerView;
 import org.kindling.peer.boundary.Voter;
 import org.kindling.protocol.Slug;
+import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.internal.Feature;
 import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.BlockHeader;
@@ -128,7 +130,33 @@ public final class FinalityAnswers {
                 isStalled ? Optional.of(stallReason(view, turnout.votedLately())) : Optional.empty(),
                 isStalled ? Optional.of(stallPolicy(view)) : Optional.empty(),
                 state == State.CONFLICT ? Optional.of(finality.agreedHeight().value()) : Optional.empty(),
-                RemedyAnswers.of(view));
+                RemedyAnswers.of(view),
+                margin(view));
+    }
+
+    private static Optional<FinalitySummary.Margin> margin(PeerView view) {
+        Attendance attendance = view.attendance();
+        if (attendance.validators().isEmpty()
+                || view.spec().membership().isPrivate()
+                        && view.membership().refusal().isPresent()) {
+            return Optional.empty();
+        }
+        int running = attendance.all(Attendance.State.RUNNING).size();
+        List<PublicKey> missing = attendance.all(Attendance.State.MISSING);
+        List<PublicKey> unknown = attendance.all(Attendance.State.UNKNOWN);
+        String words = running + " of " + attendance.validators().size() + " running"
+                + (missing.isEmpty() ? "" : ", " + missing.size() + " missing")
+                + (unknown.isEmpty() ? "" : ", " + unknown.size() + " unknown")
+                + "; " + tolerance(attendance.mayFail(), missing.isEmpty() ? "" : " more")
+                + (unknown.isEmpty() || attendance.mayFail() <= 0 ? "" : " if the unknown ones run");
+        return Optional.of(new FinalitySummary.Margin(running, missing, unknown, attendance.mayFail(), words));
+    }
+
+    private static String tolerance(int mayFail, String more) {
+        if (mayFail < 0) {
+            return "too few to make blocks final";
+        }
+        return mayFail == 0 ? "one" + more + " failure can stop finality" : mayFail + more + " may fail";
     }
 
     private static FinalitySummary.Checkpoint checkpoint(PeerView view, Checkpoint checkpoint, Height height) {

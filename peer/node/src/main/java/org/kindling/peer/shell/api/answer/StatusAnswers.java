@@ -13,6 +13,7 @@ import org.kindling.protocol.Slug;
 import org.kindling.protocol.identity.Role;
 import org.kindling.protocol.ledger.NetworkSpec;
 import org.kindling.protocol.proof.Charter;
+import org.kindling.tracker.process.OwnBuild;
 
 /** The status of a peer. */
 public final class StatusAnswers {

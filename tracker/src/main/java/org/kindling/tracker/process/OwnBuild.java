@@ -1,8 +1,9 @@
-package org.kindling.peer.shell.api.answer;
+package org.kindling.tracker.process;
 
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Properties;
 import org.kindling.api.status.StatusAnswer;
@@ -11,6 +12,11 @@ import org.kindling.protocol.ledger.RuleSet;
 /** The build of this program. Only kindling.jar names a commit, so that a new one changes no library. */
 public final class OwnBuild {
     public static final StatusAnswer.Build ANSWER = read();
+
+    /** The version with the start of the commit, such as {@code 0.1.0+3fa9c1d}; 0 outside a jar. */
+    public static final String VERSION = Objects.requireNonNullElse(
+                    OwnBuild.class.getPackage().getImplementationVersion(), "0")
+            + ANSWER.commit().map(commit -> "+" + commit.substring(0, 7)).orElse("");
 
     private OwnBuild() {}
 

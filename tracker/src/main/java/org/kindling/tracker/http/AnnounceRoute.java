@@ -9,7 +9,6 @@ import io.vertx.core.http.HttpServerResponse;
 import java.util.Locale;
 import java.util.function.Consumer;
 import org.kindling.protocol.announce.AnnounceJson;
-import org.kindling.protocol.identity.NodeId;
 import org.kindling.tracker.directory.SeenHost;
 import org.kindling.tracker.directory.lease.VerifiedAnnounce;
 import org.kindling.tracker.http.AnnounceParser.Admission;
@@ -95,10 +94,7 @@ final class AnnounceRoute {
         httpContext
                 .metrics()
                 .versions()
-                .announced(
-                        NodeId.of(announce.record().content().key()),
-                        request.getHeader("User-Agent"),
-                        httpContext.now());
+                .announced(announce.record().nodeId(), request.getHeader("User-Agent"), httpContext.now());
         httpContext.clients().announced(seen, announce, httpContext.now());
         return httpContext
                 .directory()

@@ -82,6 +82,23 @@ test('a repetition that was added before a fork is not signed there', async cont
   assert.deepEqual([inFork.read()[0].id, inFork.read()[0].code], [undefined, 'other-network']);
 });
 
+test('an unsigned entry, also of an earlier release, is not signed in a fork', async context => {
+  const network = new Network(context);
+  const phone = device(network);
+  phone.outbox.add(payment('rent'));
+  const [{network: own, ...earlier}] = phone.read();
+  assert.match(own, /^[0-9a-f]{64}$/);
+  const client = network.client(ANNA);
+  client.charter = {...client.charter, rules: {...client.charter.rules, origin: new Uint8Array([1])}};
+
+  for (const sign of [{network: '09'.repeat(32)}, {sharedNonce: 0}, {timeMillis: 0}]) {
+    let entries = [{...earlier, ...sign}];
+    await new Outbox(client, ANNA, {read: () => entries, write: next => (entries = next)}).flush();
+
+    assert.deepEqual([entries[0].id, entries[0].code], [undefined, 'other-network']);
+  }
+});
+
 test('an id is paid from the account of the client, not from that of its signer', context => {
   const client = new Network(context).client(ANNA, 0, key(5).publicKey);
   let entries = [];

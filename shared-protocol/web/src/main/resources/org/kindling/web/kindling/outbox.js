@@ -26,7 +26,7 @@ import {idOf, mustWait, offer} from './submissions.js';
  * @property {string} transaction in Base64; it has only the payload until it is signed
  * @property {number} timeMillis when it was added
  * @property {'waiting' | 'pending' | 'refused' | 'expired' | 'unproven'} state `unproven`: the account has used its
- *     nonce, but no peer proves which transaction did, or this key may no longer read the account, or it was signed
+ *     nonce, but no peer proves which transaction did, or this key may no longer read the account, or it is from
  *     before a fork; `expired`: it was not made, and never will be
  * @property {string} [id] once it is signed
  * @property {string} [paymentId] the ledger makes such an entry count once, so its signatures and `id` are not stored
@@ -35,7 +35,7 @@ import {idOf, mustWait, offer} from './submissions.js';
  * @property {string} [code] the same for programs: that of the peer's refusal, or a key of {@link REASONS}
  * @property {boolean} [isSignedHere] whether the outbox has signed it, and so may sign it again
  * @property {number} [sharedNonce] that of an earlier attempt which it repeats, and which may still take effect
- * @property {string} [network] of that nonce, in hex
+ * @property {string} [network] in which it was added, and its nonces count, in hex
  * @property {string[]} [attempts] the ids of those earlier attempts
  * @property {number} [sharedExpiry] with which all its copies sign, so that they know their payment from an equal one
  * @property {boolean} [isCopied] whether another outbox may have it too, with the same nonce
@@ -61,7 +61,7 @@ const REASONS = {
   'several-signers': 'several keys must sign for this account',
   'sent-elsewhere': 'the same was sent from another tab or device meanwhile',
   'no-access': 'this key no longer signs for the account, and may not read it',
-  'other-network': 'it was signed before a fork, which may have inherited it',
+  'other-network': 'it is from before a fork, which may have inherited it',
   displaced: 'the account sent something else first'
 };
 
@@ -189,7 +189,8 @@ export class Outbox {
    */
   add(payload, sender = this.#key.publicKey, ticket = undefined, seenNonce = undefined) {
     if (!('length' in sender)) return this.#addWithId(payload, sender);
-    const added = {...newEntry(sender, unsigned(payload)), ...(ticket && {ticket}), seenNonce};
+    const network = hex(this.#client.charter.network);
+    const added = {...newEntry(sender, unsigned(payload)), ...(ticket && {ticket}), network, seenNonce};
     /** @param {Entry} entry */
     const isRepeated = entry =>
       entry.id &&
@@ -415,7 +416,11 @@ export class Outbox {
   /** @param {Entry} entry */
   #isForeign(entry) {
     const {network} = entry.id ? placeOf(entry) : entry;
-    return network !== undefined && network !== hex(this.#client.charter.network);
+    const {charter} = this.#client;
+    if (network !== undefined) return network !== hex(charter.network);
+    // Earlier releases have stored no network, and the old one can run on beside its fork.
+    const mayBeOlder = entry.sharedNonce !== undefined || entry.timeMillis < charter.rules.genesisTimeMillis;
+    return Boolean(charter.rules.origin?.length) && mayBeOlder;
   }
 
   #leavePeer() {
@@ -490,5 +495,6 @@ function displaced(entry, isSame) {
   if (!entry.isSignedHere || entry.isHidden || entry.state === 'refused') return failed(entry, 'displaced');
   const {ticket, sender, timeMillis, seenNonce, counted} = entry;
   const transaction = unsigned(transactionOf(entry).body);
-  return {ticket, sender, timeMillis, seenNonce, counted, transaction, state: 'waiting'};
+  const {network} = placeOf(entry);
+  return {ticket, sender, timeMillis, network, seenNonce, counted, transaction, state: 'waiting'};
 }

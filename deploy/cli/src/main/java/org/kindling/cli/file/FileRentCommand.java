@@ -338,6 +338,7 @@ final class FileRentCommand implements Runnable {
         Cheque cheque = Cheque.sign(entry.tab(), Amount.of(entry.total()), Amount.of(entry.amount()), terms.signer());
         RentRequest request = new RentRequest(
                 holder.node(), Bytes.wrap(terms.tab(holder).encoded()).hex(), cheque.text());
+        continuation.writesOutside();
         return session.peer()
                 .query(client -> client.call(PeerRoutes.RENT.at(), request))
                 .sent();

@@ -27,6 +27,7 @@ import org.kindling.cli.support.NetworkFiles;
 import org.kindling.cli.support.ShellWord;
 import org.kindling.cli.transaction.Actor;
 import org.kindling.cli.transaction.Club;
+import org.kindling.cli.transaction.journal.Continuation;
 import org.kindling.client.KindlingClient;
 import org.kindling.client.partner.Partners;
 import org.kindling.client.wallet.Wallet;
@@ -152,6 +153,7 @@ final class ChildCreateCommand implements Runnable {
             Side child = peer.side();
             PledgeAct.Open open = openChild(parent, child, founder, notice, silenceMillis);
             Hash id = open.pledge().id();
+            Continuation.of(signing.dispatch().peer()).writesOutside();
             int members = admit(child, founder, club);
             club.awaitBlock(treasury.account());
             if (parent.others().stream().noneMatch(other -> other.id().equals(id))) {

@@ -25,6 +25,7 @@ import org.kindling.cli.support.ShellWord;
 import org.kindling.cli.transaction.Actor;
 import org.kindling.cli.transaction.Club;
 import org.kindling.cli.transaction.Dispatch;
+import org.kindling.cli.transaction.journal.Continuation;
 import org.kindling.client.KindlingClient;
 import org.kindling.client.WaitTarget;
 import org.kindling.client.partner.Partners;
@@ -269,6 +270,7 @@ final class ChildExitCommand implements Runnable {
         if (parent.other(id).state() != PartnerAnswer.State.ENDING) {
             return;
         }
+        Continuation.of(dispatch.peer()).writesOutside();
         Letter shown = child.post(parent.letter(id));
         parent.take(shown, timeout());
         Slot known = parent.state().partner(shown.pledge()).seen();
@@ -313,6 +315,7 @@ final class ChildExitCommand implements Runnable {
         StoredPartner stored = parent.state().partner(new Pledge(id));
         if (parent.other(id).state() == PartnerAnswer.State.DECIDED
                 && !stored.root().equals(Hash.ZERO)) {
+            Continuation.of(dispatch.peer()).writesOutside();
             Letter answer = child.post(parent.letter(id));
             if (answer.status(stored.root()).isEmpty()) {
                 throw new CommandFailed(

@@ -115,7 +115,6 @@ final class TabSettleCommand implements Runnable {
     private FeeOption price;
 
     @Mixin
-    @SuppressWarnings("UnusedVariable") // Continuation.of finds it
     private Continuation continuation;
 
     @Mixin
@@ -201,6 +200,7 @@ final class TabSettleCommand implements Runnable {
                         && club.signers(payee).keys().contains(key.publicKey())
                 ? keyless.with(sender(Actor.of(club, wallet.file(), key, payee)))
                 : keyless;
+        continuation.writesOutside();
         report(peer.query(client -> keepsRunning ? tabs.settleDue(till) : tabs.settle(till)), till);
     }
 
@@ -235,6 +235,7 @@ final class TabSettleCommand implements Runnable {
                 dispatch.finish();
             }
         } else {
+            continuation.writesOutside();
             report(peer.query(client -> tabs.with(sender(actor)).close(till, ids)), till);
         }
     }
@@ -255,6 +256,8 @@ final class TabSettleCommand implements Runnable {
     }
 
     private void report(List<Settlement> round, Till till) {
+        continuation.concerns(
+                round.stream().flatMap(each -> each.transaction().stream()).toList());
         TabWords words = new TabWords(till);
         long open = TabWallet.stored(till::tabs).stream()
                 .filter(tab -> tab.isUsable(System.currentTimeMillis()))

@@ -70,6 +70,7 @@ public final class Continuation {
     private int plans;
     private volatile List<Hash> signedElsewhere = List.of();
     private volatile boolean isOpened;
+    private volatile boolean hasWrittenOutside;
 
     private record Run(CommandSpec command, PeerOption peer, JournalStore store) {
         boolean isOn(String name) {
@@ -234,6 +235,11 @@ public final class Continuation {
         signedElsewhere = transactions;
     }
 
+    /** Called before a write that the journal does not keep, because repeating it does no harm. */
+    public void writesOutside() {
+        hasWrittenOutside = true;
+    }
+
     public boolean isAnother() {
         return isAnother;
     }
@@ -313,7 +319,7 @@ public final class Continuation {
         List<Hash> ids = Stream.concat(journal().ids().stream(), signedElsewhere.stream())
                 .distinct()
                 .toList();
-        return isOpened && ids.isEmpty() && !continues() && !isContinued && !run().isOn("--id")
+        return isOpened && !hasWrittenOutside && ids.isEmpty() && !continues() && !isContinued && !run().isOn("--id")
                 ? WriteReport.NOT_MADE
                 : new WriteReport(Outcome.UNKNOWN, ids, Optional.of(true).filter(any -> continues()));
     }

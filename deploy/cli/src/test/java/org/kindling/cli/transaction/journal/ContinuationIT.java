@@ -10,6 +10,8 @@ import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
@@ -264,6 +266,22 @@ final class ContinuationIT {
         assertThat(club.me().run(PAY.replace("0.01", "10")).text()).isNotEqualTo(first);
         assertThat(club.me().run(PAY.replace("0.01", "1.00")).text()).isEqualTo(first);
         assertPaid(1_100);
+    }
+
+    @Test
+    void aSettlementWhoseAnswerIsLostIsUnknown() throws IOException {
+        club.play("""
+                me$ tab open ~/anna.wallet --with Cleo=1 --until %s
+                me$ tab settle ~/cleo.wallet
+                """, LocalDate.now(ZoneOffset.UTC).plusDays(9));
+        club.play(
+                "$ tab accept ~/cleo.wallet %s",
+                club.run("tab pay ~/anna.wallet Cleo=0.50").text());
+
+        CommandOutput lost = gateway.with(Fate.ANSWER_LOST).run("tab settle ~/cleo.wallet --without-key --timeout 0");
+
+        assertThat(lost.err()).contains("\"unknown\"").doesNotContain("not-made");
+        club.play("me$ tab settle ~/cleo.wallet");
     }
 
     @Test

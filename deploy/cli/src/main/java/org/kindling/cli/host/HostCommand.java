@@ -110,6 +110,7 @@ public final class HostCommand implements Runnable {
         HostPort peerAt = HostPort.parse(listen, "--listen");
         HostPort trackerAt = HostPort.parse(trackerListen, "--tracker-listen");
         Optional<String> told = Optional.ofNullable(publicAddress).map(PublicAddress::parse);
+        told.ifPresent(peer::reachedAt);
         if (peer.isProxied()) {
             throw new CommandFailed(ExitCode.USAGE, "a host is public, which --proxy would prevent; leave it out");
         }

@@ -25,9 +25,9 @@ public record Ban(String whom, String reason, long untilMillis) {
 
     static final String REASON = "[ -~]{0,200}";
     private static final Pattern NODE = Pattern.compile("[0-9a-f]{40}");
-    /** RFC 1123 §2.1, in lower case: labels joined by dots, the last of which begins with a letter. */
+    /** RFC 1123 §2.1, in lower case and with underscores: labels joined by dots; the last begins with a letter. */
     private static final Pattern FULL_NAME =
-            Pattern.compile("([a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?\\.)+[a-z]([a-z0-9-]{0,61}[a-z0-9])?\\.?");
+            Pattern.compile("([a-z0-9]([a-z0-9_-]{0,61}[a-z0-9])?\\.)+[a-z]([a-z0-9_-]{0,61}[a-z0-9])?\\.?");
 
     private static final int NAME_CHARACTERS_MAX = 254;
     private static final int ANY_PORT = 1;
@@ -77,7 +77,7 @@ public record Ban(String whom, String reason, long untilMillis) {
     }
 
     private static String plain(String text) {
-        return text.strip().toLowerCase(Locale.ROOT);
+        return text.strip().toLowerCase(Locale.ROOT).replaceFirst("^\\[(.*:.*)]$", "$1");
     }
 
     /** Whether this ban matches the given node or host; the node may be unknown. */

@@ -42,7 +42,7 @@ final class BanTest {
                 "203.0.113.999",
                 "2001:db8",
                 NODE + "0",
-                "under_score.example"
+                "under score.example"
             })
     void otherTargetsAreRefused(String word) {
         assertThatIllegalArgumentException()
@@ -64,5 +64,11 @@ final class BanTest {
 
         assertThat(new Instruction.Unban("NONSENSE").whom()).isEqualTo(old.whom());
         assertThat(old.isAgainst(Optional.empty(), "nonsense")).isTrue();
+    }
+
+    @Test
+    void namesOfContainersAndBracketedAddressesAreTargets() {
+        assertThat(Ban.subject("Under_score.example")).isEqualTo("under_score.example");
+        assertThat(Ban.subject("[FD00:0::1]")).isEqualTo("fd00::1");
     }
 }

@@ -3,15 +3,23 @@ package org.kindling.peer.shell.net;
 import java.security.cert.CertPathBuilderException;
 import java.security.cert.CertificateException;
 import org.kindling.protocol.Printable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Describes a failed connection to people; {@link ConnectionFailure} does so for programs. */
 public final class ConnectionFailureText {
     private static final int CHARACTERS_MAX = 300;
 
+    private static final Logger LOG = LoggerFactory.getLogger(ConnectionFailureText.class);
+
     private ConnectionFailureText() {}
 
     /** Printable, because the message may quote the other end. */
     public static String of(Throwable failure) {
+        // Netty hands errors to the handlers of a connection, too.
+        if (failure instanceof Error || failure.getCause() instanceof Error) {
+            LOG.error("a connection has failed", failure);
+        }
         return Printable.of(text(failure), CHARACTERS_MAX);
     }
 

@@ -17,6 +17,7 @@ import org.kindling.protocol.announce.AnnounceReply;
 import org.kindling.protocol.announce.TrackerUrl;
 import org.kindling.protocol.bittorrent.SwarmAnnounce;
 import org.kindling.protocol.bittorrent.SwarmReply;
+import org.kindling.tracker.process.OwnBuild;
 
 /**
  * Announces to trackers: to Kindling trackers over HTTP ({@code POST /v1/announce}), to BitTorrent trackers over HTTP
@@ -58,6 +59,7 @@ public final class TrackerClient implements AutoCloseable {
             return Future.failedFuture(new TrackerFailure(Kind.INVALID_URL.with(String.valueOf(invalid.getMessage()))));
         }
         HttpRequest<byte[]> request = HttpRequest.POST(uri, AnnounceJson.encode(announce))
+                .header("User-Agent", "kindling/" + OwnBuild.VERSION)
                 .contentType(MediaType.APPLICATION_JSON_TYPE)
                 .accept(MediaType.APPLICATION_JSON_TYPE, MediaType.of(AnnounceJson.REFUSAL_MEDIA_TYPE));
         return trackerHttp.call(request, TrackerHttp.TIMEOUT).compose(TrackerClient::read);

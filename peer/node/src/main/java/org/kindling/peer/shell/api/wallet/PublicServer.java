@@ -16,6 +16,7 @@ import org.kindling.api.wallet.WalletsAnswer;
 import org.kindling.api.wallet.WalletsAnswer.Warning;
 import org.kindling.http.ApiHttp;
 import org.kindling.http.ConnectionLimiter;
+import org.kindling.http.ListenAddress;
 import org.kindling.http.RemoteAddress;
 import org.kindling.peer.shell.PeerAccess;
 import org.kindling.peer.shell.api.light.FinalStreams;
@@ -105,8 +106,9 @@ public final class PublicServer {
                     })
                     .compose(server -> {
                         tls.ifPresent(secure -> secure.renewIn(server));
-                        vertx.setPeriodic(SWEEP_MILLIS, timer -> update(server.actualPort()));
-                        return update(server.actualPort());
+                        int port = server.actualPort();
+                        vertx.setPeriodic(SWEEP_MILLIS, timer -> update(port));
+                        return update(port);
                     })
                     .onFailure(failed -> stop());
         }
@@ -132,9 +134,9 @@ public final class PublicServer {
             });
             releases.add(streams::close);
             releases.add(routes::close);
-            HttpServerOptions http = ApiHttp.options().setHost(options.host()).setPort(options.port());
+            HttpServerOptions http = ApiHttp.options();
             tls.ifPresent(secure -> secure.configure(http));
-            return vertx.createHttpServer(http)
+            HttpServer server = vertx.createHttpServer(http)
                     .connectionHandler(connection -> connections.opened(
                             connection, options.proxies().contains(RemoteAddress.of(connection.remoteAddress()))))
                     .exceptionHandler(handshakeFailed -> {})
@@ -143,8 +145,9 @@ public final class PublicServer {
                         if (connections.heard(request.connection())) {
                             routes.router().handle(request);
                         }
-                    })
-                    .listen();
+                    });
+            return ListenAddress.listen(
+                    vertx, server, options.host(), options.port(), () -> tls.ifPresent(PublicTls::moved));
         }
 
         private Future<Void> update(int port) {
@@ -154,7 +157,8 @@ public final class PublicServer {
 
         private void report() {
             Optional<Warning> warning = tls.flatMap(secure -> secure.warning(Instant.now()))
-                    .or(() -> Optional.of(NO_URL).filter(any -> address.url().isEmpty()));
+                    .or(() -> Optional.of(NO_URL).filter(any -> address.url().isEmpty()))
+                    .or(address::conflict);
             if (!warning.equals(logged)) {
                 logged = warning;
                 warning.ifPresent(problem -> LOG.warn("{}; {}", problem.words(), problem.remedy()));

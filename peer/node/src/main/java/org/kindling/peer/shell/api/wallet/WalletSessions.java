@@ -207,10 +207,12 @@ final class WalletSessions {
     }
 
     private void requireOwn(WalletUrl reached, SocketAddress local) {
-        String socket = "://" + HostNames.bracketed(String.valueOf(local.hostAddress())) + ":" + local.port();
+        String socket = "://" + HostNames.normal(String.valueOf(local.hostAddress())) + ":" + local.port();
+        WalletUrl normal = WalletUrl.parse(reached.text());
         if (!urls.get().contains(reached)
-                && !reached.text().equals("http" + socket)
-                && !reached.text().equals("https" + socket)) {
+                && !urls.get().contains(normal)
+                && !normal.equals(WalletUrl.parse("http" + socket))
+                && !normal.equals(WalletUrl.parse("https" + socket))) {
             throw new RequestRejected(new Problem(
                     421,
                     "misdirected",

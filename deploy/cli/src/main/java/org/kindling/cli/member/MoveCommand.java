@@ -20,6 +20,7 @@ import org.kindling.api.status.OwnMembership;
 import org.kindling.api.wallet.WalletsAnswer;
 import org.kindling.cli.member.invitation.KnownInvitation;
 import org.kindling.cli.option.CapsuleArgument;
+import org.kindling.cli.option.HostPort;
 import org.kindling.cli.option.LedgerWords;
 import org.kindling.cli.option.PeerOption;
 import org.kindling.cli.option.WaitOption;
@@ -189,12 +190,9 @@ public final class MoveCommand implements Runnable {
     }
 
     private Endpoint endpoint() {
-        try {
-            return Endpoint.parse(address.matches(".*:[0-9]+") ? address : address + ":" + PORT);
-        } catch (IllegalArgumentException e) {
-            throw new CommandFailed(
-                    ExitCode.USAGE, "'" + address + "' is not HOST or HOST:PORT, such as club.example:" + PORT, e);
-        }
+        return HostPort.endpoint(HostPort.withPort(address, PORT))
+                .orElseThrow(() -> new CommandFailed(
+                        ExitCode.USAGE, "'" + address + "' is not HOST or HOST:PORT, such as club.example:" + PORT));
     }
 
     private void requireApprovals(Roster roster) {

@@ -14,7 +14,7 @@ const PATIENCE_MILLIS = 3_000;
 const ANY_NETWORK = '0'.repeat(64);
 
 /** The uses of a withdrawn invitation; see docs/protocol/theory.md. */
-const WITHDRAWN = Number.MAX_SAFE_INTEGER;
+const WITHDRAWN = 2 ** 52 - 1;
 
 const usedUp = (uses = 1) => t(uses > 1 ? 'invitationFull' : 'invitationUsed');
 

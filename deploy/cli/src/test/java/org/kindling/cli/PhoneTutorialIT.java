@@ -3,7 +3,6 @@ package org.kindling.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.options.ColorScheme;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -41,13 +40,7 @@ final class PhoneTutorialIT {
     void annaJoinsIsRefundedAndPaysHerDuesAndBenJoinsWithHisComputer() throws Exception {
         List<List<String>> commands =
                 Tutorial.read(TITLE).steps().stream().map(Tutorial.Step::words).toList();
-        assertThat(Files.readAllLines(Path.of("../../README.md")).stream()
-                        .map(Tutorial::withoutPrompt)
-                        .filter(line -> line.startsWith("kindling "))
-                        .map(Tutorial::words))
-                .as("the commands of the README")
-                .isNotEmpty()
-                .isSubsetOf(commands);
+
         Iterator<List<String>> steps = commands.iterator();
 
         serve(steps.next(), "0.0.0.0:8080", "127.0.0.1:" + FreePort.take());

@@ -2,6 +2,7 @@ package org.kindling.house;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -40,6 +41,20 @@ final class DocsTest {
             "KindlingError");
 
     private static final List<SourceFile> TREE = SourceTree.read();
+
+    @Test
+    void theCommandsOfTheReadmeAreThoseOfTestedTutorials() throws IOException {
+        assertThat(commands("README.md"))
+                .isNotEmpty()
+                .isSubsetOf(Stream.concat(commands("docs/tutorials.md"), commands("docs/community.md"))
+                        .toList());
+    }
+
+    private static Stream<String> commands(String page) throws IOException {
+        return Files.readAllLines(Path.of("../..", page)).stream()
+                .map(line -> line.replaceFirst("^\\$ ", ""))
+                .filter(line -> line.startsWith("kindling "));
+    }
 
     @Test
     void everyLinkHasItsTarget() {

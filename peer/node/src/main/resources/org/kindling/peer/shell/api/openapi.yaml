@@ -413,6 +413,9 @@ paths:
       security: [{token: []}]
       parameters:
         - {name: after, in: query, description: "the mark of an earlier answer: waits up to 20 s for news", schema: {$ref: "#/components/schemas/Hash"}}
+        - {name: upload, in: query, description: "random, the same for all parts of a letter; only the last part gets a letter as its answer", schema: {$ref: "#/components/schemas/Hash"}}
+        - {name: offset, in: query, description: "of this part; each but the last has 1 MiB", schema: {type: integer, minimum: 0}}
+        - {name: size, in: query, description: "of the whole letter", schema: {type: integer, minimum: 0}}
       requestBody: {required: true, content: {application/octet-stream: {schema: {type: string, format: binary}}}}
       responses:
         "200": {description: "A letter; empty if the wait brought no news", content: {application/octet-stream: {schema: {type: string, format: binary}}}}
@@ -1092,7 +1095,19 @@ components:
         reason: {type: string, enum: [isolated, validators-offline, resuming], description: "stalled: why. isolated: this peer has no link and receives no votes; resuming: enough validators are online again"}
         whenStalled: {type: string, enum: [wait, leak, operator], description: "stalled: what ends it besides the return of the validators. leak: their loss of weight; operator: a decision of the operators"}
         agreedHeight: {type: integer, minimum: 0, description: "conflict: no block above this height can be relied on"}
+        margin: {$ref: "#/components/schemas/Margin"}
         remedies: {type: array, items: {$ref: "#/components/schemas/Remedy"}, description: "what to try, the most harmless step first; absent if all is well"}
+      additionalProperties: false
+    Margin:
+      type: object
+      description: "how far the network is from a stall; absent without validators"
+      required: [running, missing, unknown, mayFail, words]
+      properties:
+        running: {type: integer, minimum: 0, description: "how many validators could vote now"}
+        missing: {type: array, items: {type: string}, description: "the keys of those that could not"}
+        unknown: {type: array, items: {type: string}, description: "the keys of those of which this peer cannot tell"}
+        mayFail: {type: integer, minimum: -1, description: "how many more may fail, the heaviest first, if the unknown ones run; -1 if too many are missing"}
+        words: {type: string}
       additionalProperties: false
     Remedy:
       type: object
@@ -1126,6 +1141,7 @@ components:
         reason: {type: string, enum: [isolated, validators-offline, resuming], description: "stalled: why. isolated: this peer has no link and receives no votes; resuming: enough validators are online again"}
         whenStalled: {type: string, enum: [wait, leak, operator], description: "stalled: what ends it besides the return of the validators. leak: their loss of weight; operator: a decision of the operators"}
         agreedHeight: {type: integer, minimum: 0, description: "conflict: no block above this height can be relied on"}
+        margin: {$ref: "#/components/schemas/Margin"}
         remedies: {type: array, items: {$ref: "#/components/schemas/Remedy"}, description: "what to try, the most harmless step first; absent if all is well"}
         validatorCount: {type: integer, minimum: 0}
         validators:

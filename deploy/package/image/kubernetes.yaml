@@ -1,4 +1,4 @@
-# A peer with a volume of its own. Create the secret first:
+# Peers of an existing network, each with a volume of its own; docs/fleet.md has a whole network. Create the secret first:
 #
 #   kubectl create secret generic kindling --from-literal=capsule=kindling:… --from-literal=passphrase=…
 #
@@ -17,6 +17,8 @@ spec:
     metadata:
       labels: {app: kindling-peer}
     spec:
+      # A service called kindling-… would set variables that look like options.
+      enableServiceLinks: false
       securityContext:
         runAsNonRoot: true
         fsGroup: 10001
@@ -28,8 +30,14 @@ spec:
           # Loaded into the nodes, or pushed to a registry, whose name then goes before this one.
           image: kindling:0.1.0-SNAPSHOT
           imagePullPolicy: IfNotPresent
-          args: [peer, --data, /data/peer, --listen, "0.0.0.0:7000"]
+          args: [peer, --data, /data/peer, --listen, "0.0.0.0:7000", --metrics-listen, "0.0.0.0:9100"]
           env:
+            - name: POD_NAMESPACE
+              valueFrom:
+                fieldRef: {fieldPath: metadata.namespace}
+            # The service below, by which the pods find each other at new addresses.
+            - name: KINDLING_DNS_SEED
+              value: kindling-peer.$(POD_NAMESPACE).svc.cluster.local:7000
             - name: KINDLING_JOIN
               valueFrom:
                 secretKeyRef: {name: kindling, key: capsule}
@@ -37,8 +45,22 @@ spec:
               value: /keys/passphrase
           ports:
             - containerPort: 7000
+            - {name: metrics, containerPort: 9100}
+          # An hour, because a start may have to read the whole ledger.
+          startupProbe:
+            httpGet: {path: /livez, port: metrics}
+            periodSeconds: 5
+            timeoutSeconds: 5
+            failureThreshold: 720
+          livenessProbe:
+            httpGet: {path: /livez, port: metrics}
+            timeoutSeconds: 5
+            failureThreshold: 6
           readinessProbe:
-            tcpSocket: {port: 7000}
+            httpGet: {path: /readyz, port: metrics}
+            timeoutSeconds: 5
+          resources:
+            requests: {cpu: 50m, memory: 256Mi}
           securityContext:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true
@@ -67,6 +89,8 @@ metadata:
   name: kindling-peer
 spec:
   clusterIP: None
+  # A pod becomes ready by a link, so it must be found before.
+  publishNotReadyAddresses: true
   selector: {app: kindling-peer}
   ports:
     - port: 7000

@@ -83,10 +83,14 @@
                   <fileset dir="${kindling.cli}" includes="kindling.jar,lib/*.jar,lib/*.args"/>
                   <fileset dir="${kindling.root}" includes="LICENSE"/>
                 </copy>
+                <copy todir="${kindling.home}/share/kindling">
+                  <fileset dir="${project.basedir}" includes="monitoring/*"/>
+                </copy>
                 <copy file="kindling" todir="${kindling.home}/bin"/>
                 <copy file="kindling.cmd" todir="${kindling.home}/bin"/>
                 <fixcrlf file="${kindling.home}/bin/kindling.cmd" eol="crlf"/>
                 <copy file="image/kindling" todir="${project.build.directory}/image/usr/local/bin"/>
+                <copy file="image/kindling-keys" todir="${project.build.directory}/image/usr/local/bin"/>
                 <mkdir dir="${kindling.home}/share/bash-completion/completions"/>
                 <java jar="${kindling.home}/kindling.jar" fork="true" failonerror="true"
                       output="${kindling.home}/share/bash-completion/completions/kindling">
@@ -256,7 +260,7 @@
                         <mode>755</mode>
                       </permission>
                       <permission>
-                        <file>/usr/local/bin/kindling</file>
+                        <file>/usr/local/bin/kindling*</file>
                         <mode>755</mode>
                       </permission>
                       <!--

@@ -102,6 +102,7 @@ final class PackagesIT {
     /** Runs the peer of the Compose file, whose command line is in the arguments, until its status has the address. */
     private static final String RUN_CONTAINER = """
             cd /data
+            mkdir keys && kindling-keys /opt keys || exit 1
             export KINDLING_ADVERTISE=203.0.113.80:7000 KINDLING_NETWORK=/opt/network.spec
             "$@" &
             until kindling status --data /data/peer --json 2>/dev/null | grep "$KINDLING_ADVERTISE"; do

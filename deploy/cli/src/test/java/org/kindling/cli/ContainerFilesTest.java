@@ -57,6 +57,14 @@ final class ContainerFilesTest {
                 .containsOnly("image: kindling:" + version);
     }
 
+    @Test
+    void theFleetHasTheVersionOfTheBuild() throws Exception {
+        Map<?, ?> chart = (Map<?, ?>) documents("../helm/Chart.yaml").get(0);
+
+        assertThat(Files.readString(file("../pom.xml"))).contains("<version>" + chart.get("appVersion") + "<");
+        assertThat(Files.readString(file("fleet.yaml"))).contains("image: kindling:" + chart.get("appVersion") + "\n");
+    }
+
     private static void assertParsed(List<?> command) {
         String[] words = command.stream().map(Object::toString).toArray(String[]::new);
         CommandLine commandLine = Main.commandLine().setDefaultValueProvider(new Settings(Map.of(), new Properties()));

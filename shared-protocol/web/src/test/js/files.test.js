@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import {test} from 'node:test';
 import {fileRecords, files} from 'kindling-client';
 import {key, seeded, seeds} from '../support/ledger.js';
-import {Network, URLS} from '../support/network.js';
+import {Network, URLS, withTimers} from '../support/network.js';
 import {FilePeers} from '../support/file-peers.js';
 
 const ANNA = key(1);
@@ -45,7 +45,7 @@ for (const isDiscarded of [false, true]) {
       return count === 8 && isDiscarded ? Response.json({received: 0}) : answer;
     };
 
-    await files.add(client, new Blob([BYTES]), NAME);
+    await withTimers(t, files.add(client, new Blob([BYTES]), NAME));
 
     assert.deepEqual(offsets, [0, 0, 0.5, 1, 1.5, 2, 2.5, 2.5, ...(isDiscarded ? [0] : [])]);
   });

@@ -4,14 +4,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.kindling.peer.boundary.Seed;
-import org.kindling.protocol.Check;
 import org.kindling.protocol.identity.Endpoint;
 
 /**
  * Sources of peer addresses besides trackers.
  *
  * @param seeds in order of trust
- * @param dnsServer an IP address and a port; if empty, the DNS servers configured on this machine
+ * @param dnsServer a host and a port; if empty, the DNS servers configured on this machine
  * @param dhtNodes known nodes of the distributed hash table, for {@link Seed#DHT}
  */
 @SuppressWarnings("OptionalUsedAsFieldOrParameterType")
@@ -21,9 +20,6 @@ public record SeedOptions(List<Seed> seeds, Optional<Endpoint> dnsServer, List<E
     public SeedOptions {
         seeds = List.copyOf(seeds);
         dhtNodes = List.copyOf(dhtNodes);
-        Check.argument(
-                dnsServer.flatMap(Endpoint::ip).isPresent() || dnsServer.isEmpty(),
-                "a DNS server must be given as an IP address");
     }
 
     /** Without nodes of a hash table. */

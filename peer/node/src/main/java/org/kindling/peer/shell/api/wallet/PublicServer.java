@@ -151,7 +151,7 @@ public final class PublicServer {
         }
 
         private Future<Void> update(int port) {
-            tls.ifPresent(secure -> secure.orderIfDue(port));
+            tls.ifPresent(PublicTls::orderIfDue);
             return address.update(port, tls.flatMap(PublicTls::hosts)).onSuccess(told -> report());
         }
 

@@ -237,6 +237,16 @@ final class LauncherIT {
     }
 
     @Test
+    void theHeapSizeOfAnOperatorWins() throws Exception {
+        runToItsEnd("version");
+        String launcher = builds().get(0).resolve("bin/kindling").toString();
+
+        assertThat(output(start(Map.of(), launcher, "tracker"))).contains("MaxRAMPercentage");
+        assertThat(output(start(Map.of("JDK_JAVA_OPTIONS", "-XX:MaxRAMPercentage=70"), launcher, "tracker")))
+                .doesNotContain("RAMPercentage");
+    }
+
+    @Test
     void everyCommandHasTheOptionsAndTheArchiveOfItsRole() throws Exception {
         runToItsEnd("version");
         Path home = builds().get(0);
@@ -257,6 +267,9 @@ final class LauncherIT {
             String line = output(start(Map.of(), launcher, command.word()));
 
             assertThat(line).contains(argumentFile(role));
+            assertThat(line.contains("+ExitOnOutOfMemoryError"))
+                    .as(line)
+                    .isEqualTo(command.service().isPresent());
             assertThat(line.contains("-" + archive + " ")).as(line).isEqualTo(command != TopCommand.SHARE_CLASSES);
         }
         assertThat(output(start(Map.of(), launcher, "--help"))).contains(argumentFile(JvmOptions.SHORT));

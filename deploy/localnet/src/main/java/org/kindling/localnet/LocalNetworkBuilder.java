@@ -224,7 +224,7 @@ public final class LocalNetworkBuilder {
                 hasTracker,
                 isProcesses,
                 limits.orElseGet(() -> PeerMemory.fit(
-                        MachineShare.limits(peers), Runtime.getRuntime().maxMemory() / peers)),
+                        MachineShare.limits(peers), Runtime.getRuntime().maxMemory() / Math.max(1, peers))),
                 files,
                 host,
                 firstAtHome,

@@ -35,6 +35,7 @@ import org.kindling.protocol.ledger.Block;
 import org.kindling.protocol.ledger.Certificate;
 import org.kindling.protocol.ledger.Height;
 import org.kindling.protocol.ledger.NetworkSpec;
+import org.kindling.protocol.ledger.RuleChange;
 import org.kindling.protocol.message.ChainTip;
 import org.kindling.protocol.message.Message;
 
@@ -161,6 +162,7 @@ public final class PeerFixture {
         Optional<LastFinal> last = Optional.empty();
         LastSigned signed = LastSigned.NOTHING;
         List<Certificate> certificates = new ArrayList<>();
+        List<RuleChange> proposals = List.of();
         for (StoredEntry storedEntry : written) {
             if (storedEntry instanceof StoredEntry.CheckedBlock checked) {
                 blocks.put(checked.block().id(), checked.block());
@@ -169,6 +171,8 @@ public final class PeerFixture {
                 checkpoint.last().proof().ifPresent(certificates::add);
             } else if (storedEntry instanceof StoredEntry.ValidatorSigned vote) {
                 signed = vote.signed();
+            } else if (storedEntry instanceof StoredEntry.Proposals saved) {
+                proposals = saved.changes();
             }
         }
         StoredState storedState = new StoredState(
@@ -180,7 +184,9 @@ public final class PeerFixture {
                 signed,
                 last,
                 certificates,
-                signatures);
+                signatures,
+                List.of(),
+                proposals);
         PeerFixture next = new PeerFixture(
                 spec,
                 now + laterMillis,

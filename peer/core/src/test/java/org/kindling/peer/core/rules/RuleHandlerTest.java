@@ -5,8 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.Comparator;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.kindling.peer.boundary.Fact;
 import org.kindling.peer.boundary.LinkId;
 import org.kindling.peer.boundary.RuleFact;
+import org.kindling.peer.boundary.Token;
+import org.kindling.peer.boundary.Verdict;
+import org.kindling.peer.boundary.step.Event;
 import org.kindling.peer.boundary.storage.StoredEntry;
 import org.kindling.peer.core.PeerFixture;
 import org.kindling.peer.core.chain.BlockFixture;
@@ -28,6 +32,7 @@ final class RuleHandlerTest {
             new RuleChange.Content(SPEC.id(), 0, new RuleSet(2, 0), Height.GENESIS);
     private static final RuleChange.Content WITHDRAWAL =
             new RuleChange.Content(SPEC.id(), 0, RuleSet.FIRST, Height.GENESIS);
+    private static final Verdict UPDATE_NEEDED = new Verdict.Waiting(Verdict.Waiting.Obstacle.UPDATE_NEEDED);
 
     private final PeerFixture one = new PeerFixture(SPEC).started();
 
@@ -86,12 +91,27 @@ final class RuleHandlerTest {
                             approvals,
                             signers.stream().limit(ready).map(later::signReady).toList())));
             assertThat(one.peer.view().rules().versionNeeded()).isZero();
+            assertThat(verdictOfPayment(one)).isNotEqualTo(UPDATE_NEEDED);
             one.hear(link, new Message.Goodbye(Fault.WRONG_VERSION, List.of()));
             assertThat(one.peer.view().rules().versionNeeded())
                     .isEqualTo(ready == 3 ? later.rules().version() : 0);
         }
 
         assertThat(one.facts()).contains(new RuleFact.UpdateNeeded(later.rules().version()));
+        assertThat(verdictOfPayment(one)).isEqualTo(UPDATE_NEEDED);
+        one.pass(10_000);
+        one.serve();
+        assertThat(verdictOfPayment(one.restarted(1_000).started())).isEqualTo(UPDATE_NEEDED);
+    }
+
+    private static Verdict verdictOfPayment(PeerFixture peer) {
+        peer.step(new Event.Submitted(new Token(1), BlockFixture.pay(BlockFixture.ALICE, 0, BlockFixture.BOB, 1)));
+        peer.serve();
+        return peer.facts().stream()
+                .filter(Fact.SubmissionSettled.class::isInstance)
+                .map(fact -> ((Fact.SubmissionSettled) fact).verdict())
+                .reduce((earlier, later) -> later)
+                .orElseThrow();
     }
 
     @Test

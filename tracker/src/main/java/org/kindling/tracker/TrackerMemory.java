@@ -17,9 +17,9 @@ public final class TrackerMemory {
     /** The old generation of the serial collector, less room for an array that grows. */
     private static final double LIVE_SHARE = 0.65;
 
-    private static final long IDLE_BYTES = 9L << 20;
+    private static final long IDLE_BYTES = 12L << 20;
     private static final long HAZELCAST_BYTES = 24L << 20;
-    private static final double FACTOR_MIN = 0.01;
+    private static final double FACTOR_MIN = 0.005;
 
     /** With a swarm and a subnet of its own, and its part of the empty swarms. */
     private static final long CLIENT_BYTES = 280;

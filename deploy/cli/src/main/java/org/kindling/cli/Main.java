@@ -151,7 +151,10 @@ public final class Main implements Commands {
         IntSupplier body = () -> new CommandLine.RunLast().execute(parsed);
         boolean isHelp =
                 commands.stream().anyMatch(each -> each.isUsageHelpRequested() || each.isVersionHelpRequested());
-        if (!isHelp && top.flatMap(TopCommand::service).isPresent()) {
+        if (!isHelp
+                && top.filter(named ->
+                                named == TopCommand.BENCH || named.service().isPresent())
+                        .isPresent()) {
             FatalErrors.install();
         }
         Optional<Continuation> writing =

@@ -247,6 +247,19 @@ final class LauncherIT {
     }
 
     @Test
+    void aTrackerWithLittleMemoryHasNoOptimisingCompiler() throws Exception {
+        runToItsEnd("version");
+        String launcher = builds().get(0).resolve("bin/kindling").toString();
+
+        for (String size : List.of("64m", "134217728", "512M", "1g")) {
+            String line =
+                    output(start(Map.of("JDK_JAVA_OPTIONS", "-XX:MaxRAM=" + size + " -Da=b"), launcher, "tracker"));
+
+            assertThat(line.contains("TieredStopAtLevel")).as(line).isEqualTo(size.matches("64m|134217728"));
+        }
+    }
+
+    @Test
     void everyCommandHasTheOptionsAndTheArchiveOfItsRole() throws Exception {
         runToItsEnd("version");
         Path home = builds().get(0);

@@ -13,6 +13,7 @@ import java.util.concurrent.TimeUnit;
 /** A peer in its own operating-system process, started from the class path of this one. */
 public record PeerProcess(Process process) {
     private static final long EXIT_TIMEOUT_SECONDS = 15;
+    private static final long HEAP_MIB_MAX = 256;
     /** The launcher's options for a peer where the cryptography is native code (decision 19). */
     public static final List<String> COMPILER_OPTIONS = JvmOptions.NATIVE.read();
 
@@ -25,7 +26,7 @@ public record PeerProcess(Process process) {
     public static PeerProcess start(String mainClass, Path directory, List<String> arguments) {
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-        command.add("-Xmx256m");
+        command.add("-Xmx" + Math.min(HEAP_MIB_MAX, Runtime.getRuntime().maxMemory() >> 20) + "m");
         command.add("-XX:+ExitOnOutOfMemoryError");
         // As in the launcher, the options of an operator replace the defaults, with which they could conflict.
         if (System.getenv("KINDLING_JAVA_OPTS") == null) {

@@ -13,6 +13,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.kindling.client.KindlingClient;
 import org.kindling.client.file.FileQuery;
 import org.kindling.client.file.LocalFile;
@@ -69,16 +71,20 @@ final class ProxiedFilesIT {
     }
 
     /** A named pipe in the place of the upload holds the peer's disk, as the verification of a huge file does. */
-    @Test
+    @ParameterizedTest(name = "nginx ends it with {0}; 444 closes the connection")
+    @ValueSource(ints = {504, 502, 444})
     @Tag("interop")
-    void anUploadOutlastsTheTimeoutOfTheProxy() throws Exception {
+    void anUploadOutlastsTheTimeoutOfTheProxy(int status) throws Exception {
         Path slow = file("slow", 100);
         String root = Hash.sha256(Files.readAllBytes(slow)).hex();
         Path pipe = Files.createDirectories(me.directory().resolve("files/" + root.substring(0, 2)))
                 .resolve(root + "-100.upload");
         club.shell("mkfifo " + pipe);
         try (Nginx api = new Nginx(
-                directory, apiUrl(), "location ~ /content { proxy_pass " + apiUrl() + "; proxy_read_timeout 2s; }")) {
+                directory,
+                apiUrl(),
+                "location ~ /content { proxy_pass " + apiUrl() + "; proxy_read_timeout 2s; error_page 504 = /end; }"
+                        + " location /end { return " + status + "; }")) {
             CompletableFuture<CommandOutput> added = CompletableFuture.supplyAsync(() -> add(api, slow));
             try {
                 Patience.until("the peer says that it is busy", () -> api.log().contains("offset=100 HTTP/1.1\" 503"));
@@ -87,7 +93,7 @@ final class ProxiedFilesIT {
             }
 
             added.get().ok();
-            assertThat(api.log()).containsOnlyOnce("offset=0 HTTP/1.1\" 504");
+            assertThat(api.log()).containsOnlyOnce("offset=0 HTTP/1.1\" " + status);
             assertThat(me.read("/v1/files").at("/files/0/isWhole").asBoolean()).isTrue();
         }
     }

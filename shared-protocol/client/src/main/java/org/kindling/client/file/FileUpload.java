@@ -1,7 +1,6 @@
 package org.kindling.client.file;
 
 import java.io.IOException;
-import java.net.HttpURLConnection;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
@@ -13,6 +12,8 @@ import org.kindling.api.file.UploadAnswer;
 import org.kindling.client.http.Backoff;
 import org.kindling.client.http.ProblemException;
 import org.kindling.client.http.RouteClient;
+import org.kindling.client.http.UnreachableException;
+import org.kindling.client.internal.Retries;
 
 /** Sends the bytes of one listed file, from where the peer has stopped. */
 final class FileUpload {
@@ -26,6 +27,11 @@ final class FileUpload {
     private static final int SETBACKS_MAX = 32;
 
     private static final Duration POLL = Duration.ofSeconds(1);
+
+    /** An earlier release holds a question while it verifies. One that fails sooner has met a peer that is down. */
+    private static final Duration HELD_MIN = Duration.ofSeconds(20);
+
+    private static final Set<String> BUSY = Set.of("busy", "too-many-transfers", "too-many-requests");
 
     private final FilePeer peer;
     private final FileAnswer file;
@@ -108,7 +114,7 @@ final class FileUpload {
             return put(route, offset, part);
         } catch (IOException e) {
             boolean mayBeVerifying = part.length == 0 || offset + part.length == file.size();
-            if (!mayBeVerifying || !isGatewayTimeout(e)) {
+            if (!mayBeVerifying || !isUnanswered(e)) {
                 throw e;
             }
             UploadAnswer answer = awaitVerification(route);
@@ -117,16 +123,17 @@ final class FileUpload {
         }
     }
 
-    /** Rationale: a proxy gives up after a minute, and the peer can need longer to verify a large file. */
+    /** Rationale: proxies and the API close a connection after a silent minute, and a large file takes longer. */
     private UploadAnswer awaitVerification(RouteClient route) throws IOException {
         long begunNanos = System.nanoTime();
         while (true) {
+            long askedNanos = System.nanoTime();
             try {
                 return put(route, file.size(), new byte[0]);
-            } catch (ProblemException e) {
-                boolean isWorking = isGatewayTimeout(e)
-                        || Set.of("busy", "too-many-transfers", "too-many-requests")
-                                .contains(e.code());
+            } catch (IOException e) {
+                boolean isWorking = isUnanswered(e)
+                        ? System.nanoTime() - askedNanos > HELD_MIN.toNanos()
+                        : e instanceof ProblemException problem && BUSY.contains(problem.code());
                 if (!isWorking || System.nanoTime() - begunNanos > timeout().toNanos()) {
                     throw e;
                 }
@@ -135,9 +142,10 @@ final class FileUpload {
         }
     }
 
-    private static boolean isGatewayTimeout(IOException failure) {
+    private static boolean isUnanswered(IOException failure) {
         return failure instanceof ProblemException problem
-                && problem.status() == HttpURLConnection.HTTP_GATEWAY_TIMEOUT;
+                ? Retries.isTemporary(problem) && !problem.isOfKindling()
+                : failure instanceof UnreachableException lost && !lost.isUnsent();
     }
 
     private UploadAnswer put(RouteClient route, long at, byte[] part) throws IOException {

@@ -79,10 +79,6 @@ final class PublicTls {
         certificate.restore();
     }
 
-    void orderIfDue(int port) {
-        orderIfDue();
-    }
-
     void orderIfDue() {
         orders.ifPresent(own -> own.orderIfDue(certificate));
     }

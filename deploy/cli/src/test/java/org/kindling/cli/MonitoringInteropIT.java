@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.kindling.api.TrackerRoutes;
 import org.kindling.tracker.FreePort;
 import org.kindling.tracker.Patience;
 
@@ -70,6 +71,8 @@ final class MonitoringInteropIT {
                 run("curl -sf " + own + "/metrics | promtool check metrics");
                 assertThat(run("curl -sf " + targets.get(0) + "/metrics"))
                         .doesNotContain("zebra", club.spec().id().hex().substring(0, 8));
+                assertThat(run("curl -sf " + host.ready().path("tracker").asText() + TrackerRoutes.ACTIVITY.path()))
+                        .containsPattern("\"peerVersions\":\\[\\{\"version\":\"\\d");
                 long height = other.height();
 
                 fourth.kill();

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.net.URI;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;
@@ -58,6 +59,32 @@ final class OwnAddressInteropIT {
         }
     }
 
+    @Test
+    void theNameReturnsWithTheNetworkAndARivalIsReportedUntilItStops() throws Exception {
+        lan.disconnect(LAPTOP);
+        try (Kindling peer = init()) {
+            peer.ready();
+            lan.reconnect(LAPTOP);
+            Patience.until("the name is announced", () -> link().peers().size() == 2);
+            String name = URI.create(link().peers().get(1).text()).getHost();
+            ip("link set lan0 down");
+            ip("link set lan0 up");
+            assertThat(resolve(name).path("address").asText()).isEqualTo(FIRST);
+
+            String conflict = lan.address(PHONE) + " also answers for " + name;
+            run("backup", "copy");
+            Files.delete(directory.resolve("copy/options.properties")); // the copy is no validator
+            try (Kindling copy =
+                    Kindling.start(lan.on(PHONE), directory, "peer", "--data=copy", "--public-listen=0.0.0.0:8080")) {
+                Patience.until(
+                        "both report the conflict",
+                        () -> peer.story().contains(conflict) && copy.story().contains(FIRST + " also answers"));
+                assertThat(run("doctor").out()).contains(conflict);
+            }
+            Patience.until("the conflict is over", () -> !run("doctor").out().contains(conflict));
+        }
+    }
+
     /** The switch's cable is the first interface here, and stands for the bridge of containers. */
     @Test
     void linksAndInvitationsNameTheAddressOfTheDefaultRoute() throws Exception {
@@ -77,6 +104,7 @@ final class OwnAddressInteropIT {
             assertThat(invitation.doors())
                     .extracting(door -> door.endpoint().host())
                     .containsExactly("192.168.1.20");
+            assertThat(run("doctor").out()).contains("wallets").doesNotContain("cannot dial it");
         }
     }
 

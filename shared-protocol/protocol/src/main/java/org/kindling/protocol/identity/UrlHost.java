@@ -18,7 +18,10 @@ public record UrlHost(String host, int port) {
 
     /** Empty if the URL has no valid host. A user name is ignored. */
     public static Optional<UrlHost> of(URI url) {
-        return Optional.ofNullable(url.getRawAuthority()).flatMap(text -> parse(text.substring(text.indexOf('@') + 1)));
+        return Optional.ofNullable(url.getRawAuthority())
+                .flatMap(text -> parse(text.substring(text.indexOf('@') + 1)))
+                // A resolver reads 127.1 as an address, while checks of addresses would take it for a name.
+                .filter(found -> url.getHost() != null || !found.host.matches("(?i)[0-9a-fx.]+"));
     }
 
     /** Parses {@code host} or {@code [v6]}, with or without {@code :port}. */

@@ -14,10 +14,7 @@ import io.micronaut.http.client.netty.HttpClientWithResolver;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
-import java.io.IOException;
 import java.net.Proxy;
-import java.net.ProxySelector;
-import java.net.SocketAddress;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
@@ -75,14 +72,19 @@ final class TrackerHttp implements AutoCloseable {
      * of Vert.x, which may be closed before, when a start fails.
      */
     private Future<HttpClient> createClient(boolean hasTls) {
-        HttpClientConfiguration configuration = new DefaultHttpClientConfiguration();
+        HttpClientConfiguration configuration = new DefaultHttpClientConfiguration() {
+            // For a ProxySelector the client builds a URI, which fails if the host has an underscore.
+            @Override
+            public Proxy resolveProxy(boolean isSsl, String host, int port) {
+                return proxy.get();
+            }
+        };
         configuration.setConnectTimeout(CONNECT_TIMEOUT);
         configuration.setReadTimeout(SWARM_TIMEOUT);
         configuration.setFollowRedirects(false);
         configuration.setMaxContentLength(AnnounceJson.REPLY_BYTES_MAX);
         configuration.setNumOfThreads(1);
         configuration.setShutdownQuietPeriod(Duration.ZERO);
-        configuration.setProxySelector(new OneProxy(proxy));
         configuration.getSslConfiguration().setEnabled(hasTls);
         return Future.fromCompletionStage(
                 CompletableFuture.supplyAsync(() -> HttpClientWithResolver.open(configuration, reachable)));
@@ -158,25 +160,6 @@ final class TrackerHttp implements AutoCloseable {
                     .forEach(client -> client.result().close());
             reachable.close();
         });
-    }
-
-    /** The proxy for all requests. */
-    private static final class OneProxy extends ProxySelector {
-        private final AtomicReference<Proxy> proxy;
-
-        OneProxy(AtomicReference<Proxy> proxy) {
-            this.proxy = proxy;
-        }
-
-        @Override
-        public List<Proxy> select(URI target) {
-            return List.of(proxy.get());
-        }
-
-        @Override
-        public void connectFailed(URI target, SocketAddress address, IOException failure) {
-            // the request fails too
-        }
     }
 
     /** Converts the first item of a publisher to a future. */

@@ -59,6 +59,20 @@ class AddressBookTest {
     }
 
     @Test
+    void anAddressOfASeedIsTriedForAnyNodeOnceItsKnownPeerFails() {
+        Contact known = tried(at(1, "10.0.0.1"), NOW);
+        book.hintAnew(known.endpoint(), "dns");
+        assertThat(book.contacts()).containsExactly(known);
+
+        book.failed(known, NOW + 1);
+        book.hintAnew(known.endpoint(), "dns");
+
+        assertThat(choose(2, NOW))
+                .singleElement()
+                .satisfies(hint -> assertThat(hint.node()).isEmpty());
+    }
+
+    @Test
     void bookNeverContainsThisPeer() {
         book.learned(SELF.record(), "x");
         book.addNew(SELF.door(), "x");

@@ -37,6 +37,8 @@ public final class PeerMemory {
                 .withChain(limits.chain().with(to -> {
                     to.bodyBytesMax = scaled(to.bodyBytesMax);
                     to.statesKept = (int) scaled(to.statesKept);
+                    // The ids of own transactions stay in memory until two state files contain them.
+                    to.snapshotTransactions = (int) scaled(to.snapshotTransactions);
                 }));
     }
 

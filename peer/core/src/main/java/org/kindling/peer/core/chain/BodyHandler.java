@@ -334,7 +334,7 @@ final class BodyHandler {
             endRebuild(outbox);
         } else if (rebuild.isDone()) {
             tree.keepInMemory(rebuild.target());
-            states.keep(rebuild.target(), rebuild.state(), applied.tip());
+            states.keep(rebuild.target(), rebuild.state(), /* transactions= */ 0, applied.tip());
             endRebuild(outbox);
         } else {
             Optional<Block> body = rebuild.nextId().flatMap(id -> bodies.find(id, rebuild.nextHeight()));
@@ -470,7 +470,7 @@ final class BodyHandler {
             tree.endSeek(node);
             bodies.add(block);
             changes.add(new ChainChange.Applied(block));
-            states.keep(node, outcome.state(), BodyHandler.this.applied.tip());
+            states.keep(node, outcome.state(), block.transactions().size(), BodyHandler.this.applied.tip());
             moveHeadIfBetter(node).ifPresent(changes::add);
             applyAbove(node, outbox);
         }

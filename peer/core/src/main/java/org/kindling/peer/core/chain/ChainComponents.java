@@ -48,7 +48,7 @@ record ChainComponents(
                 tree,
                 tree.frozenBranch(),
                 new BlockBodies(genesis.block(), archive, limits),
-                new StateCache(limits.statesKept()),
+                new StateCache(limits),
                 0);
     }
 
@@ -66,7 +66,7 @@ record ChainComponents(
                 above,
                 above.frozenBranch(),
                 bodies.another(),
-                new StateCache(limits.statesKept()),
+                new StateCache(limits),
                 base.height());
     }
 
@@ -80,7 +80,8 @@ record ChainComponents(
                 if (node.isApplied()) {
                     copy.moveTo(BlockNode.Status.APPLIED);
                 }
-                node.state().ifPresent(state -> history.states().keep(copy, state, applied.tip()));
+                node.state()
+                        .ifPresent(state -> history.states().keep(copy, state, /* transactions= */ 0, applied.tip()));
             }
         }
         history.applied().moveTo(target.find(applied.tip().id()).orElseThrow());

@@ -180,6 +180,7 @@ final class ChainRestore {
         StateRebuild rebuild = new StateRebuild(target, chainComponents.tree().frozen());
         while (!rebuild.isDone()) {
             BlockNode node = rebuild.next();
+            long before = transactions;
             Optional<LedgerState> state = stateAfter(node, rebuild.state());
             if (state.isEmpty() && node.isFrozen()) {
                 throw new FrozenBlockLost(node.height());
@@ -189,7 +190,7 @@ final class ChainRestore {
                 return false;
             }
             if (rebuild.frozenLeft() <= FROZEN_STATES) {
-                keep(node, state.get());
+                keep(node, state.get(), (int) (transactions - before));
             }
             rebuild.reached(state.get());
         }
@@ -199,9 +200,9 @@ final class ChainRestore {
         return true;
     }
 
-    private void keep(BlockNode node, LedgerState state) {
+    private void keep(BlockNode node, LedgerState state, int transactionsOfBlock) {
         chainComponents.tree().keepInMemory(node);
-        chainComponents.states().keep(node, state, node);
+        chainComponents.states().keep(node, state, transactionsOfBlock, node);
     }
 
     private Optional<LedgerState> stateAfter(BlockNode node, LedgerState before) {

@@ -418,6 +418,27 @@ final class ChainTest {
     }
 
     @Test
+    void statesThatChangeManyAccountsAreBoundedInBytes() {
+        ChainFixture small = limited(to -> {
+            to.statesKept = 256;
+            to.bodyBytesMax = 20_000;
+        });
+        Block first = ledger.next(ledger.genesis());
+        List<Block> empty = ledger.run(first, MINER, 40);
+        small.take(first).take(empty);
+        assertThat(small.chain().stateAfter(first.id())).isPresent();
+
+        Block tip = empty.get(39);
+        for (int nonce = 0; nonce < 40; nonce++) {
+            tip = ledger.next(tip, BlockFixture.pay(BlockFixture.ALICE, nonce, BlockFixture.BOB, 1));
+            small.take(tip);
+        }
+
+        assertThat(small.chain().stateAfter(tip.id())).isPresent();
+        assertThat(small.chain().stateAfter(first.id())).isEmpty();
+    }
+
+    @Test
     void pendingBodiesAreBoundedInBytes() {
         ChainFixture small = limited(to -> to.bodyBytesMax = 20_000);
         List<Block> run = ledger.run(ledger.genesis(), MINER, 16);

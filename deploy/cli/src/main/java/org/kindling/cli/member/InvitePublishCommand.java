@@ -41,8 +41,8 @@ import picocli.CommandLine.Option;
         mixinStandardHelpOptions = true,
         footerHeading = "%nExamples:%n",
         footer = {
-            "  kindling invite publish --uses 200 --admin-key town/founder.wallet --page https://pay.town.example",
-            "  kindling invite publish --uses 50 --expires 1d --qr --admin-key town/founder.wallet",
+            "  kindling invite publish --uses 200 --qr --admin-key town/founder.wallet --page https://pay.town.example",
+            "  kindling invite publish --uses 50 --expires 1d --data me --admin-key town/founder.wallet",
             "",
             "'kindling invite list' shows how many have joined; 'kindling member revoke LINK' closes the link."
         })

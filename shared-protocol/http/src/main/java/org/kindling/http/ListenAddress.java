@@ -104,7 +104,7 @@ public final class ListenAddress {
                 due -> worker.executeBlocking(this::ownAddresses, false)
                         .otherwise(List.of())
                         .onSuccess(own -> {
-                            if (bound.isEmpty() || !isClosed.getAsBoolean()) {
+                            if (!isClosed.getAsBoolean()) {
                                 moveTo(own).onComplete(done -> follow());
                             }
                         }));

@@ -2,12 +2,11 @@ package org.kindling.tracker.admin;
 
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
-import io.vertx.core.http.HttpServer;
 import java.time.InstantSource;
 import java.util.concurrent.TimeUnit;
 import org.kindling.http.ApiHttp;
 import org.kindling.http.ConnectionLimiter;
-import org.kindling.http.ListenAddress;
+import org.kindling.http.MovingServer;
 import org.kindling.tracker.directory.service.Directory;
 import org.kindling.tracker.gate.HostNames;
 
@@ -25,7 +24,7 @@ public final class AdminFront {
             ConnectionLimiter.Limits.standard().with(CONNECTIONS_MAX);
 
     private final Vertx vertx;
-    private final HttpServer server;
+    private final MovingServer server;
     private final String host;
     private final long sweepTimer;
 
@@ -34,20 +33,23 @@ public final class AdminFront {
                 new ConnectionLimiter(LIMITS, () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()));
         this.vertx = vertx;
         this.host = options.names().reachable();
-        this.server = vertx.createHttpServer(ApiHttp.options())
-                .connectionHandler(connections::opened)
-                .invalidRequestHandler(ApiHttp::refuseInvalid)
-                .requestHandler(request -> {
-                    connections.heard(request.connection());
-                    routes.router().handle(request);
-                });
+        this.server = new MovingServer(
+                vertx,
+                () -> vertx.createHttpServer(ApiHttp.options())
+                        .connectionHandler(connections::opened)
+                        .invalidRequestHandler(ApiHttp::refuseInvalid)
+                        .requestHandler(request -> {
+                            connections.heard(request.connection());
+                            routes.router().handle(request);
+                        }));
         this.sweepTimer = vertx.setPeriodic(LIMITS.sweepMillis(), timer -> connections.sweep());
     }
 
     /** Starts to listen; fails if the address cannot be bound. */
     public static Future<AdminFront> open(Vertx vertx, Directory directory, InstantSource clock, AdminOptions options) {
         AdminFront front = new AdminFront(vertx, new AdminRoutes(vertx, directory, clock, options), options);
-        return ListenAddress.listen(vertx, front.server, options.names().host(), options.port())
+        return front.server
+                .listen(options.port(), options.names().host())
                 .map(front)
                 .recover(refused -> front.close().transform(closed -> Future.failedFuture(refused)));
     }

@@ -6,7 +6,6 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpMethod;
-import io.vertx.core.http.HttpServer;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
 import java.security.SecureRandom;
@@ -25,7 +24,7 @@ import org.kindling.http.ApiHttp;
 import org.kindling.http.ConnectionLimiter;
 import org.kindling.http.EventReaders;
 import org.kindling.http.Gate;
-import org.kindling.http.ListenAddress;
+import org.kindling.http.MovingServer;
 import org.kindling.http.Page;
 import org.kindling.http.PathMethods;
 import org.kindling.http.Problem;
@@ -52,7 +51,7 @@ final class ShowServer {
     private final ConnectionLimiter connections =
             new ConnectionLimiter(LIMITS, () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()));
     private final Page page = Page.of(ShowServer.class, "show.html");
-    private final HttpServer server;
+    private final MovingServer server;
     private final long sweepTimer;
 
     /**
@@ -69,13 +68,15 @@ final class ShowServer {
         this.isOpenToOthers = isOpenToOthers;
         this.readers = new EventReaders(vertx, loop);
         Router router = router(new Gate(vertx, names, token, "the address that the command prints"));
-        this.server = vertx.createHttpServer(ApiHttp.options().setCompressionSupported(true))
-                .connectionHandler(connections::opened)
-                .invalidRequestHandler(ApiHttp::refuseInvalid)
-                .requestHandler(request -> {
-                    connections.heard(request.connection());
-                    router.handle(request);
-                });
+        this.server = new MovingServer(
+                vertx,
+                () -> vertx.createHttpServer(ApiHttp.options().setCompressionSupported(true))
+                        .connectionHandler(connections::opened)
+                        .invalidRequestHandler(ApiHttp::refuseInvalid)
+                        .requestHandler(request -> {
+                            connections.heard(request.connection());
+                            router.handle(request);
+                        }));
         this.sweepTimer = vertx.setPeriodic(LIMITS.sweepMillis(), timer -> connections.sweep());
     }
 
@@ -93,9 +94,7 @@ final class ShowServer {
         Context loop = vertx.getOrCreateContext();
         loop.runOnContext(now -> {
             ShowServer created = new ShowServer(vertx, loop, show, names, token, isOpenToOthers);
-            ListenAddress.listen(vertx, created.server, names.host(), port)
-                    .map(created)
-                    .onComplete(started);
+            created.server.listen(port, names.host()).map(created).onComplete(started);
         });
         return started.future();
     }

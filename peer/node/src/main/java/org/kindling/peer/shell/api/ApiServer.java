@@ -4,13 +4,12 @@ import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
-import io.vertx.core.http.HttpServer;
 import io.vertx.core.http.HttpServerOptions;
 import java.util.concurrent.TimeUnit;
 import org.kindling.http.ApiHttp;
 import org.kindling.http.ConnectionLimiter;
 import org.kindling.http.Gate;
-import org.kindling.http.ListenAddress;
+import org.kindling.http.MovingServer;
 import org.kindling.peer.shell.PeerAccess;
 import org.kindling.tracker.gate.HostNames;
 
@@ -27,12 +26,12 @@ public final class ApiServer {
      */
     private static final int SEND_BUFFER_BYTES = 64 << 10;
 
-    private final HttpServer server;
+    private final MovingServer server;
     private final Routes routes;
     private final Runnable release;
     private final String host;
 
-    private ApiServer(HttpServer server, Routes routes, Runnable release, String host) {
+    private ApiServer(MovingServer server, Routes routes, Runnable release, String host) {
         this.server = server;
         this.routes = routes;
         this.release = release;
@@ -60,14 +59,16 @@ public final class ApiServer {
             vertx.cancelTimer(sweep);
             routes.close();
         };
-        HttpServer created = vertx.createHttpServer(http(options))
-                .connectionHandler(connections::opened)
-                .invalidRequestHandler(ApiHttp::refuseInvalid)
-                .requestHandler(request -> {
-                    connections.heard(request.connection());
-                    routes.router().handle(request);
-                });
-        loop.runOnContext(here -> ListenAddress.listen(vertx, created, options.host(), options.port())
+        MovingServer created = new MovingServer(
+                vertx,
+                () -> vertx.createHttpServer(http(options))
+                        .connectionHandler(connections::opened)
+                        .invalidRequestHandler(ApiHttp::refuseInvalid)
+                        .requestHandler(request -> {
+                            connections.heard(request.connection());
+                            routes.router().handle(request);
+                        }));
+        loop.runOnContext(here -> created.listen(options.port(), options.host())
                 .map(server ->
                         new ApiServer(server, routes, release, options.names().reachable()))
                 .onFailure(failed -> release.run())

@@ -16,7 +16,7 @@ import org.kindling.api.wallet.WalletsAnswer;
 import org.kindling.api.wallet.WalletsAnswer.Warning;
 import org.kindling.http.ApiHttp;
 import org.kindling.http.ConnectionLimiter;
-import org.kindling.http.ListenAddress;
+import org.kindling.http.MovingServer;
 import org.kindling.http.RemoteAddress;
 import org.kindling.peer.shell.PeerAccess;
 import org.kindling.peer.shell.api.light.FinalStreams;
@@ -105,7 +105,6 @@ public final class PublicServer {
                         return listen();
                     })
                     .compose(server -> {
-                        tls.ifPresent(secure -> secure.renewIn(server));
                         int port = server.actualPort();
                         vertx.setPeriodic(SWEEP_MILLIS, timer -> update(port));
                         return update(port);
@@ -113,7 +112,7 @@ public final class PublicServer {
                     .onFailure(failed -> stop());
         }
 
-        private Future<HttpServer> listen() {
+        private Future<MovingServer> listen() {
             LongSupplier clock = () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
             ConnectionLimiter connections = new ConnectionLimiter(
                     new ConnectionLimiter.Limits(CONNECTIONS_MAX, CONNECTIONS_PER_HOST_MAX, IDLE_MILLIS, SWEEP_MILLIS),
@@ -134,6 +133,11 @@ public final class PublicServer {
             });
             releases.add(streams::close);
             releases.add(routes::close);
+            // It ends with this verticle.
+            return new MovingServer(vertx, () -> create(connections, routes)).listen(options.port(), options.host());
+        }
+
+        private HttpServer create(ConnectionLimiter connections, PublicRoutes routes) {
             HttpServerOptions http = ApiHttp.options();
             tls.ifPresent(secure -> secure.configure(http));
             HttpServer server = vertx.createHttpServer(http)
@@ -146,8 +150,8 @@ public final class PublicServer {
                             routes.router().handle(request);
                         }
                     });
-            return ListenAddress.listen(
-                    vertx, server, options.host(), options.port(), () -> tls.ifPresent(PublicTls::moved));
+            tls.ifPresent(secure -> secure.renewIn(server));
+            return server;
         }
 
         private Future<Void> update(int port) {

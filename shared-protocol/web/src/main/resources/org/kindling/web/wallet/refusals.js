@@ -39,7 +39,7 @@ export const CODES = {
   quotaUsed: 'quota-used-up free-claims-used-up',
   wrongClock: 'transaction-expired transaction-expires-too-late',
   earlierWaits: 'conflicting-transaction replaced-too-often nonce-gap nonce-too-far too-many-pending',
-  displaced: 'displaced nonce-used not-next',
+  displaced: 'displaced nonce-used not-next cancelled',
   sentElsewhere: 'sent-elsewhere',
   wrongSigners: 'wrong-signers several-signers choice-refused',
   badSignature: 'transaction-forged faulty-signature',

@@ -84,7 +84,7 @@ public final class Cluster {
         }
         report(replica.failed() ? String.valueOf(replica.cause().getMessage()) : "");
         replica.compose(running -> lookups.executeBlocking(() -> refresh(running.member()), false))
-                .otherwise(false)
+                .otherwise(replica.succeeded())
                 .compose(isInPlace -> isInPlace || isClosed ? replica : restart())
                 .transform(checked -> vertx.timer(options.pace().heartbeatSeconds(), TimeUnit.SECONDS))
                 .onSuccess(due -> follow());
@@ -100,7 +100,7 @@ public final class Cluster {
     /** Gives the member the present addresses of the others; blocks. Returns whether it can stay where it is. */
     private boolean refresh(ClusterMember member) {
         if (!member.isRunning()) {
-            return false;
+            return true; // it has ended for good, which the replica reports
         }
         MemberListener own = member.memberListener();
         MemberAddresses addresses = MemberAddresses.resolve(options.members());

@@ -4,7 +4,6 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpMethod;
-import io.vertx.core.http.HttpServer;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpServerResponse;
 import java.util.HashMap;
@@ -53,16 +52,18 @@ public final class MetricsListener {
         Promise<Integer> bound = Promise.promise();
         vertx.runOnContext(here -> {
             vertx.setPeriodic(CONNECTIONS.sweepMillis(), timer -> connections.sweep());
-            HttpServer server = vertx.createHttpServer(ApiHttp.options())
-                    .connectionHandler(connections::opened)
-                    .invalidRequestHandler(ApiHttp::refuseInvalid)
-                    .requestHandler(request -> {
-                        if (connections.heard(request.connection())) {
-                            serve(request);
-                        }
-                    });
-            ListenAddress.listen(vertx, server, address, port)
-                    .map(HttpServer::actualPort)
+            new MovingServer(
+                            vertx,
+                            () -> vertx.createHttpServer(ApiHttp.options())
+                                    .connectionHandler(connections::opened)
+                                    .invalidRequestHandler(ApiHttp::refuseInvalid)
+                                    .requestHandler(request -> {
+                                        if (connections.heard(request.connection())) {
+                                            serve(request);
+                                        }
+                                    }))
+                    .listen(port, address)
+                    .map(MovingServer::actualPort)
                     .onComplete(bound);
         });
         return bound.future();

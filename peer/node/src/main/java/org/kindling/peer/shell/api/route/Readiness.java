@@ -68,6 +68,10 @@ public final class Readiness {
             if (observed.isHindered() && !(observed.needsPeer() && observed.links() == 0 && !isSearching())) {
                 throw refusal("not-voting", "its validator could not vote now");
             }
+            // On an empty disk it may not know yet that it is a validator.
+            if (observed.links() == 0 && !observed.hasBlocks() && isSearching()) {
+                throw refusal("isolated", "it has no block and no link yet");
+            }
             return null;
         });
     }

@@ -48,6 +48,11 @@ final class ReadinessIT {
     void theFirstPeerOfANetworkIsReadyAtOnce(@TempDir Path directory) throws Exception {
         try (ApiFixture first = ApiFixture.idle(directory)) {
             assertThat(first.get("/readyz").status()).isEqualTo(200);
+
+            Readiness readiness = new Readiness(first.node, clock::get);
+            assertThatThrownBy(() -> settle(readiness.checkWithValidator())).hasMessageContaining("no block");
+            clock.addAndGet(Readiness.SEARCH_MILLIS);
+            settle(readiness.checkWithValidator());
         }
     }
 }

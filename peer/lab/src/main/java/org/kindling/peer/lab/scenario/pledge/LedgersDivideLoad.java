@@ -41,6 +41,7 @@ public final class LedgersDivideLoad extends Scenario {
     private static final Amount LIMIT = Amount.of(1_000_000);
     private static final double GROWTH_MAX = 1.5;
     private static final int CLAIM_BYTES_MAX = 4_000;
+    private static final int SLOTS_TO_FINAL_MAX = 10;
 
     private final List<Integer> sizes;
 
@@ -123,6 +124,8 @@ public final class LedgersDivideLoad extends Scenario {
             letters += letterBytes();
             messages += messageBytes;
             List<Long> to = heights();
+            // What is not final by then does not count.
+            lockstep.run(RunningClub.SLOT.multipliedBy(SLOTS_TO_FINAL_MAX));
             List<Block> blocks = IntStream.range(0, clubs.size())
                     .boxed()
                     .flatMap(i -> SimulatedLedger.finalBlocks(clubs.get(i).peer()).stream()
@@ -267,9 +270,10 @@ public final class LedgersDivideLoad extends Scenario {
                     .sum();
         }
 
+        /** Of the heads. Rationale: final heights rise in jumps, which would change the length of the window. */
         private List<Long> heights() {
             return clubs.stream()
-                    .map(club -> club.view().finality().lastHeight().value())
+                    .map(club -> club.view().head().height().value())
                     .toList();
         }
 

@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 import org.kindling.protocol.Bytes;
 import org.kindling.protocol.identity.IpAddress;
 
-/** Looks up host names like other programs on this machine: hosts file, DNS servers and search domains as they are now. */
+/** Looks up host names like other programs on this machine: hosts file, DNS servers and search domains. */
 public final class SystemResolver {
     /** How long an address or its absence is remembered. */
     private static final String CACHE_SECONDS = "2";

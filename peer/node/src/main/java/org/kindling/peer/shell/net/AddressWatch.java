@@ -12,7 +12,7 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /**
- * Notices when this machine gets or loses a network address, and when an interface gets its link back. Runs on one event
+ * Notices when this machine gets or loses an address, and when an interface gets its link back. Runs on one event
  * loop, which it does not block.
  *
  * <p>It looks every two seconds. Rationale: Java reports no changes, and one look takes a tenth of a millisecond.

@@ -30,7 +30,7 @@ import org.slf4j.LoggerFactory;
 final class Renewal {
     private static final Logger LOG = LoggerFactory.getLogger(Renewal.class);
 
-    /** A pause is stored so often. Rationale: a machine without a clock cannot tell at its start how much has passed. */
+    /** A pause is stored so often. Rationale: a machine without a clock cannot tell at its start what is left. */
     private static final long SAVE_MILLIS = 600_000;
 
     private final AcmeOptions options;
@@ -213,7 +213,8 @@ final class Renewal {
         String remedy = switch (failed.reason()) {
             case UNREACHABLE -> "check the connection to the internet, and --https-authority";
             case UNTRUSTED ->
-                "check the clock of this machine; for an authority of your own, name its root with --https-authority-root FILE";
+                "check the clock of this machine; for an authority of your own, name its root with"
+                        + " --https-authority-root FILE";
             case NOT_VALIDATED ->
                 options.name() + " must lead to this machine, and its TCP port " + AcmeOptions.PORT + " must be "
                         + (port == AcmeOptions.PORT ? "open in the firewall" : "forwarded to port " + port);

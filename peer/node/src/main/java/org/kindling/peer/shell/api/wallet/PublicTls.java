@@ -74,11 +74,6 @@ final class PublicTls {
         certificate.renewIn(server);
     }
 
-    /** The server has moved to another address. */
-    void moved() {
-        certificate.restore();
-    }
-
     void orderIfDue() {
         orders.ifPresent(own -> own.orderIfDue(certificate));
     }

@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 import org.kindling.api.TrackerRoutes;
 import org.kindling.http.ApiHttp;
 import org.kindling.http.ConnectionLimiter;
-import org.kindling.http.ListenAddress;
+import org.kindling.http.MovingServer;
 import org.kindling.http.StandardHeaders;
 import org.kindling.protocol.Printable;
 import org.kindling.protocol.crypto.SignatureRule;
@@ -72,7 +72,7 @@ public final class HttpFront {
     private static final long SWEEPS_PER_IDLE_TIME = 4;
 
     private final HttpContext httpContext;
-    private final HttpServer server;
+    private final MovingServer server;
     private final WorkerExecutor workers;
     private final ConnectionLimiter openConnections;
     private final TokenBuckets buckets;
@@ -101,13 +101,16 @@ public final class HttpFront {
         this.swarms = new SwarmRoutes(httpContext);
         this.isShortcutDue = httpContext.certificate().isEmpty() && !doorway.isBehindFront();
         Router routes = routes();
-        HttpServerOptions options = options(limits.requests(), doorway);
-        httpContext.certificate().ifPresent(certificate -> certificate.configure(options));
-        this.server = vertx.createHttpServer(options)
-                .connectionHandler(this::accept)
-                .invalidRequestHandler(this::refuseInvalid)
-                .requestHandler(request -> receive(request, routes));
-        httpContext.certificate().ifPresent(certificate -> certificate.renewIn(server));
+        this.server = new MovingServer(vertx, () -> {
+            HttpServerOptions options = options(limits.requests(), doorway);
+            httpContext.certificate().ifPresent(certificate -> certificate.configure(options));
+            HttpServer created = vertx.createHttpServer(options)
+                    .connectionHandler(this::accept)
+                    .invalidRequestHandler(this::refuseInvalid)
+                    .requestHandler(request -> receive(request, routes));
+            httpContext.certificate().ifPresent(certificate -> certificate.renewIn(created));
+            return created;
+        });
         this.sweepTimer = vertx.setPeriodic(connections(limits).sweepMillis(), timer -> sweep());
     }
 
@@ -156,12 +159,8 @@ public final class HttpFront {
 
     private static Future<HttpFront> listen(HttpContext context, ConnectionLimiter openConnections, Doorway doorway) {
         HttpFront front = new HttpFront(context, openConnections, doorway);
-        return ListenAddress.listen(
-                        context.vertx(),
-                        front.server,
-                        doorway.host(),
-                        doorway.port(),
-                        () -> context.certificate().ifPresent(RenewedCertificate::restore))
+        return front.server
+                .listen(doorway.port(), doorway.host())
                 .map(front)
                 .recover(refused -> front.close().transform(closed -> Future.failedFuture(refused)));
     }

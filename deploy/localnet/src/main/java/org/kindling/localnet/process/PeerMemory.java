@@ -10,7 +10,7 @@ public final class PeerMemory {
     private static final long IDLE_BYTES = 24L << 20;
 
     /** The heap that the standard limits are made for. */
-    private static final long STANDARD_BYTES = 384L << 20;
+    private static final long STANDARD_BYTES = 512L << 20;
 
     /** Leaves room for the transactions of a full block. */
     private static final double FACTOR_MIN = 0.125;

@@ -10,7 +10,7 @@ final class PeerMemoryTest {
 
     @Test
     void aLargeHeapKeepsTheStandardLimits() {
-        assertThat(PeerMemory.fit(STANDARD, 384L << 20)).isEqualTo(STANDARD);
+        assertThat(PeerMemory.fit(STANDARD, 512L << 20)).isEqualTo(STANDARD);
         assertThat(PeerMemory.fit(STANDARD, Long.MAX_VALUE)).isEqualTo(STANDARD);
     }
 

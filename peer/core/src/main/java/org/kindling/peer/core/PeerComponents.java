@@ -69,7 +69,7 @@ final class PeerComponents {
     final Gossip gossip;
     final CompactBlocks compactBlocks;
     final Mempool mempool;
-    final OwnTransactions own = new OwnTransactions();
+    final OwnTransactions own;
     final Chain chain;
     final TrackerSecret secret;
     final Sync sync;
@@ -98,6 +98,7 @@ final class PeerComponents {
         this.localAddress = new LocalAddress(setup.reachableAt(), setup.openPort(), setup.isPunching());
         this.gossip = new Gossip(limits.gossip(), setup.random(), nowMillis);
         this.compactBlocks = new CompactBlocks(limits.gossip());
+        this.own = new OwnTransactions(limits.mempool());
         this.mempool = new Mempool(setup.spec(), limits.mempool());
         this.chain = new Chain(setup.spec(), limits, setup.archive(), storedState);
         chain.advanceTo(nowMillis);

@@ -1,6 +1,7 @@
 package org.kindling.peer.core.chain;
 
 import java.util.Optional;
+import java.util.stream.LongStream;
 import org.kindling.peer.boundary.Limits;
 import org.kindling.peer.core.chain.tree.BlockNode;
 import org.kindling.peer.core.chain.tree.ChainIndex;
@@ -73,8 +74,14 @@ final class StateFileSchedule {
     }
 
     private BlockNode take(ChainIndex applied, long height) {
-        BlockNode node =
-                applied.at(height).filter(below -> below.state().isPresent()).orElse(applied.tip());
+        BlockNode node = LongStream.range(
+                        height < 0 ? applied.tip().height() : height,
+                        applied.tip().height())
+                .mapToObj(applied::at)
+                .flatMap(Optional::stream)
+                .filter(below -> below.state().isPresent())
+                .findFirst()
+                .orElse(applied.tip());
         lastHeight = node.height();
         transactions = 0;
         isAbandoned = false;

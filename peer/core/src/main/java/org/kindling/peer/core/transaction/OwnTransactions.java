@@ -14,6 +14,7 @@ import java.util.Set;
 import org.kindling.peer.boundary.Delay;
 import org.kindling.peer.boundary.DropReason;
 import org.kindling.peer.boundary.Fact;
+import org.kindling.peer.boundary.Limits;
 import org.kindling.peer.boundary.Verdict;
 import org.kindling.peer.boundary.step.Outbox;
 import org.kindling.peer.boundary.storage.DroppedTransaction;
@@ -103,6 +104,7 @@ public final class OwnTransactions {
     /** The latest that this peer has signed by itself. */
     private final Set<Hash> automatic = BoundedMap.set(DROPPED_MAX);
 
+    private final long unfinalMax;
     private long waitingBytes;
     private boolean isReviewDue;
     private boolean isDroppedUnsaved;
@@ -116,6 +118,12 @@ public final class OwnTransactions {
      */
     private record Hold(Transaction transaction, Fault fault, long sinceMillis, long voidHeight, boolean isIncurable) {}
 
+    /** A mempool that is smaller than the standard one lowers the number of transactions in proportion. */
+    public OwnTransactions(Limits.Mempool limits) {
+        long standardBytes = Limits.standard().mempool().bytesMax();
+        this.unfinalMax = UNFINAL_MAX * Math.min(limits.bytesMax(), standardBytes) / standardBytes;
+    }
+
     // ------------------------------------------------------------------ additions
 
     /**
@@ -127,7 +135,7 @@ public final class OwnTransactions {
     boolean hasRoom(boolean isVoting, boolean mayEndOutage) {
         int count = waiting.size() + (isVoting ? included.count() : 0);
         long bytes = waitingBytes + (isVoting ? included.bytes() : 0);
-        return count < UNFINAL_MAX + (mayEndOutage ? UNFINAL_MAX / RESERVED_SHARE : 0)
+        return count < unfinalMax + (mayEndOutage ? unfinalMax / RESERVED_SHARE : 0)
                 && bytes < UNFINAL_BYTES_MAX + (mayEndOutage ? UNFINAL_BYTES_MAX / RESERVED_SHARE : 0);
     }
 

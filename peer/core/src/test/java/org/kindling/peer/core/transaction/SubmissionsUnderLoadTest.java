@@ -57,7 +57,7 @@ final class SubmissionsUnderLoadTest {
     @Test
     @Tag("long")
     void atTheLimitOfUnfinalTransactionsNoneIsForgottenAndDecisionsStillFit() {
-        OwnTransactions own = new OwnTransactions();
+        OwnTransactions own = new OwnTransactions(PeerFixture.LIMITS.mempool());
         Transaction first = club.record(ADMIN, 0, LARGE);
         own.add(first);
 

@@ -112,10 +112,20 @@ public record LogOpening(
      * @return the place of each content
      */
     public List<LogFrame.Place> prepare(List<byte[]> contents) throws IOException {
+        return prepare(log -> log.append(contents, LogFrame.Content::of));
+    }
+
+    /** Appends to a new log, and returns the places. */
+    public interface Writer {
+        List<LogFrame.Place> write(FrameLog log) throws IOException;
+    }
+
+    /** As {@link #prepare(List)}, for contents that need not be in memory together. */
+    public List<LogFrame.Place> prepare(Writer writer) throws IOException {
         List<LogFrame.Place> places = new ArrayList<>();
         PrivateFiles.deletingOnFailure(temporary(), () -> {
             try (FrameLog log = begin(temporary())) {
-                places.addAll(log.append(contents, LogFrame.Content::of));
+                places.addAll(writer.write(log));
             }
         });
         return places;

@@ -7,12 +7,14 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Deque;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import org.kindling.peer.boundary.LastSigned;
 import org.kindling.peer.boundary.storage.LastFinal;
@@ -37,6 +39,7 @@ final class OwnLog implements Closeable {
     /** The log is rewritten once later frames have replaced this many bytes. */
     private static final long OBSOLETE_BYTES_MAX = 8 << 20;
 
+    private static final long COPIED_BYTES_AT_ONCE = 4 << 20;
     private static final int FINALS_KEPT = 32;
 
     private final LogOpening opening;
@@ -195,25 +198,34 @@ final class OwnLog implements Closeable {
         if (log.isStopped() || settled.isEmpty() && obsoleteBytes <= OBSOLETE_BYTES_MAX) {
             return;
         }
-        Map<LogFrame.Place, Hash> open = new LinkedHashMap<>();
-        places.forEach((id, place) -> {
-            if (!settled.contains(id)) {
-                open.put(place, id);
-            }
-        });
-        List<Hash> ids = new ArrayList<>(open.size());
-        List<byte[]> kept = new ArrayList<>(open.size());
-        log.readAll(open.keySet(), (place, content) -> {
-            if (content.isPresent()) {
-                ids.add(open.get(place));
-                kept.add(content.get());
-            }
-        });
-        rewrite(ids, kept);
+        List<Hash> open =
+                places.keySet().stream().filter(id -> !settled.contains(id)).toList();
+        List<Hash> copied = new ArrayList<>(open.size());
+        replace(copied, opening.prepare(fresh -> copy(open, fresh, copied)));
     }
 
-    /** @param kept entries of the transactions with these ids */
-    private void rewrite(List<Hash> ids, List<byte[]> kept) throws IOException {
+    /**
+     * Writes these transactions, and then the other entries.
+     *
+     * @param copied receives the ids of those that are intact
+     */
+    private List<LogFrame.Place> copy(List<Hash> ids, FrameLog fresh, List<Hash> copied) throws IOException {
+        List<LogFrame.Place> written = new ArrayList<>();
+        List<byte[]> kept = new ArrayList<>();
+        Iterator<Hash> next = ids.iterator();
+        AtomicLong keptBytes = new AtomicLong();
+        log.readAll(ids.stream().map(places::get).toList(), (place, content) -> {
+            Hash id = next.next();
+            if (content.isPresent()) {
+                copied.add(id);
+                kept.add(content.get());
+            }
+            if (keptBytes.addAndGet(place.length()) >= COPIED_BYTES_AT_ONCE) {
+                written.addAll(fresh.append(kept, LogFrame.Content::of));
+                kept.clear();
+                keptBytes.set(0);
+            }
+        });
         if (sequence > 0) {
             kept.add(OwnLogEntry.of(sequence));
         }
@@ -221,7 +233,12 @@ final class OwnLog implements Closeable {
             kept.add(OwnLogEntry.of(signed));
         }
         latestFinals.stream().map(OwnLogEntry::of).forEach(kept::add);
-        List<LogFrame.Place> written = opening.prepare(kept);
+        written.addAll(fresh.append(kept, LogFrame.Content::of));
+        return written;
+    }
+
+    /** @param written the places in the prepared log, first those of these transactions */
+    private void replace(List<Hash> ids, List<LogFrame.Place> written) throws IOException {
         log.close();
         try {
             opening.replace();

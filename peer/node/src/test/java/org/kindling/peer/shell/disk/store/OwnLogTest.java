@@ -7,15 +7,19 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.kindling.peer.boundary.LastSigned;
+import org.kindling.peer.core.chain.BlockFixture;
 import org.kindling.peer.shell.disk.DiskReport;
 import org.kindling.peer.shell.disk.RecordedReports;
 import org.kindling.peer.shell.disk.TestBlocks;
 import org.kindling.peer.shell.disk.log.ChannelFile;
 import org.kindling.peer.shell.disk.log.LogFrame;
 import org.kindling.peer.shell.disk.log.LogHeader;
+import org.kindling.protocol.Bytes;
+import org.kindling.protocol.ledger.Payload;
 import org.kindling.protocol.ledger.Slot;
 import org.kindling.protocol.ledger.Transaction;
 
@@ -76,6 +80,24 @@ final class OwnLogTest {
         }
         try (OwnLog again = open()) {
             assertThat(again.transactions()).containsExactly(SECOND, THIRD);
+            assertThat(again.sequence()).isEqualTo(9);
+        }
+    }
+
+    @Test
+    void aLargeLogIsRewrittenInParts() throws IOException {
+        List<Transaction> all = IntStream.range(0, 100)
+                .mapToObj(nonce -> BlockFixture.order(
+                        BlockFixture.ALICE, nonce, 1, new Payload.Inscription(Bytes.wrap(new byte[60_000]))))
+                .toList();
+        try (OwnLog log = open()) {
+            log.append(all, 9, LastSigned.NOTHING, List.of());
+            log.forget(Set.of(all.get(0).id()));
+
+            assertThat(log.find(List.of(all.get(99).id()))).containsExactly(all.get(99));
+        }
+        try (OwnLog again = open()) {
+            assertThat(again.transactions()).isEqualTo(all.subList(1, 100));
             assertThat(again.sequence()).isEqualTo(9);
         }
     }

@@ -3,12 +3,9 @@ package org.kindling.http;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.WorkerExecutor;
-import io.vertx.core.http.HttpServer;
-import io.vertx.core.internal.http.HttpServerInternal;
 import java.net.UnknownHostException;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import org.kindling.protocol.identity.IpAddress;
@@ -55,26 +52,6 @@ public final class ListenAddress {
         }
         ListenAddress address = new ListenAddress(vertx, host, binder, isClosed);
         return address.await(/* isFirst= */ true).compose(address::bindTo).onSuccess(bound -> address.follow());
-    }
-
-    /** Starts a server, which keeps its port when it moves. */
-    public static Future<HttpServer> listen(Vertx vertx, HttpServer server, String host, int port) {
-        return listen(vertx, server, host, port, () -> {});
-    }
-
-    /** @param moved runs after each move, at which the server has returned to its first certificate */
-    public static Future<HttpServer> listen(Vertx vertx, HttpServer server, String host, int port, Runnable moved) {
-        AtomicInteger actual = new AtomicInteger();
-        return bind(
-                        vertx,
-                        host,
-                        address -> actual.get() == 0
-                                ? server.listen(port, address).onSuccess(first -> actual.set(server.actualPort()))
-                                : server.close()
-                                        .transform(closed -> server.listen(actual.get(), address))
-                                        .onSuccess(again -> moved.run()),
-                        ((HttpServerInternal) server)::isClosed)
-                .map(server);
     }
 
     private Future<String> await(boolean isFirst) {

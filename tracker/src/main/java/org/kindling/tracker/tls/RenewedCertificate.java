@@ -137,21 +137,6 @@ public final class RenewedCertificate {
         return ServerCertificate.of(vertx, files, content, Optional.of(now).filter(any -> mustBeValid));
     }
 
-    /** Gives the present certificate to the server again, after it has moved to another address. */
-    public void restore() {
-        HttpServer running = server;
-        if (running != null && current.isPresent()) {
-            running.updateSSLOptions(sslOptions(current.get()))
-                    .onFailure(cause -> LOG.warn("cannot use the renewed certificate: {}", cause.getMessage()));
-        }
-    }
-
-    private ServerSSLOptions sslOptions(ServerCertificate certificate) {
-        return new ServerSSLOptions()
-                .setKeyCertOptions(wrapped(certificate.keys()))
-                .setUseAlpn(usesAlpn);
-    }
-
     private Future<?> use(ServerCertificate next) {
         HttpServer running = server;
         if (!isConfigured) {
@@ -160,14 +145,17 @@ public final class RenewedCertificate {
         if (running == null || current.map(ServerCertificate::content).equals(Optional.of(next.content()))) {
             return Future.succeededFuture();
         }
-        return running.updateSSLOptions(sslOptions(next)).onSuccess(updated -> {
-            current = Optional.of(next);
-            hasWarnedOfEnd = false;
-            LOG.info(
-                    "uses the new certificate of {}, valid until {}",
-                    subject(next.hosts()),
-                    next.hosts().until());
-        });
+        return running.updateSSLOptions(new ServerSSLOptions()
+                        .setKeyCertOptions(wrapped(next.keys()))
+                        .setUseAlpn(usesAlpn))
+                .onSuccess(updated -> {
+                    current = Optional.of(next);
+                    hasWarnedOfEnd = false;
+                    LOG.info(
+                            "uses the new certificate of {}, valid until {}",
+                            subject(next.hosts()),
+                            next.hosts().until());
+                });
     }
 
     private static String subject(CertifiedHosts hosts) {

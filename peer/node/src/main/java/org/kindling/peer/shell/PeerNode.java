@@ -177,9 +177,13 @@ public final class PeerNode implements PeerAccess {
         LongSupplier nowMillis = () -> clock.now().toEpochMilli();
         this.collector = new Collector(facilities.vertx(), this, nowMillis);
         this.postOffice = newPostOffice(nowMillis);
-        this.rent = new RentTill(
-                facilities.vertx(), new RentTill.Peer(this::ask, this::files, this::submit), directory, nowMillis);
+        this.rent = newRentTill(nowMillis);
         transport.onSameKey(this::sameKeyProven);
+    }
+
+    private RentTill newRentTill(LongSupplier nowMillis) {
+        return new RentTill(
+                facilities.vertx(), new RentTill.Peer(this::ask, this::files, this::submit), directory, nowMillis);
     }
 
     private PostOffice newPostOffice(LongSupplier nowMillis) {

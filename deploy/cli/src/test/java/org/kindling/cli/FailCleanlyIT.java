@@ -90,6 +90,20 @@ final class FailCleanlyIT {
         }
     }
 
+    @Test
+    void workThatMeetsAClosedPoolAfterSigtermLogsNoStackTrace() throws Exception {
+        try (Kindling service = start("WORK_AFTER_SIGNAL " + TRACKER)) {
+            service.ready();
+            Files.createFile(directory.resolve("fail"));
+            Patience.until("the work waits", () -> service.story().contains("waits for the signal"));
+
+            Kindling.Said said = service.interrupt();
+
+            assertThat(said.err()).doesNotContain("\tat ");
+            assertThat(said.exitCode()).isZero();
+        }
+    }
+
     private Kindling start(String arguments) throws Exception {
         return Kindling.startOther(
                 List.of("env", "JDK_JAVA_OPTIONS=-Xmx96m"), directory, FailingService.class, arguments.split(" "));

@@ -7,6 +7,7 @@ import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import org.kindling.cli.lifecycle.ShutdownSignal;
 import org.kindling.peer.shell.workers.Workers;
 import org.kindling.tracker.Patience;
 
@@ -21,7 +22,8 @@ final class FailingService {
         HEAP_STAYS_FULL,
         EVENT_LOOP_ENDS,
         WORKER_ENDS,
-        OTHER_THREAD_ENDS
+        OTHER_THREAD_ENDS,
+        WORK_AFTER_SIGNAL
     }
 
     private FailingService() {}
@@ -38,6 +40,13 @@ final class FailingService {
             case EVENT_LOOP_ENDS -> breakEventLoop();
             case WORKER_ENDS -> Workers.ofCores().urgent().execute(FailingService::fail);
             case OTHER_THREAD_ENDS -> fail();
+            case WORK_AFTER_SIGNAL -> {
+                Workers closed = Workers.ofCores();
+                closed.close();
+                System.err.println("waits for the signal");
+                ShutdownSignal.await();
+                closed.disks().execute(() -> {});
+            }
         }
     }
 

@@ -22,7 +22,7 @@ import org.kindling.protocol.ledger.Validators;
 public record Attendance(Map<PublicKey, State> validators, int mayFail, boolean isSettled, boolean isOwnHindered) {
     /** Of a network without validators. */
     public static final Attendance NONE =
-            new Attendance(Map.of(), 0, /* isSettled= */ false, /* isOwnHindered= */ false);
+            new Attendance(new LinkedHashMap<>(), 0, /* isSettled= */ false, /* isOwnHindered= */ false);
 
     /** What is known of one validator. */
     public enum State {

@@ -50,8 +50,8 @@ public final class ValidatorWatch {
     private final VoteParticipation participation;
     private final ValidatorPaths paths;
     private final long startMillis;
-    private Map<PublicKey, Signs> validators = Map.of();
-    private Set<Long> sought = Set.of();
+    private Map<PublicKey, Signs> validators = new LinkedHashMap<>();
+    private Set<Long> sought = new LinkedHashSet<>();
     private long checkedMillis;
     private long votedCheckpoint;
     private boolean isOwnAble;

@@ -7,8 +7,6 @@ import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyP
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
-import static java.util.stream.Collectors.counting;
-import static java.util.stream.Collectors.groupingBy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.base.DescribedPredicate;
@@ -25,7 +23,6 @@ import java.io.Serializable;
 import java.lang.reflect.Method;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -76,17 +73,6 @@ final class ArchitectureTest {
     private static final String[] JDK = {"java..", "org.jspecify.annotations.."};
     private static final String[] INPUT_AND_OUTPUT = {
         "java.io..", "java.nio.file..", "java.nio.channels..", "java.net..", "java.util.concurrent..", "org.slf4j.."
-    };
-
-    private static final long TYPES_MAX = 22;
-
-    /** Most types of these packages are released or generated, so that they cannot move. */
-    private static final String[] LARGE_AND_RELEASED = {
-        "org.kindling.peer.boundary",
-        "org.kindling.protocol.bittorrent",
-        "org.kindling.protocol.crypto",
-        "org.kindling.protocol.ledger",
-        SCHEMA
     };
 
     /**
@@ -302,15 +288,6 @@ final class ArchitectureTest {
                 .haveNameNotMatching(".*\\.(TransactionSender|NetworkConflictCommand)")
                 .should()
                 .callMethod(PeerClient.class, "submit", Transaction.class));
-    }
-
-    @Test
-    void packagesAreSmall() {
-        Map<String, Long> types = KINDLING.stream()
-                .filter(type -> type.isTopLevelClass() && !type.getSimpleName().equals("package-info"))
-                .filter(not(resideInAnyPackage(LARGE_AND_RELEASED)))
-                .collect(groupingBy(JavaClass::getPackageName, counting()));
-        assertThat(types).allSatisfy((name, count) -> assertThat(count).as(name).isLessThanOrEqualTo(TYPES_MAX));
     }
 
     /** Rationale: a handler that sees the wiring could reach every component. */

@@ -2,7 +2,6 @@ package org.kindling.tracker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.lang.ref.Reference;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.kindling.protocol.announce.Announce;
@@ -55,8 +54,7 @@ final class TrackerMemoryTest {
                     .announce(SwarmEvent.COMPLETED, fixture);
         }
 
-        assertThat(fixture.peersListed()).isEqualTo(limits.leasesMax());
         assertThat(Heap.used() - before).isLessThan(heapBytes / 2);
-        Reference.reachabilityFence(fixture);
+        assertThat(fixture.peersListed()).isEqualTo(limits.leasesMax());
     }
 }

@@ -8,7 +8,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -66,9 +65,7 @@ final class FleetInteropIT {
         try (Kindling payer = payer(pods)) {
             awaitFinal(payer, "the first start");
 
-            for (String pod : pods.named("")) {
-                pods.replace(pod);
-            }
+            pods.replaceAll();
             awaitFinal(payer, "a rolling restart");
             containers.awaitMetric("village-tracker-1", TWO_REPLICAS);
 
@@ -90,12 +87,14 @@ final class FleetInteropIT {
     /** The invitation of the founders is used up. A validator is admitted by its key, and a peer by a new one. */
     private void replaceLostVolumes(Pods pods) throws Exception {
         pods.loseVolume("village-validator-4");
-        pods.replace("village-validator-4");
+        containers.stop("village-validator-4");
+        pods.start(List.of("village-validator-4"));
 
         operate(PEER, API, INVITE + "village/join.capsule");
         containers.stop(PEER);
         containers.shell("rm -r \"$1\"", pods.data(PEER));
         pods.start(List.of(PEER));
+        containers.awaitMetric(PEER, LINKED);
         pods.awaitProbes(pods.named(""));
         containers.awaitMetric("village-tracker-1", TWO_REPLICAS);
     }
@@ -246,7 +245,7 @@ final class FleetInteropIT {
         String[] urls = acknowledged(payer);
         containers.await(
                 "all payments are final after " + after, () -> areFinal(urls[urls.length - 1]) && areFinal(urls));
-        System.out.printf("%s all %d acknowledged payments are final after %s%n", Instant.now(), urls.length, after);
+        System.out.printf("all %d acknowledged payments are final after %s%n", urls.length, after);
     }
 
     private boolean areFinal(String... urls) throws Exception {

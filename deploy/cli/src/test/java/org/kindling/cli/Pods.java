@@ -10,7 +10,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -42,11 +41,10 @@ final class Pods {
         }
     }
 
-    /** The pods whose names contain a match, in the order of a rolling update. */
+    /** The pods whose names contain a match. */
     List<String> named(String pattern) {
         return sets.keySet().stream()
                 .filter(Pattern.compile(pattern).asPredicate())
-                .sorted(Comparator.reverseOrder())
                 .toList();
     }
 
@@ -199,10 +197,25 @@ final class Pods {
         }
     }
 
-    /** One step of a rolling update, which ends when the kubelet would call the new pod ready. */
-    void replace(String pod) throws Exception {
-        containers.stop(pod);
-        start(List.of(pod));
+    /** A rolling update: the sets side by side, and in each the next pod once the last one is ready. */
+    void replaceAll() throws Exception {
+        for (int number = sets.size(); number >= 0; number--) {
+            replace(named("-" + number + "$"));
+        }
+    }
+
+    private void replace(List<String> pods) throws Exception {
+        for (String pod : pods) {
+            containers.stop(pod);
+        }
+        start(pods);
+        for (String pod : pods) {
+            awaitReady(pod);
+        }
+    }
+
+    /** Waits until the kubelet would call the pod ready. */
+    private void awaitReady(String pod) throws Exception {
         awaitProbes(List.of(pod));
         JsonNode probe = sets.get(pod).at("/template/spec/containers/0/readinessProbe");
         Duration period = Duration.ofSeconds(probe.path("periodSeconds").asInt(10));

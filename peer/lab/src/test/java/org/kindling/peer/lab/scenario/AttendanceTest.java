@@ -223,7 +223,7 @@ final class AttendanceTest {
                 .owners().stream().map(KeyPair::publicKey).limit(8).toList();
         for (int round = 0; round < 100; round++) {
             Electorate voters = new Electorate(weighted(all.subList(0, 7), random), weighted(all, random));
-            int missing = random.nextInt(256) & random.nextInt(256) & random.nextInt(256);
+            int missing = IntStream.range(0, 3).map(any -> random.nextInt(256)).reduce(255, (a, b) -> a & b);
             int fewestToStall = IntStream.range(0, 256)
                     .filter(failed -> !voters.isSupermajority(all.stream()
                             .filter(key -> !isIn(failed | missing, all.indexOf(key)))

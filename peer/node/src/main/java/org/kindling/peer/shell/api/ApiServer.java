@@ -61,7 +61,7 @@ public final class ApiServer {
         };
         MovingServer created = new MovingServer(
                 vertx,
-                () -> vertx.createHttpServer(http(options))
+                () -> vertx.createHttpServer(http())
                         .connectionHandler(connections::opened)
                         .invalidRequestHandler(ApiHttp::refuseInvalid)
                         .requestHandler(request -> {
@@ -76,7 +76,7 @@ public final class ApiServer {
         return started.future();
     }
 
-    private static HttpServerOptions http(ApiOptions options) {
+    private static HttpServerOptions http() {
         return ApiHttp.options().setIdleTimeout(IDLE_SECONDS).setSendBufferSize(SEND_BUFFER_BYTES);
     }
 

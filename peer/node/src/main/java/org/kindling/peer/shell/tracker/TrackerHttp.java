@@ -18,6 +18,7 @@ import java.net.Proxy;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -76,7 +77,7 @@ final class TrackerHttp implements AutoCloseable {
             // For a ProxySelector the client builds a URI, which fails if the host has an underscore.
             @Override
             public Proxy resolveProxy(boolean isSsl, String host, int port) {
-                return proxy.get();
+                return Objects.requireNonNull(proxy.get());
             }
         };
         configuration.setConnectTimeout(CONNECT_TIMEOUT);

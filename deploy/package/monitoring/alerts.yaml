@@ -13,7 +13,9 @@ groups:
       - alert: KindlingNoFailureTolerated
         expr: >-
           max by (network) (kindling_validators_may_fail) <= 0
-          and on (network) min by (network, validator) (kindling_validator_missing) == 1
+          and on (network) (
+            min by (network, validator) (kindling_validator_missing) == 1
+            or min by (network) (kindling_validators{state="missing"}) > 0)
         for: 5m
         labels:
           severity: critical
@@ -127,7 +129,7 @@ groups:
           summary: "Files have too few copies, or find no room at {{ $labels.instance }}."
           runbook_url: docs/monitoring.md#kindlingfilesatrisk
       - alert: KindlingReplicaMissing
-        expr: kindling_tracker_cluster_members_missing > 0
+        expr: kindling_tracker_cluster_missing_members > 0
         for: 2m
         labels:
           severity: warning

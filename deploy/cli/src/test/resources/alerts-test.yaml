@@ -12,7 +12,7 @@ tests:
       - {series: 'kindling_own_validator_hindered{instance="a"}', values: 0+0x70 1+0x90}
       - {series: 'kindling_update_needed{instance="a"}', values: 0+0x70 1+0x90}
       - {series: 'kindling_files_scarce{instance="a"}', values: 0+0x70 1+0x90}
-      - {series: 'kindling_tracker_cluster_members_missing{instance="a"}', values: 0+0x70 1+0x90}
+      - {series: 'kindling_tracker_cluster_missing_members{instance="a"}', values: 0+0x70 1+0x90}
       - {series: 'kindling_links{instance="a"}', values: 3+0x70 0+0x90}
       - {series: 'kindling_discovery_known{instance="a"}', values: 3+0x70 3+0x90}
       - {series: 'kindling_chain_target{instance="a"}', values: 9+0x70 99+0x90}
@@ -58,3 +58,17 @@ tests:
       - {series: 'kindling_chain_height{instance="c"}', values: 0+200x20}
     promql_expr_test:
       - {expr: 'count_over_time(ALERTS{alertstate="firing"}[20m])', eval_time: 20m, exp_samples: []}
+  # A split at rest: each side misses the validators of the other.
+  - interval: 1m
+    input_series:
+      - {series: 'kindling_validator_missing{instance="a",network="n",validator="v"}', values: 0+0x10}
+      - {series: 'kindling_validators{instance="a",network="n",state="missing"}', values: 2+0x10}
+      - {series: 'kindling_validators_may_fail{instance="a",network="n"}', values: -1+0x10}
+      - {series: 'kindling_validator_missing{instance="b",network="n",validator="v"}', values: 1+0x10}
+      - {series: 'kindling_validators{instance="b",network="n",state="missing"}', values: 2+0x10}
+      - {series: 'kindling_validators_may_fail{instance="b",network="n"}', values: -1+0x10}
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 10m
+        exp_samples:
+          - {labels: '{alertname="KindlingNoFailureTolerated"}', value: 1}

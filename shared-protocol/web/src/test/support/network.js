@@ -166,9 +166,7 @@ export class Network {
   #marks(query) {
     const [next, marks] = [this.#nextNonce(query.get('account')), query.get('marks').split(',')];
     const hasGap = [...this.waiting.values()].some(body => body.nonce > next);
-    const cancelled = [...this.waiting.values()].flatMap(body => (body.notarisation ? hex(body.notarisation) : []));
-    const missingNonce = hasGap ? next : undefined;
-    return Response.json({missingNonce, cancelled, marks: marks.map(mark => this.#use(mark))});
+    return Response.json({missingNonce: hasGap ? next : undefined, marks: marks.map(mark => this.#use(mark))});
   }
 
   /** @type {(query: URLSearchParams, fault?: Fault) => Response} */

@@ -238,7 +238,7 @@ final class HostOptionsIT {
 
     private String missingReplicas(String tracker) throws Exception {
         return curl("http://" + tracker + ":7070/metrics")
-                .replaceFirst("(?s).*\nkindling_tracker_cluster_members_missing (\\S+).*", "$1");
+                .replaceFirst("(?s).*\nkindling_tracker_cluster_missing_members (\\S+).*", "$1");
     }
 
     private String curl(String... arguments) throws Exception {

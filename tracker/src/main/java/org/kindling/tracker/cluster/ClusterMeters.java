@@ -49,7 +49,7 @@ final class ClusterMeters {
         }
         gauge("members", "Trackers that share the directory, including this one", members::get);
         gauge(
-                "members.missing",
+                "missing.members",
                 "Trackers that the list of members names and that are not in the cluster",
                 () -> Math.max(0, expected.get() - members.get()));
         gauge("batches", "Batches kept for trackers that join", batches::get);

@@ -187,10 +187,11 @@ final class PeerCheck {
                 .filter(words -> Steps.isValidatorMissing(status)
                         && status.links() > 0
                         && status.finality().state() == FinalitySummary.State.WORKS)
-                .map(words -> new Complaint(
-                        Reason.VALIDATORS_MISSING,
-                        "validators: " + words,
-                        "start each missing validator with its key; if its peer runs, run 'kindling doctor' there"));
+                .map(
+                        words -> new Complaint(
+                                Reason.VALIDATORS_MISSING,
+                                "validators: " + words,
+                                "start each missing validator with its key; if its peer runs, compare its clock with this one, and run 'kindling doctor' there"));
     }
 
     /** What an older peer leaves out, so that silence does not mean health. Every later one has an {@code index}. */

@@ -119,7 +119,7 @@ final class Handlers {
         ownVotes = ownVotes(peer, this::keyAt, recovered, nowMillis);
         MemberLedger ledger = ledger(peer);
         carriers = new CarrierHandler(setup, ledger, sessions, out, nowMillis);
-        paths = new ValidatorPaths(spec, carriers, out);
+        paths = new ValidatorPaths(spec, sessions, carriers, out);
         watch = new ValidatorWatch(setup, chain, finality, ledger, peer.participation, paths, nowMillis);
         walletUrls = new WalletUrls(out);
         ConflictEvidence evidence = new ConflictEvidence(spec, chain, finality, sessions, out);

@@ -207,12 +207,10 @@ public final class IdQueues {
         private boolean ask(List<IdPayment> all, int from) throws IOException {
             List<IdPayment> some = all.subList(from, Math.min(all.size(), from + MarksAnswer.MARKS_MAX));
             Map<Hash, MarksAnswer.Entry> entries = new HashMap<>();
-            MarksAnswer answer =
-                    marks(some.stream().map(payment -> payment.mark).distinct().toList());
-            answer.marks().forEach(entry -> entries.put(entry.mark(), entry));
+            marks(some.stream().map(payment -> payment.mark).distinct().toList())
+                    .forEach(entry -> entries.put(entry.mark(), entry));
             for (IdPayment payment : some) {
                 payment.seen(account.address(), Objects.requireNonNull(entries.get(payment.mark)));
-                answer.cancelled().ifPresent(payment::endIfCancelled);
                 hasLostARace |= payment.hasLostARace();
                 if (payment.hasEnded() || payment.isUnused()) {
                     underWay.remove(payment);
@@ -223,13 +221,13 @@ public final class IdQueues {
             return !underWay.contains(some.get(some.size() - 1));
         }
 
-        private MarksAnswer marks(List<Hash> marks) throws IOException {
+        private List<MarksAnswer.Entry> marks(List<Hash> marks) throws IOException {
             MarksAnswer answer = account.marks(marks);
             if (!answer.missingNonce().equals(missingNonce)) {
                 missingNonce = answer.missingNonce();
                 missingSinceNanos = System.nanoTime();
             }
-            return answer;
+            return answer.marks();
         }
 
         /** If two machines send one id, the loser's transaction is void, and holds up the later ones of the account. */

@@ -42,7 +42,7 @@ export function paidUnder(body, sender, mark) {
   return {payments: paid.map(({to, amount}) => ({to, amount})), purpose: why, corrects, once};
 }
 
-/** @type {(answer: any, marks: string[]) => {uses: Use[], missingNonce?: number, cancelled?: unknown[]}} */
+/** @type {(answer: any, marks: string[]) => {uses: Use[], missingNonce?: number}} */
 export function readMarks(answer, marks) {
   const uses = marks.map(mark => {
     const found = Array.isArray(answer.marks) && answer.marks.find((/** @type {any} */ each) => each?.mark === mark);
@@ -51,8 +51,7 @@ export function readMarks(answer, marks) {
     if (typeof transaction !== 'string') return {state};
     return {state, transaction: decode('Transaction', fromBase64(transaction))};
   });
-  const missingNonce = Number.isSafeInteger(answer.missingNonce) ? answer.missingNonce : undefined;
-  return {uses, missingNonce, ...(Array.isArray(answer.cancelled) && {cancelled: answer.cancelled})};
+  return {uses, missingNonce: Number.isSafeInteger(answer.missingNonce) ? answer.missingNonce : undefined};
 }
 
 /** @param {Client} client @param {Uint8Array} sender @param {Uint8Array[]} marks at most {@link MARKS_MAX} */

@@ -183,11 +183,8 @@ export class OncePayer {
   /** @param {Payment[]} payments @returns the nonce behind which transactions of the account are stuck */
   async #lookUp(payments) {
     const marks = payments.map(payment => payment.booking.once);
-    const {uses, missingNonce, cancelled} = await lookUpMarks(this.#client, this.#sender, marks);
+    const {uses, missingNonce} = await lookUpMarks(this.#client, this.#sender, marks);
     payments.forEach((payment, i) => {
-      if ([payment.held?.id, ...payment.attempts].some(id => cancelled?.includes(id))) {
-        payment.refusal = new KindlingError('cancelled', `The payment ${payment.id} is being cancelled.`);
-      }
       payment.held = uses[i].state === 'unused' ? undefined : this.#held(uses[i].transaction);
       if (payment.refusal && !payment.held) fail(payment, payment.refusal, 'unknown');
       payment.refusal = undefined;

@@ -1,11 +1,14 @@
 package org.kindling.peer.core.membership;
 
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.kindling.peer.boundary.LinkId;
 import org.kindling.peer.boundary.step.Outbox;
+import org.kindling.peer.core.session.Session;
+import org.kindling.peer.core.session.Sessions;
 import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.ledger.NetworkSpec;
 import org.kindling.protocol.message.Message;
@@ -22,6 +25,8 @@ public final class ValidatorPaths {
     private static final long SILENT_MILLIS = 3_000;
 
     private final boolean isOn;
+    private final long clockOffsetMillisMax;
+    private final Sessions sessions;
     private final CarrierHandler carriers;
     private final Outbox out;
     private final Map<LinkId, Long> linkedSinceMillis = new LinkedHashMap<>();
@@ -29,8 +34,12 @@ public final class ValidatorPaths {
     private ValidatorDistances own = ValidatorDistances.NONE;
     private boolean hasNews;
 
-    public ValidatorPaths(NetworkSpec spec, CarrierHandler carriers, Outbox out) {
+    public ValidatorPaths(NetworkSpec spec, Sessions sessions, CarrierHandler carriers, Outbox out) {
         this.isOn = spec.voting().isOn();
+        // A block may be half a slot early, and its votes have until the next checkpoint.
+        this.clockOffsetMillisMax =
+                (2L * spec.voting().checkpointSlots() + 1) * spec.voting().slotMillis() / 2;
+        this.sessions = sessions;
         this.carriers = carriers;
         this.out = out;
     }
@@ -67,7 +76,17 @@ public final class ValidatorPaths {
         Map<Long, Integer> nearest = new LinkedHashMap<>();
         here.ifPresent(key -> nearest.put(ValidatorDistances.idOf(key), 0));
         int toSilentPeer = ValidatorDistances.UNREACHABLE;
+        // Validators whose clocks disagree do not vote together, and half of them cannot tell which clock is wrong.
+        List<LinkId> outOfStep = sessions.established().stream()
+                .filter(link -> Math.abs(link.clockOffsetMillis()) > clockOffsetMillisMax)
+                .map(Session::link)
+                .toList();
+        boolean isOnlyOwnClockOff = outOfStep.size() == linkedSinceMillis.size()
+                && nearest.keySet().stream().noneMatch(validators::contains);
         for (Map.Entry<LinkId, Long> link : linkedSinceMillis.entrySet()) {
+            if (!isOnlyOwnClockOff && outOfStep.contains(link.getKey())) {
+                continue;
+            }
             ValidatorDistances distances = told.get(link.getKey());
             if (distances != null) {
                 distances.toValidators().forEach((id, links) -> nearest.merge(id, links + 1, Math::min));
@@ -88,6 +107,10 @@ public final class ValidatorPaths {
             Message message = new Message.Distances(own);
             linkedSinceMillis.keySet().forEach(link -> out.send(link, message));
         }
+    }
+
+    boolean hasTellingLink() {
+        return !told.isEmpty();
     }
 
     boolean reaches(long validator) {

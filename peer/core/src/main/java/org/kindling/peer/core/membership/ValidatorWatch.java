@@ -63,6 +63,10 @@ public final class ValidatorWatch {
         long runsUntilMillis;
         Slot vote = Slot.GENESIS;
         boolean hasPath;
+
+        /** It had a path, and has not voted without one since, so peers of earlier releases hardly hide it. */
+        boolean needsPath;
+
         long skipped;
         long skippedWithPath;
 
@@ -134,6 +138,7 @@ public final class ValidatorWatch {
             signs.skipped = 0;
         }
         signs.hasPath = paths.reaches(signs.id);
+        signs.needsPath = signs.hasPath || (signs.needsPath && !hasVoted && paths.hasTellingLink());
         if (hasVoted || !signs.hasPath) {
             signs.skippedWithPath = 0;
         }
@@ -181,7 +186,7 @@ public final class ValidatorWatch {
         if (nowMillis < signs.runsUntilMillis) {
             return Attendance.State.RUNNING;
         }
-        if (paths.isComplete() && sought.contains(signs.id) || !votes && skipped >= SKIPPED_MAX) {
+        if ((paths.isComplete() || signs.needsPath) && sought.contains(signs.id) || !votes && skipped >= SKIPPED_MAX) {
             return Attendance.State.MISSING;
         }
         return votes && !ledger.isAllFinal() ? Attendance.State.RUNNING : Attendance.State.UNKNOWN;

@@ -15,6 +15,8 @@ import java.util.SplittableRandom;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.kindling.peer.boundary.Attendance;
 import org.kindling.peer.boundary.Attendance.State;
 import org.kindling.peer.boundary.Instruction;
@@ -192,6 +194,37 @@ final class AttendanceTest {
         simulation.shutDown(peer(3));
         simulation.run(NOTICE);
         expect(0, RUNNING, RUNNING, RUNNING, MISSING);
+    }
+
+    @Test
+    void aMemberOfAnEarlierReleaseHidesNoLoss() {
+        earlier.add(FAR);
+        start(1_800);
+
+        simulation.shutDown(peer(3));
+        simulation.run(NOTICE);
+
+        assertThat(view(0).attendance().all(MISSING)).containsExactly(keys.get(3));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 3, 4, 10, 60})
+    void twoWrongClocksThatWouldStallTheNetworkAreNoticedDuringItsRest(int seconds) {
+        start(100);
+        for (int wrong : List.of(2, 3)) {
+            simulation.shutDown(peer(wrong));
+            peer(wrong).setClockAhead(Duration.ofSeconds(seconds));
+            simulation.start(peer(wrong));
+        }
+        simulation.run(NOTICE.multipliedBy(2));
+        boolean isWarned = view(0).attendance().mayFail() < 0;
+        Height before = view(0).finality().lastHeight();
+
+        simulation.run(Slots.of(120));
+
+        boolean hasStalled = view(0).finality().lastHeight().equals(before);
+
+        assertThat(isWarned).isEqualTo(hasStalled);
     }
 
     @Test

@@ -96,8 +96,11 @@ final class FinalityMeters {
                                 one.getValue() == Attendance.State.MISSING ? 1 : 0))
                         .toList(),
                 /* overwrite= */ true);
+        boolean isCertain = attendance.mayFail() <= 0
+                || attendance.all(Attendance.State.UNKNOWN).isEmpty();
         mayFail.register(
-                List.of(row(Tags.empty(), attendance.isSettled(), attendance.mayFail())), /* overwrite= */ true);
+                List.of(row(Tags.empty(), attendance.isSettled() && isCertain, attendance.mayFail())),
+                /* overwrite= */ true);
     }
 
     private static MultiGauge.Row<?> row(Tags tags, boolean isKnown, int value) {

@@ -92,7 +92,7 @@ final class CertificateAuthority {
     }
 
     /** Continues an order from the status that the authority names (RFC 8555 §7.4), or else creates one. */
-    Issued order(Optional<OpenOrder> open) throws OrderFailed, InterruptedException {
+    Issued order(Optional<OpenOrder> open, boolean isByOperator) throws OrderFailed, InterruptedException {
         KeyPair account = accountKey();
         AuthorityHttp http = new AuthorityHttp(
                 options.root().isEmpty()
@@ -105,7 +105,7 @@ final class CertificateAuthority {
                     .createLogin(new Session(options.authority(), http));
             if (open.isPresent()) {
                 Order order = login.bindOrder(URI.create(open.get().url()).toURL());
-                if (canContinue(order, open.get(), http)) {
+                if (canContinue(order, isByOperator || open.get().key().isEmpty(), http)) {
                     return finish(order, open.get(), http);
                 }
                 journal.keep(Optional.empty());
@@ -124,12 +124,12 @@ final class CertificateAuthority {
         }
     }
 
-    /** One refusal ends only an order that cannot have cost a certificate. */
-    private static boolean canContinue(Order order, OpenOrder open, AuthorityHttp http) throws AcmeException {
+    /** @param endsAtRefusal true if the order cannot have cost a certificate, or the operator has asked for one */
+    private static boolean canContinue(Order order, boolean endsAtRefusal, AuthorityHttp http) throws AcmeException {
         try {
             order.fetch();
         } catch (AcmeException e) {
-            if (open.key().isEmpty() && http.latest().isRefusal()) {
+            if (endsAtRefusal && http.latest().isRefusal()) {
                 return false;
             }
             throw e;

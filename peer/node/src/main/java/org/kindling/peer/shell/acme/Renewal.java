@@ -48,6 +48,7 @@ final class Renewal {
     private long savedAtMillis;
     private long countedMillis;
     private boolean isLoaded;
+    private boolean isAskedFor;
     private boolean isSaved = true;
 
     /** @param setup the options whose change may be the remedy of the failure */
@@ -98,6 +99,7 @@ final class Renewal {
             }
             countDown();
             if (retryFile.toFile().delete()) {
+                isAskedFor = true;
                 LOG.info("ends its own pause between orders, because '{}' was created", retryFile);
                 schedule = schedule.withoutOwnPause();
                 isSaved = false;
@@ -119,6 +121,8 @@ final class Renewal {
     private boolean attempt() throws OrderFailed, InterruptedException {
         OrderSchedule before = schedule;
         Optional<OpenOrder> resumed = order;
+        boolean isByOperator = isAskedFor;
+        isAskedFor = false;
         fail(before, new OrderFailed(Reason.UNFINISHED, "the last attempt to get one was interrupted"));
         LOG.info(
                 "{} a certificate for {} from {}",
@@ -126,7 +130,7 @@ final class Renewal {
                 options.name(),
                 options.authority());
         try {
-            Issued issued = authority.order(resumed);
+            Issued issued = authority.order(resumed, isByOperator);
             CertificateAuthority.store(certificateFile, issued.pem());
             schedule = OrderSchedule.succeeded(clock.instant(), issued.rest());
         } catch (OrderFailed failed) {

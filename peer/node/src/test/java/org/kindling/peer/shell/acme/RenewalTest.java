@@ -128,6 +128,19 @@ final class RenewalTest {
     }
 
     @Test
+    void theOperatorEndsAnOrderThatTheAuthorityHasLost() throws Exception {
+        crashAt("finalize");
+        authority.spoil("order", 404, "");
+        after(MINUTE);
+        assertThat(authority.count("new")).isEqualTo(1);
+
+        Files.createFile(data.resolve("https/retry"));
+        after(Duration.ZERO);
+
+        assertThat(authority.count("new")).isEqualTo(2);
+    }
+
+    @Test
     void anOrderThatHasExpiredIsReplacedAtOnce() throws Exception {
         crashAt("finalize");
         authority.status = "invalid";

@@ -69,6 +69,20 @@ final class PublishedLinkIT {
 
     @Test
     @Tag("processes")
+    void aPeerWithoutLinksStatesNoBound() throws Exception {
+        try (TestNetwork town = town(directory, "--profile community --quota 64KiB")) {
+            town.startFounder().admin("credit set 5").ok();
+            TestPeer laptop = town.join("laptop");
+            town.me().stop();
+
+            Patience.until(
+                    "it objects",
+                    () -> laptop.admin("invite publish --uses 2").err().contains("may lack the latest blocks"));
+        }
+    }
+
+    @Test
+    @Tag("processes")
     void aStrangerAndARemovedMemberFollowTheirRemedies() throws Exception {
         try (TestNetwork town = town(directory, "--profile community --quota 64KiB")) {
             town.me().servingWalletsAt("127.0.0.1");

@@ -7,8 +7,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import org.kindling.api.chain.FinalitySummary;
 import org.kindling.api.json.JsonInline;
 import org.kindling.api.member.MembersAnswer;
+import org.kindling.api.status.StatusAnswer;
 import org.kindling.cli.member.invitation.Exposure;
 import org.kindling.cli.member.invitation.KnownInvitation;
 import org.kindling.cli.member.invitation.PublishedLink;
@@ -20,6 +22,7 @@ import org.kindling.cli.support.Durations;
 import org.kindling.cli.support.ExitCode;
 import org.kindling.cli.support.Printer;
 import org.kindling.cli.transaction.Club;
+import org.kindling.client.PeerClient;
 import org.kindling.protocol.crypto.KeyPair;
 import org.kindling.protocol.identity.Capsule;
 import org.kindling.protocol.ledger.Setting;
@@ -80,7 +83,9 @@ final class InvitePublishCommand implements Runnable {
     @Option(names = "--qr", description = "Also print the part for phones as a QR code.")
     private boolean isQr;
 
-    @Option(names = "--force", description = "Create it although the network is private, or has no quota or no credit.")
+    @Option(
+            names = "--force",
+            description = "Create it although the network is private, has no quota or no credit, or is out of reach.")
     private boolean isForced;
 
     /** Rationale: to revoke a used invitation for one removes its member. */
@@ -140,9 +145,29 @@ final class InvitePublishCommand implements Runnable {
                 + (peer.directory().isPresent() ? roster.shortKey(invitation.key()) : "LINK") + admin.asTyped(peer));
     }
 
+    private boolean mayBeBehind() {
+        StatusAnswer status = peer.query(PeerClient::status);
+        Optional<FinalitySummary.Margin> margin = status.finality().margin();
+        // Right after its start, a peer does not count its own validator as running.
+        boolean isAlone = margin.filter(known -> known.missing().isEmpty()
+                        && known.running() + known.unknown().size() == 1
+                        && status.validator().map(own -> own.key()).stream()
+                                .toList()
+                                .containsAll(known.unknown()))
+                .isPresent();
+        return !status.sync().caughtUp()
+                || (status.links() == 0 && !isAlone)
+                || margin.filter(known -> known.mayFail() < 0).isPresent();
+    }
+
     /** Names all objections at once, because one {@code --force} overrides them all. */
     private void object(Roster roster, Exposure exposure) {
         Map<String, String> objections = new LinkedHashMap<>();
+        if (mayBeBehind()) {
+            objections.put(
+                    "not-synced",
+                    "this peer may lack the latest blocks, and the credit may have been raised in them; try again once 'kindling status' shows links and a chain that is caught up");
+        }
         if (roster.isPrivate()) {
             objections.put(
                     "private-network",

@@ -76,7 +76,7 @@ public final class JoinCommand implements Runnable {
                 "  check that you are a member    kindling status" + start.dataOption(),
                 "  see the members                kindling member list" + start.dataOption(),
                 "  pay a member                   kindling wallet send " + ShellWord.of(start.directory())
-                        + " --to NAME=25 --wait final" + start.dataOption());
+                        + " --to NAME=1 --wait final" + start.dataOption());
     }
 
     private static void copyKey(Path from, Path to) {

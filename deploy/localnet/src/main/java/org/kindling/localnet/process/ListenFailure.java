@@ -20,6 +20,9 @@ public final class ListenFailure {
         for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
             boolean isUnknown = cause instanceof UnknownHostException
                     && String.valueOf(cause.getMessage()).contains(host);
+            if (isUnknown && host.contains("%")) {
+                return Optional.of(option + " takes no address with a zone here; use another one, or [::] for all");
+            }
             if (cause instanceof BindException || isUnknown) {
                 return Optional.of(message(option, host, port));
             }

@@ -19,7 +19,7 @@ import org.slf4j.LoggerFactory;
  * The validator key with which a data directory has voted, at a peer that was started without it.
  *
  * @param key empty if an older release has voted, which did not record the key
- * @param wallet where the key was at the last start, if that file still exists
+ * @param wallet where the key was at the last start, if that file still exists and has not got another key
  * @param lastVote target of the latest vote from this directory
  * @param data the data directory, as the operator has named it
  */
@@ -63,7 +63,10 @@ public record AbsentKey(Optional<PublicKey> key, Optional<String> wallet, Slot l
             return recorded.filter(last -> isCounted(last.key(), view))
                     .map(last -> new AbsentKey(
                             Optional.of(last.key()),
-                            last.wallet().filter(path -> new File(path).isFile()),
+                            last.wallet()
+                                    .filter(path -> new File(path).isFile())
+                                    .filter(path ->
+                                            !options.production().wallet().equals(Optional.of(Path.of(path)))),
                             own.signed().target(),
                             options.directory()));
         }

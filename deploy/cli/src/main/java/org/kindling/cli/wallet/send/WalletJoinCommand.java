@@ -6,9 +6,13 @@ import org.kindling.cli.member.Appointment;
 import org.kindling.cli.option.CapsuleArgument;
 import org.kindling.cli.option.PeerOption;
 import org.kindling.cli.option.WaitTargetOption;
+import org.kindling.cli.support.CommandFailed;
+import org.kindling.cli.support.ExitCode;
 import org.kindling.cli.support.Printer;
 import org.kindling.cli.transaction.FeeOption;
 import org.kindling.cli.transaction.journal.Continuation;
+import org.kindling.client.PeerClient;
+import org.kindling.protocol.Fault;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.KeyPair;
 import org.kindling.protocol.ledger.Payload;
@@ -70,6 +74,16 @@ public final class WalletJoinCommand implements Runnable {
         waiting.requireReachable(peer);
         KeyPair key = passphrase.readAny(wallet);
         Credential credential = CapsuleArgument.invitationIn(invitation).credentialOf(key.publicKey());
+        if (!credential
+                .grant()
+                .content()
+                .network()
+                .equals(peer.query(PeerClient::network).id())) {
+            throw new CommandFailed(
+                            ExitCode.REFUSED,
+                            "this invitation is for another network, or from before a fork; nothing was signed; ask an administrator of this one for a new one")
+                    .because(Fault.NOT_A_MEMBER.slug());
+        }
         Payload join = continuation.plan(Payload.class, () -> {
             if (credential.grant().content().role().includes(MemberRole.VALIDATOR)) {
                 Appointment.check(key.publicKey(), peer, printer, isForced);

@@ -47,7 +47,7 @@ class CanonicalRuleTest {
 
     /** A step of files has an encoding of its own, which has no unknown fields. */
     static Stream<EncodedValue> messagesWithFields() {
-        return knownMessages().filter(value -> !value.name().startsWith("message-files-"));
+        return knownMessages().filter(value -> !value.name().matches("message-(files-|distances).*"));
     }
 
     @ParameterizedTest

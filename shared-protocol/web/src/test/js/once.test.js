@@ -57,6 +57,24 @@ test('a call does not send again what its owner is cancelling', async context =>
   assert.equal(club.waiting.size, 1);
 });
 
+test('a restarted outbox pays a cancelled id only if it is added again', async context => {
+  const {club} = found(context);
+  const first = device(club);
+  first.outbox.add(payment(5), {id: 'mistake'});
+  await first.outbox.flush();
+  const [[id, body]] = club.waiting;
+  club.waiting.set(id, {...body, booking: undefined, notarisation: Buffer.from(id, 'hex')});
+  const {outbox, read} = device(club, first.read());
+
+  await outbox.flush();
+  await outbox.flush();
+  assert.deepEqual([read()[0].code, club.waiting.size], ['cancelled', 1]);
+
+  outbox.add(payment(5), {id: 'mistake'});
+  await outbox.flush();
+  assert.deepEqual([read()[0].state, club.waiting.size], ['pending', 2]);
+});
+
 test('concurrent ids share a request, also if one is given twice', async context => {
   const [{club, settle}, paths] = [found(context), []];
   const client = club.client(ANNA, PATIENT);

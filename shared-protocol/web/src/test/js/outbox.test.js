@@ -89,7 +89,7 @@ test('an unsigned entry, also of an earlier release, is not signed in a fork', a
   const [{network: own, ...earlier}] = phone.read();
   assert.match(own, /^[0-9a-f]{64}$/);
   const client = network.client(ANNA);
-  client.charter = {...client.charter, rules: {...client.charter.rules, origin: new Uint8Array([1])}};
+  network.forkOf = {network: '09'.repeat(32)};
 
   for (const sign of [{network: '09'.repeat(32)}, {sharedNonce: 0}, {timeMillis: 0}]) {
     let entries = [{...earlier, ...sign}];

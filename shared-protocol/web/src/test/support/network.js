@@ -98,7 +98,7 @@ export class Network {
   async #fetch(url, options) {
     if (url.pathname === '/v1/session') return Response.json({challenge: ''});
     if (url.pathname === '/v1/wallets') return Response.json({urls: URLS});
-    if (url.pathname === '/v1/network') return Response.json({addressPrefix: 'kd', epoch: '1'});
+    if (url.pathname === '/v1/network') return Response.json({addressPrefix: 'kd', epoch: '1', forkOf: this.forkOf});
     const fault = await this.faultOf(url);
     if (fault === 'no-history' && url.pathname.endsWith('/history')) return refusal('history-missing', 503);
     if (fault === 'private') return refusal('private-debts', 403);
@@ -164,6 +164,10 @@ export class Network {
   }
 
   #marks(query) {
+    if (query.has('sent')) {
+      const notarised = [...this.waiting.values()].map(body => body.notarisation && hex(body.notarisation));
+      return Response.json({marks: [], cancelled: query.get('sent').split(',').filter(id => notarised.includes(id))});
+    }
     const [next, marks] = [this.#nextNonce(query.get('account')), query.get('marks').split(',')];
     const hasGap = [...this.waiting.values()].some(body => body.nonce > next);
     return Response.json({missingNonce: hasGap ? next : undefined, marks: marks.map(mark => this.#use(mark))});

@@ -111,7 +111,8 @@ public final class PeerRoutes {
     public static final ApiRoute<Void, TransactionAnswer> NONCE =
             get("/v1/accounts/{address}/nonces/{nonce}", TransactionAnswer.class);
 
-    public static final ApiRoute<Void, MarksAnswer> MARKS = get("/v1/marks", MarksAnswer.class, "account", "marks");
+    public static final ApiRoute<Void, MarksAnswer> MARKS =
+            get("/v1/marks", MarksAnswer.class, "account", "marks", "sent");
     public static final ApiRoute<Void, HistoryAnswer> HISTORY =
             get("/v1/accounts/{address}/history", HistoryAnswer.class, "kind", "since", "until", "before", "count");
 

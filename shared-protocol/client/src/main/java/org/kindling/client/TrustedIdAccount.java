@@ -47,6 +47,11 @@ record TrustedIdAccount(
     }
 
     @Override
+    public List<Hash> cancelled(List<Hash> sent) throws IOException {
+        return IdAccount.askCancelled(peer, account, sent);
+    }
+
+    @Override
     public List<Sent> send(List<Payload> payments) {
         List<CompletableFuture<Receipt>> receipts = queues.sendAll(
                 wallet,

@@ -21,6 +21,7 @@ import org.kindling.client.internal.IdAccount;
 import org.kindling.client.payment.IdReusedException;
 import org.kindling.client.payment.Outcome;
 import org.kindling.client.payment.Paid;
+import org.kindling.client.payment.PaymentUnknownException;
 import org.kindling.client.wallet.Wallet;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.internal.MarkUse;
@@ -187,7 +188,10 @@ public final class IdOption {
             waiting = List.of();
         }
         return new CommandFailed(ExitCode.NOT_READY, message)
-                .because("timed-out")
+                .because(
+                        error instanceof PaymentUnknownException unknown && unknown.isCancelled()
+                                ? "cancelled"
+                                : "timed-out")
                 .with(new WriteReport(Outcome.UNKNOWN, waiting, Optional.empty()));
     }
 

@@ -9,7 +9,7 @@ import org.kindling.protocol.crypto.Hash;
  *
  * @param missingNonce present if waiting transactions of the account are behind it
  * @param marks in the order of the query
- * @param cancelled what waiting transactions of the account notarise, as a cancellation does with an id; absent if none
+ * @param cancelled those of the query's {@code sent} whose cancellation waits or is in a block; absent if none
  */
 public record MarksAnswer(
         String account, Optional<Long> missingNonce, List<Entry> marks, Optional<List<Hash>> cancelled) {

@@ -30,6 +30,9 @@ public interface IdAccount {
     /** At most {@link MarksAnswer#MARKS_MAX}. What it calls final is so. */
     MarksAnswer marks(List<Hash> marks) throws IOException;
 
+    /** Those of at most {@link MarksAnswer#MARKS_MAX} transactions that the account cancels, by the word of a peer. */
+    List<Hash> cancelled(List<Hash> sent) throws IOException;
+
     /** Signs and submits in this order. The result may end after a failure; the rest is not sent then. */
     List<Sent> send(List<Payload> payments);
 
@@ -53,6 +56,15 @@ public interface IdAccount {
             throw new UnreachableException("the peer answers for other payment ids", /* isUnsent= */ false, null);
         }
         return answer;
+    }
+
+    static List<Hash> askCancelled(RouteClient peer, String account, List<Hash> sent) throws IOException {
+        return peer.call(PeerRoutes.MARKS
+                        .at()
+                        .with("account", account)
+                        .with("sent", sent.stream().map(Hash::hex).collect(Collectors.joining(","))))
+                .cancelled()
+                .orElse(List.of());
     }
 
     /** The transaction that has paid for a mark. */

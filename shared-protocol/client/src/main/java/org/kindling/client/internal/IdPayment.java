@@ -5,7 +5,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.kindling.api.books.MarksAnswer;
 import org.kindling.client.http.ProblemException;
@@ -78,16 +77,21 @@ final class IdPayment {
         }
     }
 
-    /** Ends the call if its transaction is among these: sending it again would undo the owner's cancellation. */
+    /** The transaction that a peer may have had for it, and has no longer. */
+    Optional<Hash> lost() {
+        return waiting.filter(any -> isUnused());
+    }
+
+    /** Sending it again would undo the owner's cancellation. */
     void endIfCancelled(List<Hash> cancelled) {
-        if (isUnused() && Stream.concat(sent.stream(), waiting.stream()).anyMatch(cancelled::contains)) {
-            failure = new PaymentUnknownException(
-                    id, new IOException("its transaction is being cancelled, so this call sends no other"));
+        if (lost().filter(cancelled::contains).isPresent()) {
+            failure = PaymentUnknownException.cancelled(id);
         }
     }
 
     void sent(IdAccount.Sent outcome) {
         outcome.transaction().ifPresent(sent::add);
+        waiting = outcome.transaction().or(() -> waiting);
         obstacle = outcome.failure();
         refusals = obstacle.filter(IdPayment::isRefusal).isPresent() ? refusals + 1 : 0;
         if (refusals > 0

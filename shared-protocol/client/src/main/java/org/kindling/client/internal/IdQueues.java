@@ -158,6 +158,7 @@ public final class IdQueues {
             for (int from = 0; asksFirst && from < due.size(); from += MarksAnswer.MARKS_MAX) {
                 ask(due, from);
             }
+            endCancelled(due);
             List<IdPayment> unused =
                     asksFirst ? due.stream().filter(IdPayment::isUnused).toList() : due;
             List<Payload> payloads =
@@ -180,6 +181,18 @@ public final class IdQueues {
                 fillGaps();
             }
             return false;
+        }
+
+        private void endCancelled(List<IdPayment> due) throws IOException {
+            List<Hash> lost = due.stream()
+                    .flatMap(payment -> payment.lost().stream())
+                    .distinct()
+                    .toList();
+            for (int from = 0; from < lost.size(); from += MarksAnswer.MARKS_MAX) {
+                List<Hash> cancelled =
+                        account.cancelled(lost.subList(from, Math.min(lost.size(), from + MarksAnswer.MARKS_MAX)));
+                due.forEach(payment -> payment.endIfCancelled(cancelled));
+            }
         }
 
         private void note(List<IdPayment> payments, List<IdAccount.Sent> sent) {

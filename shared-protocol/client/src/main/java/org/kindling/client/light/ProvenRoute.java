@@ -212,6 +212,14 @@ final class ProvenRoute implements SendRoute, IdAccount {
     }
 
     @Override
+    public List<Hash> cancelled(List<Hash> sent) throws IOException {
+        return peers.any(
+                Duration.ZERO,
+                peer -> IdAccount.askCancelled(
+                        peer, address().text(client.charter().rules().addressPrefix()), sent));
+    }
+
+    @Override
     public List<Sent> send(List<Payload> payments) {
         try {
             return wallet.exclusively(() -> {

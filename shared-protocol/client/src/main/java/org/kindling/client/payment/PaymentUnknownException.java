@@ -13,6 +13,21 @@ public final class PaymentUnknownException extends IOException {
         this.id = id;
     }
 
+    private PaymentUnknownException(String id) {
+        super("the payment " + id
+                + " is being cancelled, which is certain once that is final; a further call with this id would pay it");
+        this.id = id;
+    }
+
+    /** The owner has cancelled its transaction, so the call sends no other. */
+    public static PaymentUnknownException cancelled(String id) {
+        return new PaymentUnknownException(id);
+    }
+
+    public boolean isCancelled() {
+        return getCause() == null;
+    }
+
     public String id() {
         return id;
     }

@@ -66,3 +66,14 @@ export const lookUpMarks = (client, sender, marks) =>
       throw new KindlingError('no-payment-ids', 'The peers are too old for payment ids. Update one of them.', 404);
     }
   });
+
+/**
+ * Which transactions their account cancels, by the word of a peer.
+ * @type {(client: Client, sender: Uint8Array, ids: string[]) => Promise<unknown[]>}
+ */
+export const lookUpCancelled = (client, sender, ids) =>
+  client.ask(async peer => {
+    const answer = await peer.json(`/v1/marks?account=${client.addressText(addressOf(sender))}&sent=${ids.join()}`);
+    if (!Array.isArray(answer.marks)) throw unreachable();
+    return Array.isArray(answer.cancelled) ? answer.cancelled : [];
+  });

@@ -5,7 +5,7 @@ import {equal} from './bytes.js';
 import {encode} from './codec.js';
 import {draftFor, signedAlone} from './drafts.js';
 import {KindlingError} from './errors.js';
-import {MARKS_MAX, lookUpMarks, paidUnder} from './marks.js';
+import {MARKS_MAX, lookUpCancelled, lookUpMarks, paidUnder} from './marks.js';
 import {withOutcome} from './outcomes.js';
 import {SPREAD_MILLIS} from './sending.js';
 import {accountIn, hasFeature} from './state.js';
@@ -29,6 +29,7 @@ import {pause} from './waiting.js';
  * @property {Marked} booking
  * @property {string[]} attempts the ids of the transactions that were signed for it here
  * @property {{id?: string, nonce: number, millis: number}} [held] what a peer last had under its mark
+ * @property {string} [lastId] of the last transaction that a peer may have had for it
  * @property {KindlingError} [refusal] counts once the mark is found unused after it
  * @property {Paid} [paid]
  * @property {ProvenTransaction} [final]
@@ -130,6 +131,7 @@ export class OncePayer {
     for (let areNew = false; loose.length;) {
       const some = loose.splice(0, this.#batch);
       if (!areNew || some.some(each => each.attempts.length || each.refusal)) missingNonce = await this.#lookUp(some);
+      await this.#endCancelled(some);
       const unused = some.filter(payment => isUnderWay(payment) && !payment.held);
       if (unused.length) {
         await this.#inTurn(draft => this.#send(unused, draft));
@@ -148,6 +150,16 @@ export class OncePayer {
     if (missingNonce !== undefined) await this.#fill(missingNonce, first);
   }
 
+  /** Sending them again would undo the owner's cancellation. @param {Payment[]} payments */
+  async #endCancelled(payments) {
+    const lost = payments.filter(payment => isUnderWay(payment) && !payment.held);
+    const ids = lost.flatMap(payment => payment.lastId ?? []);
+    const cancelled = ids.length ? await lookUpCancelled(this.#client, this.#sender, ids) : [];
+    for (const payment of lost.filter(each => cancelled.includes(each.lastId))) {
+      fail(payment, new KindlingError('cancelled', `The payment ${payment.id} is being cancelled.`), 'unknown');
+    }
+  }
+
   /** @param {Payment[]} payments @param {Draft} draft */
   async #send(payments, draft) {
     /** @type {Map<Signable, Payment>} */
@@ -157,7 +169,7 @@ export class OncePayer {
       try {
         const body = draft.body({booking: payment.booking});
         const transaction = await signedAlone(body, draft.nonce + signed.size, this.#key);
-        payment.attempts.push(idOf(transaction));
+        payment.attempts.push((payment.lastId = idOf(transaction)));
         signed.set(transaction, payment);
         bytes += encode('Transaction', transaction).length;
         if (bytes > REQUEST_BYTES_MAX) break;
@@ -186,6 +198,7 @@ export class OncePayer {
     const {uses, missingNonce} = await lookUpMarks(this.#client, this.#sender, marks);
     payments.forEach((payment, i) => {
       payment.held = uses[i].state === 'unused' ? undefined : this.#held(uses[i].transaction);
+      payment.lastId = payment.held?.id ?? payment.lastId;
       if (payment.refusal && !payment.held) fail(payment, payment.refusal, 'unknown');
       payment.refusal = undefined;
     });

@@ -15,9 +15,12 @@ const keyOf = entry => `${entry.sender} ${entry.paymentId} ${entry.transaction}`
 
 /** @type {(entry: Entry, payment?: Payment) => Entry | undefined} */
 function updated(entry, payment) {
-  const {paid, failure, held} = payment ?? {};
+  const {paid, failure, held, lastId} = payment ?? {};
   if (paid) return undefined;
-  if (!failure) return held && entry.state === 'waiting' ? {...entry, state: 'pending'} : entry;
+  if (!failure) {
+    const known = lastId && lastId !== entry.lastId ? {...entry, lastId} : entry;
+    return held && entry.state === 'waiting' ? {...known, state: 'pending'} : known;
+  }
   const state = failure.outcome === 'not-made' ? 'expired' : 'refused';
   return {...entry, state, code: failure.code, reason: failure.message};
 }
@@ -85,6 +88,8 @@ export class OnceEntries {
     const known = this.#payments.get(keyOf(entry));
     if (known) return known;
     const {paymentId: id = '', transaction} = entry;
-    return {id, booking: marked(id, decode('Transaction', fromBase64(transaction)).body), attempts: []};
+    // A cancelled one is paid if it is added again.
+    const lastId = entry.state === 'refused' ? undefined : entry.lastId;
+    return {id, booking: marked(id, decode('Transaction', fromBase64(transaction)).body), attempts: [], lastId};
   }
 }

@@ -14,6 +14,7 @@ import {isRefusal} from './peers.js';
 import {depositOf} from './pledges.js';
 import {accountIn, expiryOf} from './state.js';
 import {idOf, mustWait, offer} from './submissions.js';
+import {unreachable} from './waiting.js';
 
 /** @import {Fields} from './schema.js' */
 /** @import {Message} from './codec.js' */
@@ -30,6 +31,7 @@ import {idOf, mustWait, offer} from './submissions.js';
  *     before a fork; `expired`: it was not made, and never will be
  * @property {string} [id] once it is signed
  * @property {string} [paymentId] the ledger makes such an entry count once, so its signatures and `id` are not stored
+ * @property {string} [lastId] with a payment id: its latest transaction, which its owner may cancel
  * @property {number} [sentMillis] when a peer last accepted it
  * @property {string} [reason] of a refusal, by the word of the peers
  * @property {string} [code] the same for programs: that of the peer's refusal, or a key of {@link REASONS}
@@ -332,7 +334,7 @@ export class Outbox {
    * @param {Entry} entry
    */
   async #sign(entry) {
-    if (this.#isForeign(entry)) return this.#replace(entry, ofOtherNetwork);
+    if (this.#isForeign(entry) || (await this.#mayPrecedeFork(entry))) return this.#replace(entry, ofOtherNetwork);
     const address = addressOf(fromHex(entry.sender));
     /** @param {Entry[]} entries */
     const signedOnes = entries => entries.filter(other => other.id && isOpen(other) && other.sender === entry.sender);
@@ -416,11 +418,18 @@ export class Outbox {
   /** @param {Entry} entry */
   #isForeign(entry) {
     const {network} = entry.id ? placeOf(entry) : entry;
-    const {charter} = this.#client;
-    if (network !== undefined) return network !== hex(charter.network);
-    // Earlier releases have stored no network, and the old one can run on beside its fork.
-    const mayBeOlder = entry.sharedNonce !== undefined || entry.timeMillis < charter.rules.genesisTimeMillis;
-    return Boolean(charter.rules.origin?.length) && mayBeOlder;
+    return network !== undefined && network !== hex(this.#client.charter.network);
+  }
+
+  /** Earlier releases have stored no network, and the old one can run on beside its fork. @param {Entry} entry */
+  async #mayPrecedeFork({network, sharedNonce, timeMillis}) {
+    const isNewer = sharedNonce === undefined && timeMillis >= this.#client.charter.rules.genesisTimeMillis;
+    if (network !== undefined || isNewer) return false;
+    return this.#client.ask(async peer => {
+      const answer = await peer.json('/v1/network');
+      if (typeof answer.addressPrefix !== 'string') throw unreachable();
+      return Boolean(answer.forkOf);
+    });
   }
 
   #leavePeer() {

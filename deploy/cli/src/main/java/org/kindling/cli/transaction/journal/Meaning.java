@@ -1,6 +1,7 @@
 package org.kindling.cli.transaction.journal;
 
 import java.io.IOException;
+import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
@@ -18,6 +19,7 @@ import org.kindling.cli.support.CommandFailed;
 import org.kindling.client.wallet.NodeKey;
 import org.kindling.client.wallet.WalletException;
 import org.kindling.files.FileHash;
+import org.kindling.protocol.Unit;
 import org.kindling.protocol.crypto.Hash;
 import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
@@ -94,11 +96,24 @@ record Meaning(Hash hash, Optional<Path> wallet, boolean isKnown) {
                 contents.stream().allMatch(Optional::isPresent));
     }
 
-    /** 10, 10.0 and 10.00 are one amount. */
+    /** 10, 10.00 and 10,00 EUR are one amount. The unit of the network is not known yet. */
     private static String withPlainAmount(ArgSpec argument, String value) {
-        return argument.paramLabel().endsWith("AMOUNT")
-                ? value.replaceFirst("(?<=\\d)(\\.0+|(\\.\\d*[1-9])0+)$", "$2")
-                : value;
+        if (!argument.paramLabel().endsWith("AMOUNT")) {
+            return value;
+        }
+        int start = value.lastIndexOf('=') + 1;
+        String number = value.substring(start).strip().replaceAll("^[\\p{L}\\p{Sc}]+|[\\p{L}\\p{Sc}]+$", "");
+        for (int decimals = 0; decimals <= Unit.DECIMALS_MAX; decimals++) {
+            try {
+                return value.substring(0, start)
+                        + BigDecimal.valueOf(new Unit("", decimals).parse(number), decimals)
+                                .stripTrailingZeros()
+                                .toPlainString();
+            } catch (IllegalArgumentException tooExact) {
+                // What no unit reads, the command refuses.
+            }
+        }
+        return value;
     }
 
     /** The hash of a file, or a text as it is; empty for what only the command can read. */

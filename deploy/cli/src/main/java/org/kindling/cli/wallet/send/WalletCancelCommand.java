@@ -148,7 +148,8 @@ public final class WalletCancelCommand implements Runnable {
             throw refusal(cancelled, "was signed by " + waiting.sender() + "; only that wallet can cancel it");
         }
         if (waiting.booking().isPresent()) {
-            printer.message("if this payment has an id, that stays unused, so a later call with it pays");
+            printer.message(
+                    "warning: if this payment has an id, that stays unused; stop each job that would call with it again");
         }
         return next.withNonce(waiting.nonce()).replacing(waiting.fee(), waiting.expiry());
     }

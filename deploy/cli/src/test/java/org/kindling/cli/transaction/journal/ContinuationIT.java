@@ -256,7 +256,7 @@ final class ContinuationIT {
     }
 
     @Test
-    void anAmountMayBeWrittenWithMoreZeros() throws IOException {
+    void anAmountMayBeWrittenInAnotherWay() throws IOException {
         String first = gateway.with(Fate.ANSWER_LOST)
                 .run(PAY.replace("0.01", "1"))
                 .failure()
@@ -264,7 +264,7 @@ final class ContinuationIT {
                 .asText();
 
         assertThat(club.me().run(PAY.replace("0.01", "10")).text()).isNotEqualTo(first);
-        assertThat(club.me().run(PAY.replace("0.01", "1.00")).text()).isEqualTo(first);
+        assertThat(club.me().run(PAY.replace("0.01", "1,00EUR")).text()).isEqualTo(first);
         assertPaid(1_100);
     }
 
@@ -424,6 +424,18 @@ final class ContinuationIT {
                     me$ wallet balance Ben
                     out: 11.00 EUR
                     """, cancelled);
+            String sent = "/v1/marks?sent=" + cancelled + "&account=";
+            assertThat(other.me()
+                            .read(sent
+                                    + other.run("wallet address ~/cleo.wallet").text())
+                            .at("/cancelled/0")
+                            .asText())
+                    .isEqualTo(cancelled);
+            assertThat(other.me()
+                            .read(sent
+                                    + other.run("wallet address ~/ben.wallet").text())
+                            .has("cancelled"))
+                    .isFalse();
         }
     }
 

@@ -229,6 +229,7 @@ paths:
       parameters:
         - {name: account, in: query, required: true, description: "The address of the payer", schema: {type: string}}
         - {name: marks, in: query, description: "At most 48, in hex, separated by commas", schema: {type: string}}
+        - {name: sent, in: query, description: "up to 48 ids of transactions of the account, separated by commas", schema: {type: string}}
       responses:
         "200": {description: "Marks", content: {application/json: {schema: {$ref: "#/components/schemas/Marks"}}}}
         "400": {$ref: "#/components/responses/Problem"}
@@ -2177,7 +2178,7 @@ components:
         missingNonce: {type: integer, minimum: 0, description: "waiting transactions of the account are behind it"}
         cancelled:
           type: array
-          description: what waiting transactions of the account notarise, as a cancellation does with an id
+          description: those of `sent` whose cancellation waits or is in a block
           items: {$ref: "#/components/schemas/Hash"}
         marks:
           type: array

@@ -30,6 +30,8 @@ import org.kindling.protocol.ledger.Transaction;
 
 /** Tells which transactions have used marks of an account. Only used marks cost a query of the index. */
 public record MarksRoute(PeerAccess peer, FirstSync firstSync) {
+    private static final int NOTARISATIONS_MAX = 16;
+
     /** What the peer knows between two steps. */
     private record Seen(Address account, Hash head, List<Hash> booked, List<Transaction> waiting, long nextNonce) {}
 
@@ -40,43 +42,52 @@ public record MarksRoute(PeerAccess peer, FirstSync firstSync) {
                 .orElseThrow(() -> Parameters.bad("account", "name the address of the payer"));
         visibility.require(account);
         List<Hash> marks = Parameters.hashes(context, "marks", MarksAnswer.MARKS_MAX);
+        List<Hash> sent = Parameters.hashes(context, "sent", MarksAnswer.MARKS_MAX);
         if (!peer.spec().voting().isOn()) {
             throw ApiError.NO_FINALITY.rejection();
         }
         return firstSync
                 .await()
                 .compose(heard -> peer.ask(view -> seen(view, account, marks)))
-                .compose(seen -> booked(seen).map(booked -> {
-                    Map<Hash, Entry> entries = new LinkedHashMap<>();
-                    marks.forEach(mark -> entries.put(mark, entry(mark, State.UNUSED, Optional.empty())));
-                    for (int i = seen.waiting().size() - 1; i >= 0 && booked.size() < marks.size(); i--) {
-                        Transaction waiting = seen.waiting().get(i);
-                        Payloads.mark(waiting.body().payload())
-                                .filter(entries::containsKey)
-                                .ifPresent(mark -> entries.put(mark, entry(mark, State.PENDING, Optional.of(waiting))));
-                    }
-                    booked.forEach(entry -> entries.put(entry.mark(), entry));
-                    boolean hasGap = !seen.waiting().isEmpty()
-                            && seen.waiting()
-                                            .get(seen.waiting().size() - 1)
-                                            .body()
-                                            .nonce()
-                                    > seen.nextNonce();
-                    return new MarksAnswer(
-                            account.text(prefix),
-                            Optional.of(seen.nextNonce()).filter(any -> hasGap),
-                            List.copyOf(entries.values()),
-                            cancelled(seen));
-                }));
+                .compose(seen -> cancelled(seen, sent)
+                        .compose(cancelled -> booked(seen).map(booked -> answer(seen, marks, booked, cancelled))));
     }
 
-    private static Optional<List<Hash>> cancelled(Seen seen) {
-        return Optional.of(seen.waiting().stream()
-                        .flatMap(waiting -> waiting.body().payload() instanceof Payload.Notarisation named
-                                ? Stream.of(named.document())
-                                : Stream.empty())
-                        .toList())
-                .filter(ids -> !ids.isEmpty());
+    private MarksAnswer answer(Seen seen, List<Hash> marks, List<Entry> booked, List<Hash> cancelled) {
+        Map<Hash, Entry> entries = new LinkedHashMap<>();
+        marks.forEach(mark -> entries.put(mark, entry(mark, State.UNUSED, Optional.empty())));
+        for (int i = seen.waiting().size() - 1; i >= 0 && booked.size() < marks.size(); i--) {
+            Transaction waiting = seen.waiting().get(i);
+            Payloads.mark(waiting.body().payload())
+                    .filter(entries::containsKey)
+                    .ifPresent(mark -> entries.put(mark, entry(mark, State.PENDING, Optional.of(waiting))));
+        }
+        booked.forEach(entry -> entries.put(entry.mark(), entry));
+        boolean hasGap = !seen.waiting().isEmpty()
+                && seen.waiting().get(seen.waiting().size() - 1).body().nonce() > seen.nextNonce();
+        return new MarksAnswer(
+                seen.account().text(peer.spec().addressPrefix()),
+                Optional.of(seen.nextNonce()).filter(any -> hasGap),
+                List.copyOf(entries.values()),
+                Optional.of(cancelled).filter(ids -> !ids.isEmpty()));
+    }
+
+    /** A cancellation is the account's own notarisation of the id. */
+    private Future<List<Hash>> cancelled(Seen seen, List<Hash> sent) {
+        if (sent.isEmpty()) {
+            return Future.succeededFuture(List.of());
+        }
+        return IndexAnswer.complete(
+                peer,
+                index -> sent.stream()
+                        .filter(id -> Stream.concat(
+                                        seen.waiting().stream(),
+                                        index.notarisations(id, NOTARISATIONS_MAX).stream()
+                                                .map(Location::transaction))
+                                .anyMatch(other -> other.sender().equals(seen.account())
+                                        && other.body().payload().equals(new Payload.Notarisation(id))))
+                        .toList(),
+                (view, found) -> found.value());
     }
 
     private static Seen seen(PeerView view, Address account, List<Hash> marks) {

@@ -3,6 +3,7 @@ package org.kindling.peer.lab.scenario.finality;
 import java.math.BigInteger;
 import java.time.Duration;
 import java.util.List;
+import org.kindling.peer.boundary.Limits;
 import org.kindling.peer.boundary.PeerView;
 import org.kindling.peer.lab.engine.LabPeer;
 import org.kindling.peer.lab.engine.Simulation;
@@ -14,9 +15,9 @@ import org.kindling.peer.lab.scenario.setup.ConsensusSetup;
 public final class WorkWithoutVotes extends Scenario {
     private static final int VOTERS = 4;
     private static final Duration PARTITION_TIME = ScenarioRun.INTERVAL.multipliedBy(30);
-    /**
-     * The longest time until eight miners have done more work than four: some have ten times the hash rate of others.
-     */
+    private static final double ADVANTAGE_MIN = 1.5;
+
+    /** The longest time until the miners have done more work than the validators. */
     private static final Duration OVERTAKE_MAX = PARTITION_TIME.multipliedBy(10);
 
     private static final Duration POLL = Duration.ofMillis(100);
@@ -37,8 +38,9 @@ public final class WorkWithoutVotes extends Scenario {
     @Override
     public void execute(ScenarioRun run) {
         Simulation simulation = run.simulation();
-        run.bootstrap(5, 0.2);
         List<LabPeer> voters = simulation.peers().subList(0, VOTERS);
+        strengthen(simulation.peers().subList(VOTERS, simulation.peers().size()), voters);
+        run.bootstrap(5, 0.2);
         LabPeer miner = simulation.peers().get(VOTERS);
         simulation.network().split(index -> index < VOTERS ? 0 : 1);
         PeerView.Finality before = Slots.latest(voters);
@@ -57,6 +59,21 @@ public final class WorkWithoutVotes extends Scenario {
         run.expect(isAdopted, "some peers have not adopted the final branch");
         run.expectAgreement();
         run.expectFault("partition");
+    }
+
+    /** Hash rates are drawn, so the more numerous side is not always the stronger one. */
+    private static void strengthen(List<LabPeer> miners, List<LabPeer> voters) {
+        double factor = Math.max(1, ADVANTAGE_MIN * hashRate(voters) / hashRate(miners));
+        for (LabPeer miner : miners) {
+            Limits.Mining faster = new Limits.Mining(factor * hashRate(List.of(miner)), 1_000, 1_000);
+            miner.reconfigure(miner.plan().with(to -> to.limits = to.limits.withMining(faster)));
+        }
+    }
+
+    private static double hashRate(List<LabPeer> peers) {
+        return peers.stream()
+                .mapToDouble(peer -> peer.plan().limits().mining().hashesPerSecond())
+                .sum();
     }
 
     private static BigInteger work(LabPeer peer) {

@@ -39,7 +39,7 @@ final class InvalidInputTest {
 
     @Test
     void usageErrorIsShort() {
-        for (String line : List.of("peer --dta me", "demo --peers many", "tx", "up", "frobnicate")) {
+        for (String line : List.of("peer --dta me", "demo --peers many", "tx", "up --peers", "frobnicate")) {
             CommandOutput output = usageError(line);
 
             assertThat(output.err().lines()).as(line).hasSizeLessThan(4);

@@ -61,10 +61,12 @@ test('a restarted outbox pays a cancelled id only if it is added again', async c
   const {club} = found(context);
   const first = device(club);
   first.outbox.add(payment(5), {id: 'mistake'});
+  let atSending;
+  club.faultOf = url => void (url.pathname.startsWith('/v1/txs') && (atSending ??= first.read()));
   await first.outbox.flush();
   const [[id, body]] = club.waiting;
   club.waiting.set(id, {...body, booking: undefined, notarisation: Buffer.from(id, 'hex')});
-  const {outbox, read} = device(club, first.read());
+  const {outbox, read} = device(club, atSending);
 
   await outbox.flush();
   await outbox.flush();
@@ -73,6 +75,20 @@ test('a restarted outbox pays a cancelled id only if it is added again', async c
   outbox.add(payment(5), {id: 'mistake'});
   await outbox.flush();
   assert.deepEqual([read()[0].state, club.waiting.size], ['pending', 2]);
+});
+
+test('an outbox does not sign a cancelled plain payment again', async context => {
+  const {club} = found(context);
+  const {outbox, read} = device(club);
+  outbox.add(payment(5));
+  await outbox.flush();
+  const [[id, body]] = club.waiting;
+  club.waiting.set(id, {...body, transfer: undefined, notarisation: Buffer.from(id, 'hex')});
+  club.includeAll();
+
+  await outbox.flush();
+
+  assert.deepEqual([read()[0].state, read()[0].code, club.waiting.size], ['expired', 'cancelled', 1]);
 });
 
 test('concurrent ids share a request, also if one is given twice', async context => {

@@ -64,6 +64,8 @@ export class OncePayer {
   /** Since when the final nonce has stood still under waiting payments. */
   #still = {nonce: -1, millis: 0};
   #recheckedMillis = 0;
+  /** Awaited between signing and sending. @type {() => Promise<void> | void} */
+  onSigned = () => undefined;
 
   /**
    * @param {Client} client
@@ -178,6 +180,7 @@ export class OncePayer {
         payment.refusal = error;
       }
     }
+    await this.onSigned();
     const verdicts = signed.size ? await offer(this.#client, [...signed.keys()]) : [];
     [...signed].forEach(([transaction, payment], i) => {
       const {reading, error} = verdicts[i];

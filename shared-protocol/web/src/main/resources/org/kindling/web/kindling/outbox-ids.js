@@ -13,12 +13,16 @@ const isFollowed = entry => entry.paymentId && entry.state !== 'expired';
 /** Not the ticket, which a caller may use again for other terms. @param {Entry} entry */
 const keyOf = entry => `${entry.sender} ${entry.paymentId} ${entry.transaction}`;
 
+/** @type {(entry: Entry, payment?: Payment) => Entry} */
+const noted = (entry, payment) =>
+  payment?.lastId && payment.lastId !== entry.lastId ? {...entry, lastId: payment.lastId} : entry;
+
 /** @type {(entry: Entry, payment?: Payment) => Entry | undefined} */
 function updated(entry, payment) {
-  const {paid, failure, held, lastId} = payment ?? {};
+  const {paid, failure, held} = payment ?? {};
   if (paid) return undefined;
   if (!failure) {
-    const known = lastId && lastId !== entry.lastId ? {...entry, lastId} : entry;
+    const known = noted(entry, payment);
     return held && entry.state === 'waiting' ? {...known, state: 'pending'} : known;
   }
   const state = failure.outcome === 'not-made' ? 'expired' : 'refused';
@@ -74,6 +78,7 @@ export class OnceEntries {
   async #advance(sender, entries) {
     const payer = this.#payers.get(sender) ?? new OncePayer(this.#client, this.#key, fromHex(sender));
     this.#payers.set(sender, payer);
+    payer.onSigned = () => this.#store.update(all => all.map(each => noted(each, this.#payments.get(keyOf(each)))));
     const [wanted, refused] = [false, true].map(isRefused =>
       entries
         .filter(entry => entry.sender === sender && (entry.state === 'refused') === isRefused)

@@ -64,6 +64,7 @@ const REASONS = {
   'sent-elsewhere': 'the same was sent from another tab or device meanwhile',
   'no-access': 'this key no longer signs for the account, and may not read it',
   'other-network': 'it is from before a fork, which may have inherited it',
+  cancelled: 'its account has cancelled it',
   displaced: 'the account sent something else first'
 };
 
@@ -119,6 +120,12 @@ function isMadeBy(entry, final) {
   const {expiry} = transactionOf(entry).body;
   return expiry === entry.sharedExpiry ? final.body.expiry === expiry : final.timeMillis >= entry.timeMillis;
 }
+
+/**
+ * A cancelled earlier attempt does not count, because the entry was added after it had failed.
+ * @type {(entry: Entry, final: ProvenTransaction) => boolean}
+ */
+const isCancelledBy = ({id}, {body}) => body.notarisation !== undefined && hex(body.notarisation) === id;
 
 /** @type {(sender: Uint8Array, transaction: string) => Entry} */
 const newEntry = (sender, transaction) => ({
@@ -287,6 +294,8 @@ export class Outbox {
     if (final && isMadeBy(entry, final)) {
       await onFinal?.(final);
       await this.#replace(entry, () => undefined, final);
+    } else if (final && isCancelledBy(entry, final)) {
+      await this.#replace(entry, now => failed(now, 'cancelled'));
     } else if (final) {
       await this.#replace(entry, now => displaced(now, isSame), isSame ? final : undefined);
     } else if (entry.state === 'refused') {

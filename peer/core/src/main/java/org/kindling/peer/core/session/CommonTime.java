@@ -28,6 +28,7 @@ public final class CommonTime {
     private final Sessions sessions;
     private final Predicate<LinkId> isOfMember;
     private final boolean isOn;
+    private final boolean hasValidators;
     private long correctionMillis;
     private long goalMillis;
     /** Machine time up to which the correction has changed. */
@@ -36,6 +37,7 @@ public final class CommonTime {
     public CommonTime(NetworkSpec spec, Sessions sessions, Predicate<LinkId> isOfMember) {
         this.isOfMember = isOfMember;
         this.sessions = sessions;
+        this.hasValidators = spec.voting().isOn();
         this.isOn = spec.membership().isPrivate()
                 && ConsensusKind.of(spec) == ConsensusKind.STAKE
                 && spec.voting().slotMillis() <= SHORT_SLOT_MILLIS;
@@ -61,7 +63,7 @@ public final class CommonTime {
 
     /** What a pong tells: the clock of this machine, or 0 where no peer needs it. */
     public long toldMillis(long nowMillis) {
-        return isOn ? nowMillis - correctionMillis : 0;
+        return hasValidators ? nowMillis - correctionMillis : 0;
     }
 
     /** How far the time has yet to move ahead. */

@@ -228,6 +228,19 @@ final class AttendanceTest {
     }
 
     @Test
+    void clocksThatChangeWhileLinksLastAreFollowed() {
+        start(1_800);
+
+        List.of(2, 3).forEach(wrong -> peer(wrong).setClockAhead(Duration.ofSeconds(6)));
+        simulation.run(AWAY.multipliedBy(3));
+        assertThat(view(0).attendance().mayFail()).isEqualTo(-1);
+
+        List.of(0, 1, RELAY, FAR).forEach(late -> peer(late).setClockAhead(Duration.ofSeconds(6)));
+        simulation.run(AWAY.multipliedBy(3));
+        assertThat(view(2).attendance().mayFail()).isEqualTo(1);
+    }
+
+    @Test
     void aClaimToRunDoesNotReplaceVotes() {
         start(20);
         withholding.add(3);

@@ -86,6 +86,10 @@ final class ClusterStrangerIT {
         HazelcastInstance foreignMember = foreignMember("another-cluster");
 
         assertThat(foreignMember.getCluster().getMembers()).hasSize(1);
+        Patience.until(
+                "the third tracker of the list is missed",
+                () -> new String(Caller.of(first.url(), 0).get("/stats").body(), UTF_8)
+                        .contains("Missing replicas of this tracker: 1."));
         assertUnaffected();
     }
 

@@ -142,7 +142,7 @@ final class StatusRoutes {
         Optional.ofNullable(httpContext
                         .metrics()
                         .registry()
-                        .find("kindling.tracker.cluster.members.missing")
+                        .find("kindling.tracker.cluster.missing.members")
                         .gauge())
                 .map(missing -> (int) missing.value())
                 .filter(missing -> missing > 0)

@@ -142,6 +142,7 @@ final class CommandsFitTogetherIT {
             Map.entry("invite approve", "~/invitation.txt" + ADMIN),
             Map.entry("invite create", ADMIN),
             Map.entry("invite list", ""),
+            Map.entry("invite publish", "--uses 2" + ADMIN),
             Map.entry("member approve", "DECISION --dry-run" + ADMIN),
             Map.entry("member list", ""),
             Map.entry("member promote", "Ben --role admin --dry-run" + ADMIN),

@@ -76,8 +76,10 @@ final class PublishedLinkIT {
             town.me().stop();
 
             Patience.until(
-                    "it objects",
-                    () -> laptop.admin("invite publish --uses 2").err().contains("may lack the latest blocks"));
+                    "its link ends",
+                    () -> laptop.read("/v1/status").path("links").asInt() == 0);
+
+            assertThat(laptop.admin("invite publish --uses 2").err()).contains("may lack the latest blocks");
         }
     }
 

@@ -148,13 +148,7 @@ final class InvitePublishCommand implements Runnable {
     private boolean mayBeBehind() {
         StatusAnswer status = peer.query(PeerClient::status);
         Optional<FinalitySummary.Margin> margin = status.finality().margin();
-        // Right after its start, a peer does not count its own validator as running.
-        boolean isAlone = margin.filter(known -> known.missing().isEmpty()
-                        && known.running() + known.unknown().size() == 1
-                        && status.validator().map(own -> own.key()).stream()
-                                .toList()
-                                .containsAll(known.unknown()))
-                .isPresent();
+        boolean isAlone = status.validator().filter(own -> own.share() >= 1).isPresent();
         return !status.sync().caughtUp()
                 || (status.links() == 0 && !isAlone)
                 || margin.filter(known -> known.mayFail() < 0).isPresent();

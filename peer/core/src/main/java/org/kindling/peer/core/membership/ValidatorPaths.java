@@ -84,17 +84,19 @@ public final class ValidatorPaths {
         boolean isOnlyOwnClockOff = outOfStep.size() == linkedSinceMillis.size()
                 && nearest.keySet().stream().noneMatch(validators::contains);
         for (Map.Entry<LinkId, Long> link : linkedSinceMillis.entrySet()) {
-            if (!isOnlyOwnClockOff && outOfStep.contains(link.getKey())) {
+            boolean isInStep = isOnlyOwnClockOff || !outOfStep.contains(link.getKey());
+            ValidatorDistances distances = told.get(link.getKey());
+            if (distances != null && !isInStep) {
                 continue;
             }
-            ValidatorDistances distances = told.get(link.getKey());
             if (distances != null) {
                 distances.toValidators().forEach((id, links) -> nearest.merge(id, links + 1, Math::min));
                 toSilentPeer = Math.min(toSilentPeer, distances.toSilentPeer() + 1);
             } else if (nowMillis - link.getValue() >= SILENT_MILLIS) {
                 toSilentPeer = 1;
+                // An earlier release may have corrected its clock without telling, so its validator is unknown.
                 carriers.of(link.getKey())
-                        .filter(Message.Carries::isSynced)
+                        .filter(said -> isInStep && said.isSynced())
                         .ifPresent(said -> nearest.merge(
                                 ValidatorDistances.idOf(said.carrier().validator()), 1, Math::min));
             }

@@ -241,6 +241,19 @@ final class AttendanceTest {
     }
 
     @Test
+    void theClockOfAnEarlierReleaseMakesItsValidatorUnknown() {
+        earlier.addAll(List.of(2, 3));
+        start(1_800);
+        simulation.peers().forEach(simulation::shutDown);
+        earlier.forEach(wrong -> peer(wrong).setClockAhead(Duration.ofSeconds(6)));
+
+        simulation.peers().forEach(simulation::start);
+        simulation.run(AWAY);
+
+        assertThat(view(0).attendance().all(UNKNOWN)).containsExactlyInAnyOrder(keys.get(2), keys.get(3));
+    }
+
+    @Test
     void aClaimToRunDoesNotReplaceVotes() {
         start(20);
         withholding.add(3);

@@ -91,6 +91,28 @@ test('an outbox does not sign a cancelled plain payment again', async context =>
   assert.deepEqual([read()[0].state, read()[0].code, club.waiting.size], ['expired', 'cancelled', 1]);
 });
 
+test('a second outbox respects the cancellation of an earlier attempt by the first', async context => {
+  const {club} = found(context);
+  let stored = [];
+  const store = {read: () => stored, update: async change => void (stored = change(stored))};
+  const [first, second] = [0, 1].map(() => new Outbox(club.client(ANNA), ANNA, store));
+  await first.add(payment(5), {id: 'mistake'});
+  club.faultOf = () => 'down';
+  await assert.rejects(second.flush());
+  club.faultOf = () => undefined;
+  await first.flush();
+  const [[id, body]] = club.waiting;
+  club.waiting.clear();
+  club.pass(60_000);
+  await first.flush();
+  assert.equal(stored[0].sentIds.length, 2);
+  club.waiting = new Map([[id, {...body, booking: undefined, notarisation: Buffer.from(id, 'hex')}]]);
+
+  await second.flush();
+
+  assert.deepEqual([stored[0].code, club.waiting.size], ['cancelled', 1]);
+});
+
 test('concurrent ids share a request, also if one is given twice', async context => {
   const [{club, settle}, paths] = [found(context), []];
   const client = club.client(ANNA, PATIENT);

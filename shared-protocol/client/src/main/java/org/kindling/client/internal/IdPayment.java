@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.kindling.api.books.MarksAnswer;
 import org.kindling.client.http.ProblemException;
@@ -24,6 +25,8 @@ import org.kindling.protocol.ledger.Transaction;
 
 /** One call that pays with an id. Decides by what the ledger says of its mark, without clock or socket. */
 final class IdPayment {
+    private static final int LOST_MAX = 8;
+
     final Payload.Booking terms;
     final Hash mark;
     final CompletableFuture<Paid> result = new CompletableFuture<>() {
@@ -77,21 +80,23 @@ final class IdPayment {
         }
     }
 
-    /** The transaction that a peer may have had for it, and has no longer. */
-    Optional<Hash> lost() {
-        return waiting.filter(any -> isUnused());
+    /** The latest transactions that a peer may have had for it, and has no longer. */
+    Stream<Hash> lost() {
+        return isUnused()
+                ? Stream.concat(waiting.stream(), sent.stream().skip(Math.max(0, sent.size() - LOST_MAX)))
+                : Stream.empty();
     }
 
     /** Sending it again would undo the owner's cancellation. */
     void endIfCancelled(List<Hash> cancelled) {
-        if (lost().filter(cancelled::contains).isPresent()) {
+        if (lost().anyMatch(cancelled::contains)) {
             failure = PaymentUnknownException.cancelled(id);
         }
     }
 
     void sent(IdAccount.Sent outcome) {
         outcome.transaction().ifPresent(sent::add);
-        waiting = outcome.transaction().or(() -> waiting);
+
         obstacle = outcome.failure();
         refusals = obstacle.filter(IdPayment::isRefusal).isPresent() ? refusals + 1 : 0;
         if (refusals > 0

@@ -184,10 +184,7 @@ public final class IdQueues {
         }
 
         private void endCancelled(List<IdPayment> due) throws IOException {
-            List<Hash> lost = due.stream()
-                    .flatMap(payment -> payment.lost().stream())
-                    .distinct()
-                    .toList();
+            List<Hash> lost = due.stream().flatMap(IdPayment::lost).distinct().toList();
             for (int from = 0; from < lost.size(); from += MarksAnswer.MARKS_MAX) {
                 List<Hash> cancelled =
                         account.cancelled(lost.subList(from, Math.min(lost.size(), from + MarksAnswer.MARKS_MAX)));

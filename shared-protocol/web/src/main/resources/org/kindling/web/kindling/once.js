@@ -29,7 +29,7 @@ import {pause} from './waiting.js';
  * @property {Marked} booking
  * @property {string[]} attempts the ids of the transactions that were signed for it here
  * @property {{id?: string, nonce: number, millis: number}} [held] what a peer last had under its mark
- * @property {string} [lastId] of the last transaction that a peer may have had for it
+ * @property {string[]} [sentIds] of the latest transactions that a peer may have had for it
  * @property {KindlingError} [refusal] counts once the mark is found unused after it
  * @property {Paid} [paid]
  * @property {ProvenTransaction} [final]
@@ -44,6 +44,11 @@ const POLL_MILLIS = 300;
 const RECHECK_MILLIS = 3_000;
 /** Failures that waiting does not cure. */
 const LASTING = ['no-payment-ids', 'private-debts', 'not-a-member', 'expired'];
+
+const SENT_IDS_MAX = 8;
+
+/** @type {(earlier?: string[], later?: string[]) => string[]} */
+export const latestIds = (earlier = [], later = []) => [...new Set([...earlier, ...later])].slice(-SENT_IDS_MAX);
 
 /** @param {Payment} payment */
 const isUnderWay = payment => !payment.paid && !payment.failure;
@@ -155,9 +160,11 @@ export class OncePayer {
   /** Sending them again would undo the owner's cancellation. @param {Payment[]} payments */
   async #endCancelled(payments) {
     const lost = payments.filter(payment => isUnderWay(payment) && !payment.held);
-    const ids = lost.flatMap(payment => payment.lastId ?? []);
-    const cancelled = ids.length ? await lookUpCancelled(this.#client, this.#sender, ids) : [];
-    for (const payment of lost.filter(each => cancelled.includes(each.lastId))) {
+    const ids = lost.flatMap(payment => payment.sentIds ?? []);
+    /** @type {unknown[]} */
+    const cancelled = [];
+    while (ids.length) cancelled.push(...(await lookUpCancelled(this.#client, this.#sender, ids.splice(0, MARKS_MAX))));
+    for (const payment of lost.filter(each => each.sentIds?.some(id => cancelled.includes(id)))) {
       fail(payment, new KindlingError('cancelled', `The payment ${payment.id} is being cancelled.`), 'unknown');
     }
   }
@@ -171,7 +178,8 @@ export class OncePayer {
       try {
         const body = draft.body({booking: payment.booking});
         const transaction = await signedAlone(body, draft.nonce + signed.size, this.#key);
-        payment.attempts.push((payment.lastId = idOf(transaction)));
+        payment.attempts.push(idOf(transaction));
+        payment.sentIds = latestIds(payment.sentIds, [idOf(transaction)]);
         signed.set(transaction, payment);
         bytes += encode('Transaction', transaction).length;
         if (bytes > REQUEST_BYTES_MAX) break;
@@ -201,7 +209,7 @@ export class OncePayer {
     const {uses, missingNonce} = await lookUpMarks(this.#client, this.#sender, marks);
     payments.forEach((payment, i) => {
       payment.held = uses[i].state === 'unused' ? undefined : this.#held(uses[i].transaction);
-      payment.lastId = payment.held?.id ?? payment.lastId;
+      if (payment.held?.id) payment.sentIds = latestIds(payment.sentIds, [payment.held.id]);
       if (payment.refusal && !payment.held) fail(payment, payment.refusal, 'unknown');
       payment.refusal = undefined;
     });

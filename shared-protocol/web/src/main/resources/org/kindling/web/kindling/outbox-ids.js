@@ -2,7 +2,7 @@
 import {fromBase64, fromHex} from './bytes.js';
 import {decode} from './codec.js';
 import {marked} from './marks.js';
-import {OncePayer} from './once.js';
+import {OncePayer, latestIds} from './once.js';
 
 /** @import {Payment} from './once.js' */
 /** @import {Entry, OnFinal, SharedStore} from './outbox.js' */
@@ -15,7 +15,9 @@ const keyOf = entry => `${entry.sender} ${entry.paymentId} ${entry.transaction}`
 
 /** @type {(entry: Entry, payment?: Payment) => Entry} */
 const noted = (entry, payment) =>
-  payment?.lastId && payment.lastId !== entry.lastId ? {...entry, lastId: payment.lastId} : entry;
+  payment?.sentIds?.some(id => !entry.sentIds?.includes(id))
+    ? {...entry, sentIds: latestIds(entry.sentIds, payment.sentIds)}
+    : entry;
 
 /** @type {(entry: Entry, payment?: Payment) => Entry | undefined} */
 function updated(entry, payment) {
@@ -91,10 +93,9 @@ export class OnceEntries {
   /** @type {(entry: Entry) => Payment} */
   #paymentOf(entry) {
     const known = this.#payments.get(keyOf(entry));
-    if (known) return known;
-    const {paymentId: id = '', transaction} = entry;
-    // A cancelled one is paid if it is added again.
-    const lastId = entry.state === 'refused' ? undefined : entry.lastId;
-    return {id, booking: marked(id, decode('Transaction', fromBase64(transaction)).body), attempts: [], lastId};
+    // The store knows what other outboxes have sent, and whether a cancelled entry was added again.
+    const {paymentId: id = '', transaction, sentIds} = entry;
+    if (known) return Object.assign(known, {sentIds});
+    return {id, booking: marked(id, decode('Transaction', fromBase64(transaction)).body), attempts: [], sentIds};
   }
 }

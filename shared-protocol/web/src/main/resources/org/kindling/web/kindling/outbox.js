@@ -31,7 +31,7 @@ import {unreachable} from './waiting.js';
  *     before a fork; `expired`: it was not made, and never will be
  * @property {string} [id] once it is signed
  * @property {string} [paymentId] the ledger makes such an entry count once, so its signatures and `id` are not stored
- * @property {string} [lastId] with a payment id: its latest transaction, which its owner may cancel
+ * @property {string[]} [sentIds] with a payment id: its latest transactions, which its owner may cancel
  * @property {number} [sentMillis] when a peer last accepted it
  * @property {string} [reason] of a refusal, by the word of the peers
  * @property {string} [code] the same for programs: that of the peer's refusal, or a key of {@link REASONS}

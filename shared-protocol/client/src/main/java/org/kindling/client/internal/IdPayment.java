@@ -25,7 +25,6 @@ import org.kindling.protocol.ledger.Transaction;
 
 /** One call that pays with an id. Decides by what the ledger says of its mark, without clock or socket. */
 final class IdPayment {
-    private static final int LOST_MAX = 8;
 
     final Payload.Booking terms;
     final Hash mark;
@@ -81,15 +80,15 @@ final class IdPayment {
     }
 
     /** The latest transactions that a peer may have had for it, and has no longer. */
-    Stream<Hash> lost() {
+    Stream<Hash> lost(int most) {
         return isUnused()
-                ? Stream.concat(waiting.stream(), sent.stream().skip(Math.max(0, sent.size() - LOST_MAX)))
+                ? Stream.concat(waiting.stream(), sent.stream().skip(Math.max(0, sent.size() - most)))
                 : Stream.empty();
     }
 
     /** Sending it again would undo the owner's cancellation. */
     void endIfCancelled(List<Hash> cancelled) {
-        if (lost().anyMatch(cancelled::contains)) {
+        if (lost(sent.size()).anyMatch(cancelled::contains)) {
             failure = PaymentUnknownException.cancelled(id);
         }
     }

@@ -41,6 +41,9 @@ public final class IdQueues {
 
     private static final int FILLED_AT_ONCE = 256;
 
+    /** Attempts of a payment whose cancellation is looked for; more while few payments are due. */
+    private static final int LOST_EACH_MIN = 8;
+
     /** Guarded by this, as are their arrivals and sizes. */
     private final Map<IdAccount, IdQueue> queues = new HashMap<>();
 
@@ -184,7 +187,11 @@ public final class IdQueues {
         }
 
         private void endCancelled(List<IdPayment> due) throws IOException {
-            List<Hash> lost = due.stream().flatMap(IdPayment::lost).distinct().toList();
+            int each = Math.max(LOST_EACH_MIN, SENT_AT_ONCE / Math.max(1, due.size()));
+            List<Hash> lost = due.stream()
+                    .flatMap(payment -> payment.lost(each))
+                    .distinct()
+                    .toList();
             for (int from = 0; from < lost.size(); from += MarksAnswer.MARKS_MAX) {
                 List<Hash> cancelled =
                         account.cancelled(lost.subList(from, Math.min(lost.size(), from + MarksAnswer.MARKS_MAX)));

@@ -28,6 +28,7 @@
     <module>tracker</module>
     <module>peer/core</module>
     <module>peer/node</module>
+    <module>peer/club</module>
     <module>peer/lab</module>
     <module>deploy/localnet</module>
     <module>deploy/bench</module>
@@ -191,6 +192,11 @@
       <dependency>
         <groupId>org.kindling</groupId>
         <artifactId>kindling-peer-core</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.kindling</groupId>
+        <artifactId>kindling-peer-node</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -23,7 +23,7 @@
   <dependencies>
     <dependency>
       <groupId>org.kindling</groupId>
-      <artifactId>kindling-peer-core</artifactId>
+      <artifactId>kindling-peer</artifactId>
     </dependency>
     <dependency>
       <groupId>org.kindling</groupId>

@@ -10,8 +10,8 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
 
-  <artifactId>kindling-peer</artifactId>
-  <name>Kindling peer</name>
+  <artifactId>kindling-peer-node</artifactId>
+  <name>Kindling peer node</name>
   <description>A running peer: the core with sockets, files and the HTTP API.</description>
 
   <dependencies>
@@ -129,4 +129,23 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
+
+  <build>
+    <plugins>
+      <plugin>
+        <!-- Fixtures for the tests of later modules. A build without tests needs the jar too, and gets an empty one. -->
+        <artifactId>maven-jar-plugin</artifactId>
+        <executions>
+          <execution>
+            <goals>
+              <goal>test-jar</goal>
+            </goals>
+            <configuration>
+              <skip>false</skip>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
+  </build>
 </project>

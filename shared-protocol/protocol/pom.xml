@@ -72,6 +72,20 @@
           </execution>
         </executions>
       </plugin>
+      <plugin>
+        <!-- Fixtures for the tests of later modules. A build without tests needs the jar too, and gets an empty one. -->
+        <artifactId>maven-jar-plugin</artifactId>
+        <executions>
+          <execution>
+            <goals>
+              <goal>test-jar</goal>
+            </goals>
+            <configuration>
+              <skip>false</skip>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
     </plugins>
   </build>
 

@@ -35,5 +35,12 @@
       <artifactId>qr-creator</artifactId>
       <version>1.0.0</version>
     </dependency>
+    <dependency>
+      <groupId>org.kindling</groupId>
+      <artifactId>kindling-shared-protocol</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 </project>

@@ -338,53 +338,5 @@
         </dependency>
       </dependencies>
     </profile>
-    <!-- CI runs the tests marked @Lengthy after all others, so that a deadline skips only those. -->
-    <profile>
-      <id>lengthy-last</id>
-      <build>
-        <plugins>
-          <plugin>
-            <artifactId>maven-failsafe-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>default</id>
-                <configuration>
-                  <excludedGroups>alone | lengthy | ${kindling.without}</excludedGroups>
-                </configuration>
-              </execution>
-              <execution>
-                <id>alone</id>
-                <configuration>
-                  <groups>alone &amp; !lengthy</groups>
-                </configuration>
-              </execution>
-              <execution>
-                <id>lengthy</id>
-                <goals>
-                  <goal>integration-test</goal>
-                  <goal>verify</goal>
-                </goals>
-                <configuration>
-                  <groups>lengthy &amp; !alone</groups>
-                  <summaryFile>${project.build.directory}/failsafe-reports/failsafe-summary-lengthy.xml</summaryFile>
-                </configuration>
-              </execution>
-              <execution>
-                <id>lengthy-alone</id>
-                <goals>
-                  <goal>integration-test</goal>
-                  <goal>verify</goal>
-                </goals>
-                <configuration>
-                  <groups>lengthy &amp; alone</groups>
-                  <forkCount>1</forkCount>
-                  <summaryFile>${project.build.directory}/failsafe-reports/failsafe-summary-last.xml</summaryFile>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
   </profiles>
 </project>

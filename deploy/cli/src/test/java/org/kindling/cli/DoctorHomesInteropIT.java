@@ -22,7 +22,6 @@ import org.kindling.tracker.Patience;
 
 /** Members whose routers defeat hole punching repair their network with nothing but the advice of {@code doctor}. */
 @Tag("interop")
-@Lengthy
 final class DoctorHomesInteropIT {
     private static final Duration LIMIT = Duration.ofMinutes(3);
     private static final Pattern FORWARD = Pattern.compile("forward TCP port (\\d+) to ([0-9.]+)");

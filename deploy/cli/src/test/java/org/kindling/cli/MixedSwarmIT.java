@@ -17,7 +17,6 @@ import org.kindling.tracker.Patience;
 
 /** aria2 and libtorrent join the BitTorrent swarm of a Kindling network and connect to its peers. */
 @Tag("interop")
-@Lengthy
 final class MixedSwarmIT {
     private static final int BLOCKS = 3;
     private static final String REFUSED = "kindling_strangers_refused_total ";

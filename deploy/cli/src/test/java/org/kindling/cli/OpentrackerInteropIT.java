@@ -19,7 +19,6 @@ import org.kindling.tracker.foreign.Opentracker;
 
 /** Peers find each other through opentracker, and continue when it is killed. */
 @Tag("interop")
-@Lengthy
 final class OpentrackerInteropIT {
     private static final int BLOCKS = 3;
     private static final List<String> FIRST = List.of("one", "two", "three");

@@ -19,7 +19,6 @@ import org.kindling.tracker.Patience;
 /** The case of the README, as its tutorial has it, with a phone. All listeners are moved to loopback. */
 @Tag("ui")
 @Tag("alone")
-@Lengthy
 final class PhoneTutorialIT {
     private static final String TITLE = "A club with phones";
 

@@ -23,7 +23,6 @@ import org.kindling.tracker.Patience;
  * final blocks show that the recovered one votes.
  */
 @Tag("processes")
-@Lengthy
 final class RecoveryPageIT {
     private static final Path PAGE = Path.of("../../docs/validators.md");
     private static final String ME = "me";

@@ -15,7 +15,6 @@ import org.kindling.tracker.Patience;
 
 /** The page of {@code kindling show} on one machine, and a peer that joins from another with the invitation on it. */
 @Tag("interop")
-@Lengthy
 final class ShowInteropIT {
     private static final int PORT = 8080;
 

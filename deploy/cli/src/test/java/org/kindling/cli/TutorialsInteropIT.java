@@ -20,7 +20,6 @@ import org.kindling.tracker.Patience;
 
 /** Every command of {@code docs/tutorials.md}, each on its own simulated machine. */
 @Tag("interop")
-@Lengthy
 final class TutorialsInteropIT {
     private static final Set<String> SERVICES = Set.of("peer", "tracker", "host", "init", "join", "up");
     private static final Pattern INVITATION = Pattern.compile("kindling:[A-Za-z0-9_-]+");

@@ -29,7 +29,6 @@ import org.junit.jupiter.api.io.TempDir;
 /** Members attach receipts and share documents on phones. The page has plain HTTP, and so no WebCrypto. */
 @Tag("ui")
 @Tag("alone")
-@Lengthy
 final class WalletFilesIT {
     private static final Locator.WaitForOptions GONE =
             new Locator.WaitForOptions().setState(WaitForSelectorState.DETACHED);

@@ -22,7 +22,6 @@ import org.kindling.tracker.Patience;
 /** Three tabs and a second device pay from one account at the same time. {@code -Dkindling.payments} says how often. */
 @Tag("ui")
 @Tag("alone")
-@Lengthy
 final class WalletLoadIT {
     /** A multiple of {@link #PER_ROUND}. */
     private static final int PAYMENTS = Integer.getInteger("kindling.payments", 32);

@@ -27,7 +27,6 @@ import org.kindling.protocol.proof.WalletLink;
 /** A wallet outlives its URL, its device and the absence of the club's machines. */
 @Tag("ui")
 @Tag("alone")
-@Lengthy
 final class WalletMovingIT {
     private static final String WORDS_OF_A_STRANGER = "abandon ".repeat(23) + "art";
 

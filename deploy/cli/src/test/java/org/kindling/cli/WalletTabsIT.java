@@ -31,7 +31,6 @@ import org.junit.jupiter.api.io.TempDir;
 /** A payment is made once, with several tabs, devices and releases; over plain HTTP, which has no Web Locks. */
 @Tag("ui")
 @Tag("alone")
-@Lengthy
 final class WalletTabsIT {
     private static final int TABS = 7;
 

@@ -37,7 +37,6 @@ import org.kindling.tracker.FreePort;
 /** The tutorial docs/year.md. Anna, Ben and Clara have phones; the other members use the Java client. */
 @Tag("ui")
 @Tag("alone")
-@Lengthy
 final class YearTutorialIT {
     private static final String MARKUP = "<script>alert(1)</script>";
     private static final List<String> NAMES = List.of(("Anna,Ben,Clara,Dora,Emil,Finn,Greta,Hugo,Ines,Jonas,Kira,Luis,"

@@ -16,7 +16,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import org.kindling.cli.Lengthy;
 import org.kindling.client.KindlingClient;
 import org.kindling.client.wallet.Wallet;
 import org.kindling.client.wallet.WalletFile;
@@ -24,7 +23,6 @@ import org.kindling.localnet.LocalNetwork;
 
 /** The pom and the code of docs/java.md work as a project of their own, with the jars of this build. */
 @Tag("processes")
-@Lengthy
 final class JavaPageIT {
     private static final int JARS_MAX = 8;
     private static final long BYTES_MAX = 15_000_000;

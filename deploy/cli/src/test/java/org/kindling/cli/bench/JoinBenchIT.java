@@ -7,13 +7,11 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.kindling.bench.ledger.JoinBench;
-import org.kindling.cli.Lengthy;
 
 /**
  * Joins from a snapshot over real links and files. {@code -Dkindling.join.blocks} and {@code accounts} set the size.
  */
 @Tag("processes")
-@Lengthy
 class JoinBenchIT {
     @Test
     void aNewcomerPaysBeforeItHasTheHistoryAndKeepsAllBlocks(@TempDir Path directory) throws Exception {

@@ -9,11 +9,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.kindling.cli.Kindling;
-import org.kindling.cli.Lengthy;
 import org.kindling.tracker.Patience;
 
 @Tag("processes")
-@Lengthy
 class KilledBenchIT {
     @TempDir
     private Path directory;

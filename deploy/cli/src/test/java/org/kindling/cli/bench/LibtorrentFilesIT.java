@@ -14,13 +14,11 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.kindling.bench.file.FilesBench;
-import org.kindling.cli.Lengthy;
 import org.kindling.protocol.file.Content;
 import org.kindling.protocol.file.FileHasher;
 
 /** Files beside libtorrent 2.0, from Debian's python3-libtorrent. */
 @Tag("interop")
-@Lengthy
 final class LibtorrentFilesIT {
     private static final String PYTHON = "/usr/bin/python3";
 

@@ -21,12 +21,10 @@ import org.kindling.bench.network.ClientsBench;
 import org.kindling.bench.network.MemoryBench;
 import org.kindling.bench.network.PartnersBench;
 import org.kindling.bench.network.PropagationBench;
-import org.kindling.cli.Lengthy;
 import org.kindling.localnet.process.StartFailed;
 
 /** Every benchmark of peers runs to its end and prints figures; how good they are depends on the machine. */
 @Tag("processes")
-@Lengthy
 final class PeerBenchesIT {
     @TempDir
     private Path directory;

@@ -12,11 +12,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.kindling.api.json.Json;
 import org.kindling.bench.ledger.SyncBench;
-import org.kindling.cli.Lengthy;
 
 /** The sync benchmark with a short chain. */
 @Tag("processes")
-@Lengthy
 class SyncBenchIT {
     @TempDir
     private Path directory;

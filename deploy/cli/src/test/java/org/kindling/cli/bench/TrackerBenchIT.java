@@ -19,11 +19,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.kindling.api.json.Json;
 import org.kindling.bench.tracker.TrackerBench;
 import org.kindling.bench.tracker.TrackerSubject;
-import org.kindling.cli.Lengthy;
 
 /** The tracker benchmark with short loads. */
 @Tag("processes")
-@Lengthy
 class TrackerBenchIT {
     private static final List<String> LOADS = List.of("udp", "httpKeptConnections", "httpConnectionEach");
 

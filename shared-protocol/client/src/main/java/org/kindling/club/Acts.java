@@ -1,0 +1,51 @@
+package org.kindling.club;
+
+import java.util.List;
+import java.util.stream.IntStream;
+import org.kindling.protocol.crypto.Hash;
+import org.kindling.protocol.internal.Payloads;
+import org.kindling.protocol.ledger.Amount;
+import org.kindling.protocol.ledger.Payload;
+import org.kindling.protocol.ledger.Purpose;
+import org.kindling.protocol.ledger.Schedule;
+
+/** Divides an act on the books into transactions. */
+public final class Acts {
+
+    private Acts() {}
+
+    /**
+     * One payload for each recipient of a booking, or each payer of a request, if debts are private. Rationale: a
+     * member gets no proof of a transaction that also concerns others. A booking with a mark stays whole, because a
+     * mark holds for one transaction.
+     */
+    public static List<Payload> oneForEach(Payload act, boolean areDebtsPrivate) {
+        if (areDebtsPrivate && act instanceof Payload.Ask ask) {
+            return ask.shares().stream()
+                    .<Payload>map(share -> new Payload.Ask(List.of(share), ask.purpose(), ask.schedule(), ask.serial()))
+                    .toList();
+        }
+        return Payloads.booking(act)
+                .filter(booking -> areDebtsPrivate && booking.once().isEmpty())
+                .map(whole -> whole.payments().stream()
+                        .<Payload>map(one ->
+                                new Payload.Booking(List.of(one), whole.purpose(), whole.corrects(), whole.once()))
+                        .toList())
+                .orElse(List.of(act));
+    }
+
+    /** As few payloads as open any number of requests. */
+    public static List<Payload.Ask> asks(
+            List<Payload.Ask.Share> shares, Purpose purpose, Schedule schedule, long serial) {
+        int most = Payload.Transfer.PAYMENTS_MAX;
+        return IntStream.iterate(0, first -> first < shares.size(), first -> first + most)
+                .mapToObj(first -> shares.subList(first, Math.min(shares.size(), first + most)))
+                .map(part -> new Payload.Ask(part, purpose, schedule, serial))
+                .toList();
+    }
+
+    /** The serial of the request by which signers propose a booking with this mark; the same for all of them. */
+    public static long serial(Hash mark) {
+        return mark.bytes().longAt(0) & Amount.MAX_UNITS;
+    }
+}

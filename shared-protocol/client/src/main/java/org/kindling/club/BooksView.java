@@ -1,0 +1,44 @@
+package org.kindling.club;
+
+import java.util.List;
+import org.kindling.api.books.RequestAnswer;
+import org.kindling.api.pledge.ForeignPaymentsAnswer;
+import org.kindling.api.pledge.PartnerAnswer;
+import org.kindling.api.pledge.TabAnswer;
+import org.kindling.protocol.MalformedException;
+import org.kindling.protocol.ledger.Address;
+import org.kindling.protocol.ledger.Progress;
+import org.kindling.protocol.ledger.Request;
+
+/** The books after the newest block. A view that cannot answer throws an unchecked exception, and never guesses. */
+public interface BooksView {
+
+    /** As answers write it. */
+    String text(Address address);
+
+    long debt(Address account);
+
+    /** The requests and orders of which the account is payer or payee, newest first. */
+    List<RequestAnswer> requests(Address account);
+
+    /** By the state, which can be ahead of {@link #requests}, and also knows what ended before a fork. */
+    Progress progress(Request request);
+
+    /** The tabs of which the account is payer or payee, unless they are closed. */
+    List<TabAnswer> tabs(Address account);
+
+    /** Partners, children and the parent. */
+    List<PartnerAnswer> ledgers();
+
+    /** The payments of an account to one of the {@link #ledgers}. */
+    List<ForeignPaymentsAnswer.Sent> sent(Address account, PartnerAnswer ledger);
+
+    /** The terms of one of the {@link #requests}, which a view has checked against its id. */
+    static Request terms(RequestAnswer request) {
+        try {
+            return request.terms();
+        } catch (MalformedException e) {
+            throw new IllegalArgumentException(e.getMessage(), e);
+        }
+    }
+}

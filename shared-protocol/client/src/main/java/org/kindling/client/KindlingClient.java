@@ -15,8 +15,8 @@ import org.kindling.client.file.SharedFiles;
 import org.kindling.client.http.ProblemException;
 import org.kindling.client.http.UnreachableException;
 import org.kindling.client.internal.IdAccount;
+import org.kindling.client.internal.LedgerAccess;
 import org.kindling.client.internal.Retries;
-import org.kindling.client.partner.PartnerPeer;
 import org.kindling.client.partner.Partners;
 import org.kindling.client.payment.IdReusedException;
 import org.kindling.client.payment.Outcome;
@@ -124,7 +124,7 @@ public final class KindlingClient {
 
     /** Documents and receipts; under every version of the rules. */
     public SharedFiles files() {
-        return new SharedFiles(new TrustedFilePeer(this, retryTimeout, WAIT_TIMEOUT));
+        return access().open(SharedFiles.class);
     }
 
     /** Signs the records of {@link #files} with this wallet alone. */
@@ -142,7 +142,7 @@ public final class KindlingClient {
 
     /** Tabs without a key: enough for a till to learn of them, and to settle as long as that is free. */
     public Tabs tabs() {
-        return new Tabs(new TrustedTabPeer(this, retryTimeout));
+        return access().open(Tabs.class);
     }
 
     /** Tabs that this wallet opens, settles and closes. */
@@ -153,12 +153,11 @@ public final class KindlingClient {
 
     /** Other ledgers, and the payloads that concern them. */
     public Partners partners() {
-        return new Partners(new PartnerPeer() {
-            @Override
-            public <T> T call(Call<T> call) throws IOException {
-                return read(() -> call.on(peer));
-            }
-        });
+        return access().open(Partners.class);
+    }
+
+    LedgerAccess access() {
+        return new TrustedAccess(this, retryTimeout, WAIT_TIMEOUT);
     }
 
     /** The rules of the network, as they were when the client connected. */

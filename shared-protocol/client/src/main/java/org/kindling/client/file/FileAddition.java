@@ -22,6 +22,7 @@ import org.kindling.api.file.FileAnswer;
 import org.kindling.api.file.FileSizes;
 import org.kindling.api.file.FileSpaceAnswer;
 import org.kindling.client.http.ProblemException;
+import org.kindling.client.internal.LedgerAccess;
 import org.kindling.protocol.Fault;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.file.Content;
@@ -34,7 +35,7 @@ final class FileAddition {
 
     private static final int BUFFER_BYTES = 64 << 10;
 
-    private final FilePeer peer;
+    private final LedgerAccess peer;
     private final SharedFiles files;
     private final FileSigner signer;
     private final FileProgress progress;
@@ -48,7 +49,7 @@ final class FileAddition {
 
     @SuppressWarnings("OptionalUsedAsFieldOrParameterType")
     FileAddition(
-            FilePeer peer, SharedFiles files, FileSigner signer, FileProgress progress, Optional<Hash> attachedTo) {
+            LedgerAccess peer, SharedFiles files, FileSigner signer, FileProgress progress, Optional<Hash> attachedTo) {
         this.peer = peer;
         this.files = files;
         this.signer = signer;

@@ -6,7 +6,12 @@ import org.kindling.api.file.FilesAnswer;
 import org.kindling.client.http.RouteClient;
 import org.kindling.protocol.crypto.Hash;
 
-/** How {@link SharedFiles} reaches a network: through one trusted peer, or through any that proves its answers. */
+/**
+ * How {@link SharedFiles} reaches a network: through one trusted peer, or through any that proves its answers.
+ *
+ * @deprecated use {@code files()} of either client
+ */
+@Deprecated
 public interface FilePeer {
 
     /** One attempt, which may be repeated. */

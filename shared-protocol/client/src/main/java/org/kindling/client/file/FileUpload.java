@@ -13,6 +13,7 @@ import org.kindling.client.http.Backoff;
 import org.kindling.client.http.ProblemException;
 import org.kindling.client.http.RouteClient;
 import org.kindling.client.http.UnreachableException;
+import org.kindling.client.internal.LedgerAccess;
 import org.kindling.client.internal.Retries;
 
 /** Sends the bytes of one listed file, from where the peer has stopped. */
@@ -33,7 +34,7 @@ final class FileUpload {
 
     private static final Set<String> BUSY = Set.of("busy", "too-many-transfers", "too-many-requests");
 
-    private final FilePeer peer;
+    private final LedgerAccess peer;
     private final FileAnswer file;
     private final Path path;
     private final StageCounter counter;
@@ -41,7 +42,7 @@ final class FileUpload {
     private long sent;
     private boolean wasAnswerLost;
 
-    FileUpload(FilePeer peer, FileAnswer file, Path path, StageCounter counter) {
+    FileUpload(LedgerAccess peer, FileAnswer file, Path path, StageCounter counter) {
         this.peer = peer;
         this.file = file;
         this.path = path;

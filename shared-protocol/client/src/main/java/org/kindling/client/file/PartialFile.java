@@ -13,6 +13,7 @@ import org.kindling.api.PeerRoutes;
 import org.kindling.api.file.FileAnswer;
 import org.kindling.client.http.RouteClient;
 import org.kindling.client.http.UnreachableException;
+import org.kindling.client.internal.LedgerAccess;
 import org.kindling.protocol.file.FileHasher;
 
 /** A download in a hidden file beside its target. It survives a failure, so that the next attempt continues it. */
@@ -36,7 +37,7 @@ final class PartialFile extends OutputStream {
     }
 
     /** Gets and verifies the whole content, and returns where it is. */
-    static Path fetch(FilePeer peer, FileAnswer file, Path target, StageCounter counter) throws IOException {
+    static Path fetch(LedgerAccess peer, FileAnswer file, Path target, StageCounter counter) throws IOException {
         Path path = target.resolveSibling(PREFIX + file.id().hex() + ".part");
         try (FileChannel channel = FileChannel.open(
                 path,
@@ -70,7 +71,7 @@ final class PartialFile extends OutputStream {
         }
     }
 
-    private void complete(FilePeer peer) throws IOException {
+    private void complete(LedgerAccess peer) throws IOException {
         channel.truncate(file.size());
         ByteBuffer buffer = ByteBuffer.allocate((int) Math.min(BUFFER_BYTES, channel.size()));
         byte[] bytes = new byte[buffer.capacity()];

@@ -22,6 +22,7 @@ import org.kindling.api.file.FilesAnswer;
 import org.kindling.api.file.FilesSummary;
 import org.kindling.client.http.Backoff;
 import org.kindling.client.http.ProblemException;
+import org.kindling.client.internal.LedgerAccess;
 import org.kindling.files.Draft;
 import org.kindling.files.FileHash;
 import org.kindling.protocol.crypto.Hash;
@@ -40,7 +41,7 @@ public final class SharedFiles {
     private static final Duration FIRST_PAUSE = Duration.ofMillis(50);
     private static final Duration PAUSE_MAX = Duration.ofMillis(500);
 
-    private final FilePeer peer;
+    private final LedgerAccess peer;
     private final FileProgress progress;
 
     /**
@@ -68,11 +69,37 @@ public final class SharedFiles {
         REPLACE
     }
 
+    /** @deprecated use {@code files()} of either client */
+    @Deprecated
     public SharedFiles(FilePeer peer) {
+        this(new LedgerAccess.Partial() {
+            @Override
+            public <T> T call(Call<T> call) throws IOException {
+                return peer.call(call::on);
+            }
+
+            @Override
+            public FilesAnswer page(ApiRoute.Target<Void, FilesAnswer> target) throws IOException {
+                return peer.page(target);
+            }
+
+            @Override
+            public void await(Hash transaction) throws IOException {
+                peer.await(transaction);
+            }
+
+            @Override
+            public int uploadBytes() {
+                return peer.uploadBytes();
+            }
+        });
+    }
+
+    SharedFiles(LedgerAccess peer) {
         this(peer, FileProgress.NONE);
     }
 
-    private SharedFiles(FilePeer peer, FileProgress progress) {
+    private SharedFiles(LedgerAccess peer, FileProgress progress) {
         this.peer = peer;
         this.progress = progress;
     }
@@ -351,7 +378,7 @@ public final class SharedFiles {
         return call(route -> route.call(PeerRoutes.CHECK_FILES.at()));
     }
 
-    private <T> T call(FilePeer.Call<T> call) throws IOException {
+    private <T> T call(LedgerAccess.Call<T> call) throws IOException {
         try {
             return peer.call(call);
         } catch (ProblemException e) {

@@ -26,6 +26,7 @@ import org.kindling.client.file.SharedFiles;
 import org.kindling.client.http.ProblemException;
 import org.kindling.client.internal.Doubts;
 import org.kindling.client.internal.IdQueues;
+import org.kindling.client.internal.LedgerAccess;
 import org.kindling.client.partner.Partners;
 import org.kindling.client.payment.IdReusedException;
 import org.kindling.client.payment.Outcome;
@@ -144,18 +145,21 @@ public final class VerifiedClient {
 
     /** Tabs that the wallet of this client opens, settles and closes. */
     public Tabs tabs() {
-        return new Tabs(new ProvenTabPeer(this, peers))
-                .with(new TabSender(peers.account(), wallet.publicKey(), this::send));
+        return access().open(Tabs.class).with(new TabSender(peers.account(), wallet.publicKey(), this::send));
     }
 
     /** Other ledgers. It is proven which ledger and which member a name means; totals are the word of a peer. */
     public Partners partners() {
-        return new Partners(new ProvenPartnerPeer(this, peers));
+        return access().open(Partners.class);
+    }
+
+    LedgerAccess access() {
+        return new ProvenAccess(this, peers);
     }
 
     /** Documents and receipts, each with a proven record. In a network with members they are for members only. */
     public SharedFiles files() {
-        return new SharedFiles(new ProvenFilePeer(this, filePeers));
+        return new ProvenAccess(this, filePeers).open(SharedFiles.class);
     }
 
     /** Signs the records of {@link #files} with the wallet of this client. */

@@ -1,19 +1,21 @@
 package org.kindling.client.partner;
 
 import java.io.IOException;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.kindling.api.PeerRoutes;
-import org.kindling.api.ledger.AccountAnswer;
 import org.kindling.client.http.RouteClient;
+import org.kindling.client.internal.LedgerAccess;
 import org.kindling.protocol.ledger.Account;
 import org.kindling.protocol.ledger.Address;
-import org.kindling.protocol.ledger.Amount;
 import org.kindling.protocol.proof.Charter;
 
-/** How {@link Partners} reaches its own ledger: through one trusted peer, or through any that proves its answers. */
+/**
+ * How {@link Partners} reaches its own ledger: through one trusted peer, or through any that proves its answers.
+ *
+ * @deprecated use {@code partners()} of either client
+ */
+@Deprecated
 public interface PartnerPeer {
     /** One attempt, which may be repeated. */
     @FunctionalInterface
@@ -30,15 +32,7 @@ public interface PartnerPeer {
 
     /** Entries of the state; at most 63. */
     default Map<Address, Account> entries(List<Address> addresses) throws IOException {
-        return call(peer -> {
-            String prefix = peer.call(PeerRoutes.NETWORK.at()).addressPrefix();
-            Map<Address, Account> found = new HashMap<>();
-            for (Address address : addresses) {
-                AccountAnswer entry = peer.call(PeerRoutes.ACCOUNT.at(address.text(prefix)));
-                found.put(address, new Account(Amount.of(entry.balance()), entry.nonce()));
-            }
-            return found;
-        });
+        return call(peer -> LedgerAccess.asking(peer).entries(addresses));
     }
 
     /** Believes this peer, and asks it once. */

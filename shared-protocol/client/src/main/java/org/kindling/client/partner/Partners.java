@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import org.kindling.api.ApiRoute;
 import org.kindling.api.PeerRoutes;
 import org.kindling.api.member.People;
 import org.kindling.api.pledge.ExitChoice;
@@ -18,6 +17,7 @@ import org.kindling.api.pledge.ForeignPaymentsAnswer;
 import org.kindling.api.pledge.PartnerAnswer;
 import org.kindling.client.http.Backoff;
 import org.kindling.client.http.RouteClient;
+import org.kindling.client.internal.LedgerAccess;
 import org.kindling.protocol.Bytes;
 import org.kindling.protocol.Check;
 import org.kindling.protocol.MalformedException;
@@ -56,15 +56,36 @@ public final class Partners {
     private static final Duration FIRST_PAUSE = Duration.ofMillis(50);
     private static final Duration PAUSE_MAX = Duration.ofMillis(500);
 
-    private final PartnerPeer peer;
+    private final LedgerAccess peer;
 
+    /** @deprecated use {@code partners()} of either client */
+    @Deprecated
     public Partners(PartnerPeer peer) {
+        this(new LedgerAccess.Partial() {
+            @Override
+            public <T> T call(Call<T> call) throws IOException {
+                return peer.call(call::on);
+            }
+
+            @Override
+            public Optional<Charter> verifiedCharter() {
+                return peer.verifiedCharter();
+            }
+
+            @Override
+            public Map<Address, Account> entries(List<Address> addresses) throws IOException {
+                return peer.entries(addresses);
+            }
+        });
+    }
+
+    Partners(LedgerAccess peer) {
         this.peer = peer;
     }
 
     /** Through one trusted peer, without repeating a request. */
     public static Partners of(RouteClient trusted) {
-        return new Partners(PartnerPeer.of(trusted));
+        return new Partners(LedgerAccess.asking(trusted));
     }
 
     /**
@@ -81,12 +102,12 @@ public final class Partners {
 
     /** Newest first, also those that have ended. */
     public List<PartnerAnswer> list() throws IOException {
-        return read(PeerRoutes.PARTNERS.at()).partners();
+        return peer.read(PeerRoutes.PARTNERS.at()).partners();
     }
 
     /** The newest one with this name, or the one with this id. */
     public PartnerAnswer get(String name) throws IOException {
-        PartnerAnswer found = read(PeerRoutes.PARTNER.at(name));
+        PartnerAnswer found = peer.read(PeerRoutes.PARTNER.at(name));
         if (peer.verifiedCharter().isPresent() && !found.id().hex().equals(name)) {
             Address entry = EntryKind.PARTNER_NAME.at(
                     new Pledge(found.id()).address(), Pledge.Tag.NAME.of(name.getBytes(StandardCharsets.UTF_8)));
@@ -130,7 +151,7 @@ public final class Partners {
 
     /** The public listeners of this ledger that the peer knows. */
     public PledgeAct.Contact contact() throws IOException {
-        return new PledgeAct.Contact(read(PeerRoutes.WALLETS.at()).urls().stream()
+        return new PledgeAct.Contact(peer.read(PeerRoutes.WALLETS.at()).urls().stream()
                 .limit(PledgeAct.Contact.URLS_MAX)
                 .map(WalletUrl::new)
                 .toList());
@@ -168,7 +189,7 @@ public final class Partners {
         }
         String called = isTreasury ? ledger.network() : account;
         ForeignMemberAnswer member =
-                read(PeerRoutes.PARTNER_MEMBER.at(ledger.id().hex()).with("called", called));
+                peer.read(PeerRoutes.PARTNER_MEMBER.at(ledger.id().hex()).with("called", called));
         if (own.isPresent()) {
             verify(member, ledger, own.get(), isTreasury ? Optional.empty() : Optional.of(account));
         }
@@ -233,12 +254,16 @@ public final class Partners {
 
     /** Payments to a ledger, newest first. */
     public List<ForeignPaymentsAnswer.Sent> payments(String name, int count) throws IOException {
-        return read(PeerRoutes.PARTNER_PAYMENTS.at(name).with("count", count)).payments();
+        return peer.read(PeerRoutes.PARTNER_PAYMENTS.at(name).with("count", count))
+                .payments();
     }
 
     /** The payment of a transaction; empty until that is in a block. */
     public Optional<ForeignPaymentsAnswer.Sent> payment(String name, Hash transaction) throws IOException {
-        return read(PeerRoutes.PARTNER_PAYMENTS.at(name).with("transaction", transaction.hex())).payments().stream()
+        return peer
+                .read(PeerRoutes.PARTNER_PAYMENTS.at(name).with("transaction", transaction.hex()))
+                .payments()
+                .stream()
                 .findFirst();
     }
 
@@ -311,7 +336,7 @@ public final class Partners {
     }
 
     private PublicKey treasury() throws IOException {
-        return read(PeerRoutes.BOOKS.at())
+        return peer.read(PeerRoutes.BOOKS.at())
                 .treasury()
                 .orElseThrow(() -> new IOException("this ledger has no treasury, so it can have no partners"))
                 .key();
@@ -319,7 +344,7 @@ public final class Partners {
 
     private LedgerProof ownProof() throws IOException {
         try {
-            return ProofCodec.decode(read(PeerRoutes.PROOF.at()));
+            return ProofCodec.decode(peer.read(PeerRoutes.PROOF.at()));
         } catch (MalformedException e) {
             throw new IOException("the peer has sent a damaged proof", e);
         }
@@ -329,9 +354,5 @@ public final class Partners {
         return peer.verifiedCharter()
                 .or(proof::charter)
                 .orElseThrow(() -> new IOException("the peer has sent a proof without the charter"));
-    }
-
-    private <A> A read(ApiRoute.Target<Void, A> target) throws IOException {
-        return peer.call(client -> client.call(target));
     }
 }

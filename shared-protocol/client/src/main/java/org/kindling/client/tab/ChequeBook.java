@@ -13,10 +13,8 @@ import org.jspecify.annotations.Nullable;
 import org.kindling.client.tab.ChequeRefused.Reason;
 import org.kindling.client.wallet.Wallet;
 import org.kindling.protocol.Bytes;
-import org.kindling.protocol.Check;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.ledger.Address;
-import org.kindling.protocol.ledger.Amount;
 import org.kindling.protocol.ledger.Cheque;
 import org.kindling.protocol.ledger.Tab;
 import org.kindling.protocol.proof.ProofCodec;
@@ -94,13 +92,11 @@ public final class ChequeBook extends TabStore {
     }
 
     private Cheque sign(Wallet wallet, HeldTab tab, long price) throws IOException {
-        Check.argument(price > 0, "a price is more than zero");
-        long total = tab.total() + price;
-        Cheque cheque = Cheque.sign(tab.id(), Amount.of(total), Amount.of(price), wallet.key());
+        Cheque cheque = tab.running().plus(price).cheque(price, wallet.key());
         List<Earlier> earlier = earlier(tab.id());
         earlier.add(0, new Earlier(tab.latest(), tab.sinceMillis()));
         keepEarlier(tab.id(), earlier);
-        store(tab.with(cheque, total, clock.millis()));
+        store(tab.with(cheque, clock.millis()));
         return cheque;
     }
 
@@ -156,7 +152,7 @@ public final class ChequeBook extends TabStore {
             HeldTab tab = verified(latest);
             keepEarlier(tab.id(), List.of());
             // It cannot be taken back, so it must not count as newer than the cheques of other tabs.
-            return store(tab.with(latest, latest.total().units(), 0));
+            return store(tab.with(latest, 0));
         });
     }
 

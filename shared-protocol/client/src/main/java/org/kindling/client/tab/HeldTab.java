@@ -1,6 +1,7 @@
 package org.kindling.client.tab;
 
 import java.util.Optional;
+import org.kindling.club.tab.RunningTotal;
 import org.kindling.protocol.Bytes;
 import org.kindling.protocol.MalformedException;
 import org.kindling.protocol.crypto.Hash;
@@ -52,12 +53,16 @@ public record HeldTab(
         return total - status.paid();
     }
 
-    HeldTab with(Cheque cheque, long newTotal, long newSinceMillis) {
+    RunningTotal running() {
+        return new RunningTotal(terms, status.paid(), total, sinceMillis);
+    }
+
+    HeldTab with(Cheque cheque, long newSinceMillis) {
         return new HeldTab(
                 terms,
                 status,
                 isUnderNotice,
-                Math.max(newTotal, status.paid()),
+                Math.max(cheque.total().units(), status.paid()),
                 Optional.of(cheque),
                 newSinceMillis,
                 isClosing);

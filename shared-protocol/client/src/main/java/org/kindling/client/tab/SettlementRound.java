@@ -15,6 +15,8 @@ import org.kindling.api.PeerRoutes;
 import org.kindling.api.ledger.AccountAnswer;
 import org.kindling.api.pledge.TabAnswer;
 import org.kindling.client.http.ProblemException;
+import org.kindling.client.internal.LedgerAccess;
+import org.kindling.club.tab.RunningTotal;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.KeyPair;
 import org.kindling.protocol.crypto.PublicKey;
@@ -35,7 +37,7 @@ final class SettlementRound {
     /** How long the transactions of an earlier round may take to get into a block. */
     private static final Duration BLOCK_TIMEOUT = Duration.ofSeconds(10);
 
-    private final TabPeer peer;
+    private final LedgerAccess peer;
     private final @Nullable TabSender sender;
     private final Charter charter;
     private final Map<Tab, Attempt> attempts = new LinkedHashMap<>();
@@ -53,20 +55,17 @@ final class SettlementRound {
         }
     }
 
-    SettlementRound(TabPeer peer, @Nullable TabSender sender, Charter charter) {
+    SettlementRound(LedgerAccess peer, @Nullable TabSender sender, Charter charter) {
         this.peer = peer;
         this.sender = sender;
         this.charter = charter;
     }
 
     /** @param head an act names what was paid in the newest block; a lie only gets the act refused */
-    static PledgeAct.Settle act(HeldTab tab, TabAnswer head, boolean closes) throws IOException {
+    static Optional<PledgeAct.Settle> act(HeldTab tab, TabAnswer head, boolean closes) throws IOException {
         try {
-            return new PledgeAct.Settle(
-                    tab.terms(),
-                    head.paid(),
-                    tab.latest().filter(cheque -> cheque.total().units() > head.paid()),
-                    closes);
+            return new RunningTotal(tab.terms(), head.paid(), tab.total(), tab.sinceMillis())
+                    .settlement(tab.latest(), closes);
         } catch (IllegalArgumentException e) {
             throw new IOException(
                     "the peer contradicts the terms of tab " + tab.id().shortHex(), e);
@@ -119,9 +118,7 @@ final class SettlementRound {
 
     private Optional<PledgeAct.Settle> missing(HeldTab tab, boolean closes) throws IOException {
         TabAnswer head = peer.read(PeerRoutes.TAB.at(tab.id().hex()));
-        return head.state() == TabAnswer.State.CLOSED || (!closes && head.paid() >= tab.total())
-                ? Optional.empty()
-                : Optional.of(act(tab, head, closes));
+        return head.state() == TabAnswer.State.CLOSED ? Optional.empty() : act(tab, head, closes);
     }
 
     /** The same act is the same transaction for a day. */

@@ -7,7 +7,12 @@ import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Transaction;
 import org.kindling.protocol.proof.Trust;
 
-/** How {@link Tabs} reaches a network: through one trusted peer, or through any that proves its answers. */
+/**
+ * How {@link Tabs} reaches a network: through one trusted peer, or through any that proves its answers.
+ *
+ * @deprecated use {@code tabs()} of either client
+ */
+@Deprecated
 public interface TabPeer {
     /** An answer without a proof. */
     <A> A read(ApiRoute.Target<Void, A> target) throws IOException;

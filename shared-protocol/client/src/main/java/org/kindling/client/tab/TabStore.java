@@ -17,7 +17,6 @@ import org.kindling.protocol.Bytes;
 import org.kindling.protocol.MalformedException;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.PublicKey;
-import org.kindling.protocol.crypto.SignatureRule;
 import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Cheque;
 import org.kindling.protocol.ledger.Slot;
@@ -211,9 +210,8 @@ public abstract sealed class TabStore permits Till, ChequeBook {
     /** The tab of a cheque that is truly signed, and within its amount. */
     final HeldTab verified(Cheque cheque) throws IOException {
         HeldTab tab = known(cheque.tab());
-        ChequeRefused.require(
-                cheque.isTrulySigned(tab.terms().signer(), SignatureRule.best()), ChequeRefused.Reason.FORGED);
-        ChequeRefused.require(!tab.terms().amount().isLessThan(cheque.total()), ChequeRefused.Reason.OVERDRAWN);
+        ChequeRefused.require(tab.running().isSigned(cheque), ChequeRefused.Reason.FORGED);
+        ChequeRefused.require(tab.running().covers(cheque), ChequeRefused.Reason.OVERDRAWN);
         return tab;
     }
 

@@ -20,6 +20,7 @@ import org.kindling.api.PeerRoutes;
 import org.kindling.api.pledge.TabAnswer;
 import org.kindling.api.pledge.TabsAnswer;
 import org.kindling.client.http.Backoff;
+import org.kindling.client.internal.LedgerAccess;
 import org.kindling.protocol.Check;
 import org.kindling.protocol.MalformedException;
 import org.kindling.protocol.crypto.Hash;
@@ -30,6 +31,7 @@ import org.kindling.protocol.ledger.Amount;
 import org.kindling.protocol.ledger.Payload;
 import org.kindling.protocol.ledger.PledgeAct;
 import org.kindling.protocol.ledger.Tab;
+import org.kindling.protocol.ledger.Transaction;
 import org.kindling.protocol.proof.Charter;
 import org.kindling.protocol.proof.LedgerProof;
 import org.kindling.protocol.proof.ProofCodec;
@@ -52,7 +54,7 @@ public final class Tabs {
     /** Each tab has two entries, and one of each proof tells whether that is current. */
     private static final int TABS_IN_PROOF = (LedgerProof.ACCOUNTS_MAX - 1) / 2;
 
-    private final TabPeer peer;
+    private final LedgerAccess peer;
     private final @Nullable TabSender sender;
     private final Duration timeout;
 
@@ -60,12 +62,33 @@ public final class Tabs {
         boolean holds() throws IOException;
     }
 
-    /** Without a sender: it can refresh, and settle as long as that is free. */
+    /** @deprecated use {@code tabs()} of either client */
+    @Deprecated
     public Tabs(TabPeer peer) {
+        this(new LedgerAccess.Partial() {
+            @Override
+            public <A> A read(ApiRoute.Target<Void, A> target) throws IOException {
+                return peer.read(target);
+            }
+
+            @Override
+            public Trust.Proven prove(List<Address> entries) throws IOException {
+                return peer.prove(entries);
+            }
+
+            @Override
+            public void submit(Transaction transaction) throws IOException {
+                peer.submit(transaction);
+            }
+        });
+    }
+
+    /** Without a sender: it can refresh, and settle as long as that is free. */
+    Tabs(LedgerAccess peer) {
         this(peer, null, TIMEOUT);
     }
 
-    private Tabs(TabPeer peer, @Nullable TabSender sender, Duration timeout) {
+    private Tabs(LedgerAccess peer, @Nullable TabSender sender, Duration timeout) {
         this.peer = peer;
         this.sender = sender;
         this.timeout = timeout;
@@ -243,7 +266,8 @@ public final class Tabs {
     /** For a payee with several signers: accepts no further cheques of a tab, and returns what closes it. */
     public Payload closing(Till till, Hash id) throws IOException {
         HeldTab tab = till.beginClosing(id);
-        return Payload.Pledging.of(SettlementRound.act(tab, peer.read(PeerRoutes.TAB.at(id.hex())), true));
+        return Payload.Pledging.of(SettlementRound.act(tab, peer.read(PeerRoutes.TAB.at(id.hex())), true)
+                .orElseThrow());
     }
 
     private List<Settlement> settle(Till till, Predicate<HeldTab> isDue) throws IOException {

@@ -23,7 +23,6 @@ import org.kindling.protocol.proof.Trust;
  */
 public final class Till extends TabStore {
     private static final String KIND = "till";
-    private static final long LAST_DAYS_MILLIS = Duration.ofDays(3).toMillis();
 
     private final Duration noticeMin;
     private final Duration unsettledMax;
@@ -102,8 +101,8 @@ public final class Till extends TabStore {
                 throw ChequeRefused.stale(tab);
             }
             ChequeRefused.require(cheque.amount().units() == price, Reason.WRONG_PRICE);
-            long since = tab.unsettled() > 0 ? tab.sinceMillis() : clock.millis();
-            return new Sale(store(tab.with(cheque, cheque.total().units(), since)), price, earlier);
+            long since = tab.running().sinceMillisAfterCheque(clock.millis());
+            return new Sale(store(tab.with(cheque, since)), price, earlier);
         });
     }
 
@@ -113,8 +112,7 @@ public final class Till extends TabStore {
         return journal.apply(() -> {
             HeldTab tab = verified(latest);
             ChequeRefused.require(tab.isOpen(), Reason.CLOSED);
-            long total = latest.total().units();
-            return total > tab.total() ? store(tab.with(latest, total, tab.sinceMillis())) : tab;
+            return tab.running().isRaisedBy(latest) ? store(tab.with(latest, tab.sinceMillis())) : tab;
         });
     }
 
@@ -157,10 +155,7 @@ public final class Till extends TabStore {
     /** Whether the cheques of a tab should be settled now. */
     boolean isDue(HeldTab tab) {
         long now = clock.millis();
-        return tab.left() == 0
-                || !tab.isUsable(now + LAST_DAYS_MILLIS)
-                || now < tab.sinceMillis()
-                || now - tab.sinceMillis() >= unsettledMax.toMillis();
+        return !tab.isUsable(now) || tab.running().isDue(unsettledMax.toMillis(), now);
     }
 
     /**

@@ -7,9 +7,10 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import org.kindling.api.ApiRoute;
 import org.kindling.api.PeerRoutes;
+import org.kindling.client.internal.LedgerAccess;
 import org.kindling.client.internal.Retries;
-import org.kindling.client.tab.TabPeer;
 import org.kindling.protocol.MalformedException;
+import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.SignatureRule;
 import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Transaction;
@@ -20,11 +21,11 @@ import org.kindling.protocol.proof.ProofRefused;
 import org.kindling.protocol.proof.Trust;
 import org.kindling.protocol.proof.ValidatorStep;
 
-/** Reaches tabs through the API of one peer, and believes which validators it names. */
-record TrustedTabPeer(KindlingClient client, Duration retryTimeout) implements TabPeer {
+/** Reaches a ledger through the API of one peer, and believes its answers, also which validators it names. */
+record TrustedAccess(KindlingClient client, Duration retryTimeout, Duration blockTimeout) implements LedgerAccess {
     @Override
-    public <A> A read(ApiRoute.Target<Void, A> target) throws IOException {
-        return new Retries(retryTimeout).read(() -> client.peer().call(target));
+    public <T> T call(Call<T> call) throws IOException {
+        return new Retries(retryTimeout).read(() -> call.on(client.peer()));
     }
 
     @Override
@@ -56,5 +57,10 @@ record TrustedTabPeer(KindlingClient client, Duration retryTimeout) implements T
     @Override
     public void submit(Transaction transaction) throws IOException {
         client.submit(transaction);
+    }
+
+    @Override
+    public void await(Hash transaction) throws IOException {
+        client.await(transaction, new WaitTarget.Available(1), blockTimeout);
     }
 }

@@ -11,22 +11,26 @@ import java.util.Optional;
 import org.kindling.api.ApiRoute;
 import org.kindling.api.file.FileAnswer;
 import org.kindling.api.file.FilesAnswer;
-import org.kindling.client.file.FilePeer;
 import org.kindling.client.http.Backoff;
+import org.kindling.client.internal.LedgerAccess;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.file.FileEntry;
 import org.kindling.protocol.file.FileRecord;
+import org.kindling.protocol.ledger.Account;
 import org.kindling.protocol.ledger.Address;
+import org.kindling.protocol.ledger.Transaction;
+import org.kindling.protocol.proof.Charter;
 import org.kindling.protocol.proof.Inclusion;
 import org.kindling.protocol.proof.LedgerProof;
 import org.kindling.protocol.proof.ProofRefused;
+import org.kindling.protocol.proof.Trust;
 
 /**
- * Reaches files through public listeners. Name, size, hashes, owner and attachment of each file are proven; its state
- * and its copies are the word of a peer, which can also leave a file out.
+ * Reaches a ledger through public listeners, and verifies what they prove. Of a file that is name, size, hashes, owner
+ * and attachment; its state and its copies are the word of a peer, which can also leave a file out.
  */
-record ProvenFilePeer(VerifiedClient client, PublicPeers peers) implements FilePeer {
+record ProvenAccess(VerifiedClient client, PublicPeers peers) implements LedgerAccess {
 
     /** Small enough for a slow line, because a listener waits a minute for a body. */
     private static final int UPLOAD_BYTES = 512 << 10;
@@ -38,6 +42,26 @@ record ProvenFilePeer(VerifiedClient client, PublicPeers peers) implements FileP
     @Override
     public <T> T call(Call<T> call) throws IOException {
         return peers.any(VerifiedClient.TIMEOUT, call::on);
+    }
+
+    @Override
+    public Trust.Proven prove(List<Address> entries) throws IOException {
+        return peers.any(VerifiedClient.TIMEOUT, peer -> client.prove(peer, entries, List.of()));
+    }
+
+    @Override
+    public void submit(Transaction transaction) throws IOException {
+        client.submit(transaction);
+    }
+
+    @Override
+    public Optional<Charter> verifiedCharter() {
+        return Optional.of(client.charter());
+    }
+
+    @Override
+    public Map<Address, Account> entries(List<Address> addresses) throws IOException {
+        return client.accounts(addresses);
     }
 
     /** Leaves out the files whose records are not final yet. */

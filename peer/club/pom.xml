@@ -30,7 +30,8 @@
       <artifactId>vertx-codegen-json</artifactId>
       <scope>provided</scope>
     </dependency>
-    <!-- Reads openapi.yaml for the tests that compare every answer with it. -->
+    <dependency>
+      <!-- Reads openapi.yaml for the tests that compare every answer with it. -->
       <groupId>io.vertx</groupId>
       <artifactId>vertx-openapi</artifactId>
       <scope>test</scope>

@@ -156,7 +156,7 @@ final class CoreLoop {
         Instant now = clock.now();
         long delay = Math.max(1, Math.min(limits.nodMillis(), millisBetween(now, wakeAt)));
         firesAt = now.plusMillis(delay);
-        timer = context.owner().setTimer(delay, fired -> fire());
+        timer = context.owner().setTimer(clock.timerMillis(delay), fired -> fire());
     }
 
     private static long millisBetween(Instant now, Instant later) {

@@ -59,6 +59,7 @@ import org.kindling.protocol.identity.Endpoint;
 import org.kindling.protocol.identity.NodeId;
 import org.kindling.protocol.ledger.NetworkSpec;
 import org.kindling.protocol.ledger.Transaction;
+import org.reactivestreams.Subscription;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -85,7 +86,7 @@ public final class PeerNode implements PeerAccess {
     private final OpenDirectory openDirectory;
     private final Path directory;
     private final NodeId node;
-    private final MonotonicClock clock = MonotonicClock.ofThisMachine();
+    private final MonotonicClock clock;
     private final FactPublisher publisher;
     private final PendingSubmissions pendingSubmissions;
     private final Transport transport;
@@ -130,6 +131,7 @@ public final class PeerNode implements PeerAccess {
         this.facilities = facilities;
         this.context = context;
         this.limits = limits;
+        this.clock = MonotonicClock.of(facilities.clock(), facilities.delays());
         this.openDirectory = openDirectory;
         this.directory = directory;
         this.node = openDirectory.node();
@@ -670,7 +672,8 @@ public final class PeerNode implements PeerAccess {
         undeployed.onComplete(left -> stopped.handle(ended));
     }
 
-    private static <T> Promise<T> promise() {
+    /** Completes on the context of the caller, if it has one. */
+    static <T> Promise<T> promise() {
         Context caller = Vertx.currentContext();
         return caller == null ? Promise.promise() : ((ContextInternal) caller).promise();
     }

@@ -10,7 +10,6 @@ import org.kindling.peer.boundary.Delay;
 import org.kindling.peer.boundary.DropReason;
 import org.kindling.peer.boundary.PeerView;
 import org.kindling.peer.shell.PeerAccess;
-import org.kindling.peer.shell.api.request.IndexAnswer;
 import org.kindling.peer.shell.disk.Location;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.ledger.Block;

@@ -11,7 +11,7 @@ import java.util.stream.Collectors;
 import org.kindling.peer.boundary.file.ListedFile;
 import org.kindling.peer.core.books.RequestRegister;
 import org.kindling.peer.shell.PeerAccess;
-import org.kindling.peer.shell.api.request.IndexAnswer;
+import org.kindling.peer.shell.api.answer.IndexAnswer;
 import org.kindling.peer.shell.api.request.Visibility;
 import org.kindling.peer.shell.books.IndexedRequests;
 import org.kindling.peer.shell.disk.Index;

@@ -7,8 +7,8 @@ import java.util.function.BiFunction;
 import org.kindling.peer.boundary.PeerView;
 import org.kindling.peer.boundary.file.FileStatus;
 import org.kindling.peer.shell.PeerAccess;
+import org.kindling.peer.shell.api.answer.IndexAnswer;
 import org.kindling.peer.shell.api.request.ApiError;
-import org.kindling.peer.shell.api.request.IndexAnswer;
 import org.kindling.peer.shell.disk.index.HistoryLines;
 import org.kindling.protocol.ledger.Height;
 

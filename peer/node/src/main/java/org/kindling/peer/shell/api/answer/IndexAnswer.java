@@ -1,4 +1,4 @@
-package org.kindling.peer.shell.api.request;
+package org.kindling.peer.shell.api.answer;
 
 import io.vertx.core.Future;
 import io.vertx.ext.web.RoutingContext;
@@ -8,7 +8,11 @@ import java.util.function.Function;
 import org.kindling.peer.boundary.HistoryStatus;
 import org.kindling.peer.boundary.PeerView;
 import org.kindling.peer.shell.PeerAccess;
+import org.kindling.peer.shell.api.request.ApiError;
+import org.kindling.peer.shell.api.request.Parameters;
+import org.kindling.peer.shell.api.request.RequestRejected;
 import org.kindling.peer.shell.disk.Index;
+import org.kindling.peer.shell.disk.IndexedRegister;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.ledger.BlockHeader;
 import org.kindling.protocol.ledger.Height;
@@ -49,6 +53,14 @@ public record IndexAnswer<T>(T value, Height height, Optional<Hash> block) {
                 .recover(failure -> failure instanceof RequestRejected
                         ? attempt(peer, query, result)
                         : Future.failedFuture(failure));
+    }
+
+    /** As {@link #complete}, for a query of a register. */
+    public static <G, T, R> Future<R> ofRegister(
+            PeerAccess peer, IndexedRegister<G> register, Function<G, T> query, BiFunction<PeerView, T, R> result) {
+        return register.catchUp(peer::askIndex)
+                .compose(done -> complete(
+                        peer, index -> register.read(index, query), (view, read) -> result.apply(view, read.value())));
     }
 
     /** As {@link #complete}, but with {@code partial=true} the blocks below a snapshot may be missing. */

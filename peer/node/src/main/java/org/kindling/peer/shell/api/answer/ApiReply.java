@@ -1,4 +1,4 @@
-package org.kindling.peer.shell.api.request;
+package org.kindling.peer.shell.api.answer;
 
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
@@ -14,6 +14,8 @@ import org.kindling.api.json.Json;
 import org.kindling.http.Problem;
 import org.kindling.peer.shell.PeerBusy;
 import org.kindling.peer.shell.PeerStopped;
+import org.kindling.peer.shell.api.request.ApiError;
+import org.kindling.peer.shell.api.request.RequestRejected;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

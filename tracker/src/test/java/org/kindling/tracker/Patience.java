@@ -2,14 +2,15 @@ package org.kindling.tracker;
 
 import static org.assertj.core.api.Assertions.fail;
 
+import java.io.InterruptedIOException;
 import java.time.Duration;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
+import org.kindling.protocol.internal.Wait;
 
 /** Polls a condition until it holds or a timeout expires. */
 public final class Patience {
     private static final Duration LIMIT = Duration.ofSeconds(120);
-    private static final long LOOK_MILLIS = 50;
+    private static final long PAUSE_NANOS_MIN = 10_000_000;
+    private static final long PAUSE_NANOS_MAX = 1_000_000_000;
 
     private Patience() {}
 
@@ -39,21 +40,22 @@ public final class Patience {
     public record Deadline(Duration limit, long atNanos) {
         /** Waits until the condition holds. */
         public <X extends Exception> void until(String what, Condition<X> condition) throws X {
-            while (!condition.holds()) {
+            long start = System.nanoTime();
+            for (long look = start; !condition.holds(); look = System.nanoTime()) {
                 if (System.nanoTime() - atNanos > 0) {
                     fail("condition not met within %s s: %s", limit.toSeconds(), what);
                 }
-                pause();
+                // A look may cost a process, so looks take at most a third of the time, and become rarer.
+                long now = System.nanoTime();
+                pause(Math.max(Math.min((now - start) / 10, PAUSE_NANOS_MAX / 5), 2 * (now - look)));
             }
         }
     }
 
-    private static void pause() {
+    private static void pause(long nanos) {
         try {
-            if (new CountDownLatch(1).await(LOOK_MILLIS, TimeUnit.MILLISECONDS)) {
-                fail("this latch is never counted down");
-            }
-        } catch (InterruptedException stop) {
+            Wait.pause(Duration.ofNanos(Math.max(PAUSE_NANOS_MIN, Math.min(PAUSE_NANOS_MAX, nanos))));
+        } catch (InterruptedIOException stop) {
             throw new AssertionError("interrupted", stop);
         }
     }

@@ -27,7 +27,7 @@ public final class Kindling implements AutoCloseable {
     private final Path out;
     private final Path err;
 
-    private Kindling(Process process, String line, Path out, Path err) {
+    Kindling(Process process, String line, Path out, Path err) {
         this.process = process;
         this.line = line;
         this.out = out;

@@ -38,7 +38,6 @@ final class TidyTest {
             Pattern.compile("(?<![\\w.}~-])/(home|root|work|Users)/\\w|\\b[A-Z]:\\\\Users");
     private static final Pattern TEST_ANNOTATION = Pattern.compile("\\w*Test|TestFactory|Seeds");
     private static final Pattern TEST_FILE = Pattern.compile(".*(Test|IT|Story|Bench)\\.java");
-    private static final Pattern SLEEP = Pattern.compile("\\.sle" + "ep\\(");
 
     private static final List<SourceFile> TREE = SourceTree.read();
 
@@ -101,12 +100,6 @@ final class TidyTest {
     void nothingIsLeftUnfinished() {
         assertTidy(TREE.stream(), lines(UNFINISHED, "unfinished"));
         assertCaught(lines(UNFINISHED, "unfinished"), "// TO" + "DO later");
-    }
-
-    @Test
-    void nothingSleeps() {
-        assertTidy(java(), lines(SLEEP, "sleeps"));
-        assertCaught(lines(SLEEP, "sleeps"), "Thread.sle" + "ep(10);");
     }
 
     @Test

@@ -5,8 +5,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.kindling.api.event.PeerEvent;
-import org.kindling.client.http.Backoff;
 import org.kindling.client.http.EventReader;
+import org.kindling.protocol.internal.Wait;
 
 /**
  * Passes the events of a peer to a listener, on a daemon thread, and connects again until it is closed.
@@ -51,7 +51,7 @@ public final class Subscription implements AutoCloseable {
 
     /** Empty once the subscription is closed. */
     private Optional<EventReader<PeerEvent>> reconnect() {
-        Backoff backoff = new Backoff(FIRST_PAUSE, PAUSE_MAX);
+        Wait backoff = Wait.endless(FIRST_PAUSE, PAUSE_MAX);
         while (!isClosed && !Thread.currentThread().isInterrupted()) {
             try {
                 backoff.pause();

@@ -18,7 +18,6 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 import org.kindling.api.chain.NetworkAnswer;
-import org.kindling.client.http.Backoff;
 import org.kindling.client.http.UnreachableException;
 import org.kindling.client.internal.ClientThreads;
 import org.kindling.client.internal.DirectRoute;
@@ -29,6 +28,7 @@ import org.kindling.client.internal.Retries;
 import org.kindling.client.internal.SharedRequests;
 import org.kindling.client.wallet.Wallet;
 import org.kindling.protocol.internal.Payloads;
+import org.kindling.protocol.internal.Wait;
 import org.kindling.protocol.ledger.Payload;
 import org.kindling.protocol.ledger.Transaction;
 
@@ -287,7 +287,7 @@ final class WalletQueues {
         /** When the peer last accepted one. */
         private long progressNanos = System.nanoTime();
 
-        private Backoff backoff = new Backoff(FIRST_PAUSE, PAUSE_MAX);
+        private final Wait backoff = Wait.endless(FIRST_PAUSE, PAUSE_MAX);
         /** Why the first call that has not ended must wait. */
         private @Nullable IOException obstacle;
 
@@ -474,7 +474,7 @@ final class WalletQueues {
         private void accepted(Call call, Receipt receipt) {
             call.receipt = receipt;
             progressNanos = System.nanoTime();
-            backoff = new Backoff(FIRST_PAUSE, PAUSE_MAX);
+            backoff.renew();
         }
 
         private void unknown(Call call, OutcomeUnknownException unknown) {

@@ -8,8 +8,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
+import java.time.Duration;
+import org.kindling.protocol.internal.Wait;
 
 /**
  * Files that only their owner may read, and the steps that make changes survive a power cut.
@@ -24,7 +24,7 @@ public final class PrivateFiles {
     /** How often, and at which interval, a file is tried again that another program has open on Windows. */
     private static final int REPLACE_ATTEMPTS_MAX = 40;
 
-    private static final long REPLACE_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
+    private static final Duration REPLACE_PAUSE = Duration.ofMillis(50);
 
     private PrivateFiles() {}
 
@@ -108,7 +108,7 @@ public final class PrivateFiles {
                 if (!FileAccess.isOnWindows(target) || attempt == REPLACE_ATTEMPTS_MAX) {
                     throw e;
                 }
-                LockSupport.parkNanos(REPLACE_PAUSE_NANOS);
+                Wait.pause(REPLACE_PAUSE);
             }
         }
     }

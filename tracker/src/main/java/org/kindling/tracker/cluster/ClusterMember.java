@@ -22,6 +22,7 @@ import com.hazelcast.topic.Message;
 import com.hazelcast.topic.MessageListener;
 import java.io.IOException;
 import java.net.BindException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -29,8 +30,8 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import org.kindling.protocol.Bytes;
+import org.kindling.protocol.internal.Wait;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -43,8 +44,7 @@ import org.slf4j.LoggerFactory;
 final class ClusterMember {
     private static final Logger LOG = LoggerFactory.getLogger(ClusterMember.class);
     private static final int ATTEMPTS = 3;
-    private static final long REBALANCING_NANOS_MAX = TimeUnit.SECONDS.toNanos(5);
-    private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
+    private static final Duration REBALANCING_MAX = Duration.ofSeconds(5);
 
     private final MemberListener memberListener;
     private final HazelcastInstance instance;
@@ -207,9 +207,11 @@ final class ClusterMember {
      * <p>Rationale: while a new member receives its share, {@link #keys} may miss some keys.
      */
     void awaitRebalancing() {
-        long deadline = System.nanoTime() + REBALANCING_NANOS_MAX;
-        while (isRunning() && !instance.getPartitionService().isClusterSafe() && System.nanoTime() < deadline) {
-            LockSupport.parkNanos(POLL_NANOS);
+        Wait wait = Wait.upTo(REBALANCING_MAX);
+        while (isRunning() && !instance.getPartitionService().isClusterSafe()) {
+            if (!wait.again()) {
+                return;
+            }
         }
     }
 

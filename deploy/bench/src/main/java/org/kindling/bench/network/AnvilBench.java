@@ -4,9 +4,6 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -38,7 +35,7 @@ public final class AnvilBench {
     private final Path directoryPath;
     private final Consumer<String> progress;
     private final Stopper stopper = new Stopper();
-    private final HttpClient client = HttpClient.newHttpClient();
+
     private URI url = URI.create("http://127.0.0.1/");
 
     /**
@@ -218,19 +215,9 @@ public final class AnvilBench {
 
     private <T> T post(Record body, Class<T> answer) {
         try {
-            HttpRequest request = HttpRequest.newBuilder(url)
-                    .header("Content-Type", "application/json")
-                    .POST(HttpRequest.BodyPublishers.ofByteArray(Json.writeBytes(body)))
-                    .build();
-            return Json.read(
-                    client.send(request, HttpResponse.BodyHandlers.ofByteArray())
-                            .body(),
-                    answer);
+            return Json.read(RequestLoad.post(url, "", Json.write(body)), answer);
         } catch (IOException e) {
             throw new StartFailed("anvil does not answer: " + e.getMessage(), e);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new StartFailed("interrupted while waiting for anvil", e);
         }
     }
 }

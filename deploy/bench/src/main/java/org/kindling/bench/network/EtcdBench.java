@@ -141,8 +141,8 @@ public final class EtcdBench {
     }
 
     private static boolean takesWrites(URI url) {
-        try (HttpPoster connection = new HttpPoster(url, "")) {
-            return !isRefusal(connection.post(Json.write(put("ready"))));
+        try {
+            return !isRefusal(RequestLoad.post(url, "", Json.write(put("ready"))));
         } catch (IOException notYet) {
             return false;
         }

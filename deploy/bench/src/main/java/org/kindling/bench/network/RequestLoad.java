@@ -2,6 +2,8 @@ package org.kindling.bench.network;
 
 import java.io.IOException;
 import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -13,6 +15,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import org.kindling.bench.Rounding;
+import org.kindling.client.http.internal.HttpTransport;
 import org.kindling.localnet.process.Daemons;
 import org.kindling.localnet.process.StartFailed;
 import org.kindling.localnet.process.Stopper;
@@ -112,10 +115,10 @@ public record RequestLoad(int accounts, int transactions, int batch, int connect
     private static List<Double> post(Server server, List<String> bodies, AtomicInteger repeated) {
         List<Double> millis = new ArrayList<>();
         Stopper stopper = new Stopper();
-        try (HttpPoster connection = new HttpPoster(server.url(), server.token())) {
+        try {
             for (String body : bodies) {
                 long start = System.nanoTime();
-                String answer = connection.post(body);
+                String answer = post(server.url(), server.token(), body);
                 for (int retries = 0; server.isRefusal().test(answer); retries++) {
                     if (retries == RETRIES_MAX || stopper.isStopped()) {
                         throw new StartFailed(server.url() + " refused a payment; its answer ends with: "
@@ -123,7 +126,7 @@ public record RequestLoad(int accounts, int transactions, int batch, int connect
                     }
                     repeated.incrementAndGet();
                     stopper.pause(RETRY_MILLIS);
-                    answer = connection.post(body);
+                    answer = post(server.url(), server.token(), body);
                 }
                 millis.add((System.nanoTime() - start) / 1e6);
             }
@@ -131,6 +134,14 @@ public record RequestLoad(int accounts, int transactions, int batch, int connect
         } catch (IOException e) {
             throw new StartFailed(server.url() + " does not answer: " + e.getMessage(), e);
         }
+    }
+
+    /** The client of every server that is compared; returns the answer whatever its status. */
+    static String post(URI url, String token, String json) throws IOException {
+        HttpTransport.Response answer = new HttpTransport(
+                        url.toString(), token, HttpTransport.Server.of("server", "see its log"))
+                .send("POST", "", json.getBytes(StandardCharsets.UTF_8), Duration.ofMinutes(1));
+        return new String(answer.body(), StandardCharsets.UTF_8);
     }
 
     private static <T> T join(CompletableFuture<T> sender) {

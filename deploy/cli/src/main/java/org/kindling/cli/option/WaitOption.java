@@ -2,19 +2,16 @@ package org.kindling.cli.option;
 
 import java.time.Duration;
 import java.util.Optional;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.Count;
 import org.kindling.cli.support.ExitCode;
+import org.kindling.protocol.internal.Wait;
 import picocli.CommandLine.Option;
 
 /** {@code --timeout}: polls a condition until it holds or the time is over. */
 public final class WaitOption {
-    private static final long POLL_MILLIS = 200;
-    private static final CountDownLatch NEVER = new CountDownLatch(1);
 
     @Option(
             names = "--timeout",
@@ -51,25 +48,23 @@ public final class WaitOption {
 
     /** Polls; a peer that does not respond yet counts as an unmet condition. */
     public static void untilNothingMissing(String what, Duration limit, Supplier<Optional<String>> missing) {
-        long deadline = System.nanoTime() + limit.toNanos();
+        Wait wait = Wait.upTo(limit);
         for (Optional<String> reason = check(missing); reason.isPresent(); reason = check(missing)) {
-            if (System.nanoTime() >= deadline) {
+            if (!again(wait)) {
                 String details = reason.get().isEmpty() ? "" : ": " + reason.get();
                 throw new CommandFailed(
                                 ExitCode.NOT_READY,
                                 "timed out after " + limit.toSeconds() + " s waiting for " + what + details)
                         .because("timed-out");
             }
-            pause();
         }
     }
 
     /** Polls until there is a result; empty if there is none in time. */
     public static <T> Optional<T> within(Duration limit, Supplier<Optional<T>> query) {
-        long deadline = System.nanoTime() + limit.toNanos();
+        Wait wait = Wait.upTo(limit);
         Optional<T> found = query.get();
-        while (found.isEmpty() && System.nanoTime() < deadline) {
-            pause();
+        while (found.isEmpty() && again(wait)) {
             found = query.get();
         }
         return found;
@@ -86,12 +81,11 @@ public final class WaitOption {
         }
     }
 
-    private static void pause() {
-        try {
-            NEVER.await(POLL_MILLIS, TimeUnit.MILLISECONDS);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new CommandFailed(ExitCode.NOT_READY, "interrupted while waiting", e);
+    private static boolean again(Wait wait) {
+        boolean isInTime = wait.again();
+        if (Thread.currentThread().isInterrupted()) {
+            throw new CommandFailed(ExitCode.NOT_READY, "interrupted while waiting");
         }
+        return isInTime;
     }
 }

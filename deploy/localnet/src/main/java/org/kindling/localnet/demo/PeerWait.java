@@ -10,6 +10,7 @@ import java.util.function.Supplier;
 import org.kindling.localnet.process.PeerWaves;
 import org.kindling.localnet.process.StartFailed;
 import org.kindling.localnet.process.Stopper;
+import org.kindling.protocol.internal.Wait;
 
 /** Polls the peers of the demonstration until a condition holds; gives up when they make no progress. */
 final class PeerWait {
@@ -36,8 +37,8 @@ final class PeerWait {
 
     /** Returns when the condition holds, or after the longer of two minutes and 32 blocks. */
     void until(BooleanSupplier condition, Runnable onPoll) {
-        long deadline = System.nanoTime() + nanos(TIMEOUT, TIMEOUT_BLOCKS);
-        while (!PeerQueries.tryNow(condition::getAsBoolean).orElse(false) && System.nanoTime() < deadline) {
+        Wait wait = Wait.upTo(longer(TIMEOUT, TIMEOUT_BLOCKS));
+        while (!PeerQueries.tryNow(condition::getAsBoolean).orElse(false) && !wait.isOver()) {
             onPoll.run();
             pause();
         }
@@ -50,24 +51,24 @@ final class PeerWait {
      * @throws StartFailed if it has not grown for the longer of one minute and 16 blocks
      */
     void whileProgressing(BooleanSupplier condition, LongSupplier progress, Runnable onPoll) {
-        long stallNanos = nanos(STALL_TIMEOUT, STALL_TIMEOUT_BLOCKS);
+        Duration stall = longer(STALL_TIMEOUT, STALL_TIMEOUT_BLOCKS);
         AtomicLong highest = new AtomicLong(Long.MIN_VALUE);
-        AtomicLong since = new AtomicLong(System.nanoTime());
+        Wait wait = Wait.upTo(stall);
         until(condition, () -> {
             onPoll.run();
             long now = PeerQueries.tryNow(progress::getAsLong).orElse(Long.MIN_VALUE);
             if (now > highest.get()) {
                 highest.set(now);
-                since.set(System.nanoTime());
-            } else if (System.nanoTime() - since.get() > stallNanos) {
-                throw new StartFailed("no peer has made progress for "
-                        + Duration.ofNanos(stallNanos).toSeconds() + " s; " + PeerWaves.advice(peers));
+                wait.renew();
+            } else if (wait.isOver()) {
+                throw new StartFailed(
+                        "no peer has made progress for " + stall.toSeconds() + " s; " + PeerWaves.advice(peers));
             }
         });
     }
 
-    private long nanos(Duration least, long blocks) {
-        return Math.max(least.toNanos(), Duration.ofMillis(blocks * blockMillis).toNanos());
+    private Duration longer(Duration least, long blocks) {
+        return Duration.ofMillis(Math.max(least.toMillis(), blocks * blockMillis));
     }
 
     /** Waits for the next poll. Rationale: the more peers there are, the more CPU time their answers take. */

@@ -1,6 +1,7 @@
 package org.kindling.localnet.process;
 
 import io.vertx.core.Future;
+import java.io.InterruptedIOException;
 import java.time.Duration;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -8,12 +9,13 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import org.kindling.files.FileFailure;
+import org.kindling.protocol.internal.Wait;
 
 /** Blocks until a Vert.x future completes, or a condition holds. */
 public final class Await {
     private static final long TIMEOUT_SECONDS = 120;
 
-    private static final long POLL_MILLIS = 100;
+    private static final Duration POLL = Duration.ofMillis(100);
 
     private Await() {}
 
@@ -30,15 +32,12 @@ public final class Await {
     /** As {@link #until(String, Duration, BooleanSupplier)}, and makes another exception from the message. */
     public static void until(
             String what, Duration timeout, BooleanSupplier condition, Function<String, RuntimeException> failure) {
-        long start = System.nanoTime();
-        Stopper interruption = new Stopper();
-        while (!condition.getAsBoolean()) {
-            if (System.nanoTime() - start > timeout.toNanos()) {
+        try {
+            if (!Wait.upTo(timeout, POLL, POLL).until(condition::getAsBoolean)) {
                 throw failure.apply("timed out after " + timeout.toSeconds() + " s waiting for " + what);
             }
-            if (interruption.pause(POLL_MILLIS)) {
-                throw failure.apply("interrupted while waiting for " + what);
-            }
+        } catch (InterruptedIOException e) {
+            throw failure.apply("interrupted while waiting for " + what);
         }
     }
 

@@ -14,8 +14,10 @@ import org.kindling.api.json.Answer;
 import org.kindling.api.json.Json;
 import org.kindling.api.json.MalformedJsonException;
 import org.kindling.api.problem.ProblemDetails;
-import org.kindling.client.http.HttpTransport.Response;
+import org.kindling.client.http.internal.HttpTransport;
+import org.kindling.client.http.internal.HttpTransport.Response;
 import org.kindling.protocol.Check;
+import org.kindling.protocol.internal.Wait;
 
 /**
  * Calls the routes of a peer or a tracker by their descriptors, such as {@code call(PeerRoutes.BLOCK.at("7"))}.
@@ -164,7 +166,7 @@ public class RouteClient {
             if (!problem.code().equals(INDEXING) || retries == INDEXING_RETRIES_MAX) {
                 throw problem;
             }
-            new Backoff(INDEXING_INTERVAL, INDEXING_INTERVAL).pause();
+            Wait.pause(INDEXING_INTERVAL);
         }
     }
 
@@ -190,7 +192,11 @@ public class RouteClient {
     }
 
     private HttpTransport transport(Location location) {
-        return new HttpTransport(location.url(), location.token(), kind);
+        return new HttpTransport(
+                location.url(),
+                location.token(),
+                new HttpTransport.Server(
+                        kind.noun(), kind.hint(), kind.equals(ServerKind.WALLET_LISTENER), UnreachableException::new));
     }
 
     private <A> Answer<A> exchange(Target<?, A> target, byte[] request) throws IOException {
@@ -217,11 +223,13 @@ public class RouteClient {
             if (response.status() / 100 == 2) {
                 return response.body();
             }
-            ProblemException problem = problem(response);
+            // The JDK discards this body, and a program must get the same problem over every connection.
+            boolean isBare = method != ApiRoute.Method.GET && response.status() == HttpURLConnection.HTTP_UNAUTHORIZED;
+            ProblemException problem = problem(isBare ? new Response(response.status(), new byte[0]) : response);
             if (method != ApiRoute.Method.GET || !problem.code().equals(INDEXING) || retries == INDEXING_RETRIES_MAX) {
                 throw problem;
             }
-            new Backoff(INDEXING_INTERVAL, INDEXING_INTERVAL).pause();
+            Wait.pause(INDEXING_INTERVAL);
         }
     }
 

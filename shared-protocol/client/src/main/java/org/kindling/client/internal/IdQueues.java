@@ -14,13 +14,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import org.kindling.api.books.MarksAnswer;
 import org.kindling.client.payment.Paid;
 import org.kindling.client.payment.PaymentUnknownException;
 import org.kindling.protocol.crypto.Hash;
+import org.kindling.protocol.internal.Wait;
 import org.kindling.protocol.ledger.Payload;
 import org.kindling.protocol.ledger.PaymentId;
 
@@ -34,8 +33,8 @@ public final class IdQueues {
 
     private static final int QUEUES_MAX = 256;
     private static final int SENT_AT_ONCE = 5 * MarksAnswer.MARKS_MAX;
-    private static final long PAUSE_MILLIS_MIN = 20;
-    private static final long PAUSE_MILLIS_MAX = 250;
+    private static final Duration FIRST_PAUSE = Duration.ofMillis(20);
+    private static final Duration PAUSE_MAX = Duration.ofMillis(250);
     /** How often all marks are asked for, and how long a missing nonce may be on its way from another peer. */
     private static final long REVIEW_NANOS = 1_000_000_000;
 
@@ -108,7 +107,7 @@ public final class IdQueues {
         }
 
         void work() {
-            long pauseMillis = PAUSE_MILLIS_MIN;
+            Wait wait = Wait.endless(FIRST_PAUSE, PAUSE_MAX);
             while (continues()) {
                 boolean hasMoved = false;
                 Optional<Throwable> trouble = Optional.empty();
@@ -118,10 +117,9 @@ public final class IdQueues {
                     trouble = Optional.of(e);
                 }
                 if (end(trouble) || hasMoved) {
-                    pauseMillis = PAUSE_MILLIS_MIN;
+                    wait.renew();
                 } else {
-                    LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(pauseMillis));
-                    pauseMillis = Math.min(PAUSE_MILLIS_MAX, pauseMillis * 3 / 2);
+                    wait.again();
                 }
             }
         }

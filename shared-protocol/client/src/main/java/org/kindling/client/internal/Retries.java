@@ -1,21 +1,18 @@
 package org.kindling.client.internal;
 
 import java.io.IOException;
-import java.io.InterruptedIOException;
 import java.net.HttpURLConnection;
 import java.time.Duration;
-import org.kindling.client.http.Backoff;
 import org.kindling.client.http.ProblemException;
 import org.kindling.client.http.UnreachableException;
+import org.kindling.protocol.internal.Wait;
 
-/** The time within which requests are repeated, and the pauses between them. */
+/** Repeats the requests whose failure is temporary. */
 public final class Retries {
     private static final Duration FIRST_PAUSE = Duration.ofMillis(50);
     private static final Duration PAUSE_MAX = Duration.ofMillis(400);
 
-    private final long startNanos = System.nanoTime();
-    private final Duration timeout;
-    private final Backoff backoff = new Backoff(FIRST_PAUSE, PAUSE_MAX);
+    private final Wait wait;
 
     /** A request that changes nothing. */
     public interface Read<T> {
@@ -23,7 +20,7 @@ public final class Retries {
     }
 
     public Retries(Duration timeout) {
-        this.timeout = timeout;
+        this.wait = Wait.upTo(timeout, FIRST_PAUSE, PAUSE_MAX);
     }
 
     /** Whether the same request may succeed later. */
@@ -35,15 +32,7 @@ public final class Retries {
 
     /** Waits for the next attempt; false if the time is over or the thread is interrupted. */
     public boolean pause() {
-        if (Duration.ofNanos(System.nanoTime() - startNanos).compareTo(timeout) >= 0) {
-            return false;
-        }
-        try {
-            backoff.pause();
-            return true;
-        } catch (InterruptedIOException stillInterrupted) {
-            return false;
-        }
+        return wait.again();
     }
 
     public <T> T read(Read<T> read) throws IOException {

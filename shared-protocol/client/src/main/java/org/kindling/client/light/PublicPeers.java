@@ -15,7 +15,6 @@ import org.kindling.api.wallet.SessionRequest;
 import org.kindling.client.PeerClient;
 import org.kindling.client.RefusedException;
 import org.kindling.client.file.FileException;
-import org.kindling.client.http.Backoff;
 import org.kindling.client.http.ProblemException;
 import org.kindling.client.http.UnreachableException;
 import org.kindling.protocol.MalformedException;
@@ -23,6 +22,7 @@ import org.kindling.protocol.crypto.KeyPair;
 import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.crypto.Signature;
 import org.kindling.protocol.identity.WalletUrl;
+import org.kindling.protocol.internal.Wait;
 import org.kindling.protocol.membership.MembershipCodec;
 import org.kindling.protocol.proof.ProofRefused;
 import org.kindling.protocol.proof.SignIn;
@@ -74,8 +74,7 @@ final class PublicPeers {
 
     /** Tries one peer after the other, until the time is over or a round ends with a refusal. */
     <T> T any(Duration timeout, Call<T> call) throws IOException {
-        long startNanos = System.nanoTime();
-        Backoff backoff = new Backoff(FIRST_PAUSE, PAUSE_MAX);
+        Wait wait = Wait.upTo(timeout, FIRST_PAUSE, PAUSE_MAX);
         IOException refusal = null;
         for (int attempt = 1; ; attempt++) {
             int index = current;
@@ -95,10 +94,10 @@ final class PublicPeers {
                 if (refusal != null) {
                     throw refusal;
                 }
-                if (Duration.ofNanos(System.nanoTime() - startNanos).compareTo(timeout) >= 0) {
+                if (wait.isOver()) {
                     throw failure;
                 }
-                backoff.pause();
+                wait.pause();
             } else if (Thread.currentThread().isInterrupted()) {
                 throw failure;
             }

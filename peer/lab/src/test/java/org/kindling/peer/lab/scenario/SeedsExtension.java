@@ -1,11 +1,8 @@
 package org.kindling.peer.lab.scenario;
 
-import java.time.Instant;
 import java.util.List;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.extension.ConditionEvaluationResult;
-import org.junit.jupiter.api.extension.ExecutionCondition;
 import org.junit.jupiter.api.extension.Extension;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ParameterContext;
@@ -29,7 +26,7 @@ final class SeedsExtension implements TestTemplateInvocationContextProvider {
         return LongStream.rangeClosed(1, ARE_ALL_RUN ? seeds : 1).mapToObj(OneSeed::new);
     }
 
-    private record OneSeed(long seed) implements TestTemplateInvocationContext, ParameterResolver, ExecutionCondition {
+    private record OneSeed(long seed) implements TestTemplateInvocationContext, ParameterResolver {
         @Override
         public String getDisplayName(int invocationIndex) {
             return "seed " + seed;
@@ -38,14 +35,6 @@ final class SeedsExtension implements TestTemplateInvocationContextProvider {
         @Override
         public List<Extension> getAdditionalExtensions() {
             return List.of(this);
-        }
-
-        /** CI skips the further seeds once the second in {@code kindling.deadline} has passed. */
-        @Override
-        public ConditionEvaluationResult evaluateExecutionCondition(ExtensionContext context) {
-            return seed == 1 || Instant.now().getEpochSecond() < Long.getLong("kindling.deadline", Long.MAX_VALUE)
-                    ? ConditionEvaluationResult.enabled("the first seed, or there is time")
-                    : ConditionEvaluationResult.disabled("the deadline has passed");
         }
 
         @Override

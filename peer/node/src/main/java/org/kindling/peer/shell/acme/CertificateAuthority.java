@@ -24,11 +24,11 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLHandshakeException;
 import javax.net.ssl.TrustManagerFactory;
 import org.jspecify.annotations.Nullable;
-import org.kindling.client.http.Backoff;
 import org.kindling.files.FileFailure;
 import org.kindling.files.PrivateFiles;
 import org.kindling.peer.shell.acme.OrderFailed.Reason;
 import org.kindling.protocol.identity.IpAddress;
+import org.kindling.protocol.internal.Wait;
 import org.shredzone.acme4j.AccountBuilder;
 import org.shredzone.acme4j.Authorization;
 import org.shredzone.acme4j.Certificate;
@@ -186,7 +186,7 @@ final class CertificateAuthority {
         if (time.compareTo(POLL_MAX) > 0) {
             throw unfinished(time);
         }
-        new Backoff(time, time).pause();
+        Wait.pause(time);
     }
 
     private static OrderFailed unfinished(Duration demanded) {

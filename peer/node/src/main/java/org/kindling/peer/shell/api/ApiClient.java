@@ -1,14 +1,17 @@
 package org.kindling.peer.shell.api;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
-import static java.util.stream.Collectors.joining;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.BufferedReader;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.InputStreamReader;
 import java.io.UncheckedIOException;
+import java.net.HttpURLConnection;
 import java.net.URLEncoder;
-import java.net.http.HttpResponse;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.Iterator;
@@ -16,33 +19,41 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
+import org.kindling.client.http.ServerKind;
+import org.kindling.client.http.internal.HttpTransport;
+import org.kindling.protocol.internal.Wait;
 import org.kindling.protocol.ledger.LedgerCodec;
 import org.kindling.protocol.ledger.Transaction;
 
 /**
- * A blocking client of a peer's API, for the command line and for tests.
+ * A blocking client of a peer's API with untyped JSON; {@link org.kindling.client.PeerClient} is the typed one.
  *
  * <p>Not for an event loop: every call waits for its response, ten seconds at most.
  */
 public final class ApiClient {
     private static final String FACT = "data: ";
-    private static final JsonClient.Whom PEER =
-            new JsonClient.Whom("peer", "is it running? 'kindling peer' prints where its API is");
+    private static final Duration TIMEOUT = Duration.ofSeconds(10);
+    private static final Duration STREAM_SILENCE_MAX = Duration.ofSeconds(30);
+    private static final Duration INDEXING_INTERVAL = Duration.ofSeconds(1);
     private static final ObjectMapper JSON = new ObjectMapper();
 
-    private final JsonClient client;
+    private final String base;
+    private final HttpTransport reads;
+    private final HttpTransport changes;
 
     /**
      * @param base {@code http://host:port}
      * @param token authorises changes; may be empty for reading
      */
     public ApiClient(String base, String token) {
-        this.client = new JsonClient(base, token, PEER);
+        HttpTransport.Server peer = HttpTransport.Server.of(ServerKind.PEER.noun(), ServerKind.PEER.hint());
+        this.base = base.endsWith("/") ? base.substring(0, base.length() - 1) : base;
+        this.reads = new HttpTransport(this.base, "", peer);
+        this.changes = new HttpTransport(this.base, token, peer);
     }
 
     public String base() {
-        return client.base();
+        return base;
     }
 
     /**
@@ -53,7 +64,16 @@ public final class ApiClient {
      * @throws IOException if it does not respond
      */
     public JsonNode read(String path) throws IOException {
-        return client.read(path);
+        Wait indexing = Wait.upTo(TIMEOUT, INDEXING_INTERVAL, INDEXING_INTERVAL);
+        while (true) {
+            try {
+                return JSON.readTree(readBytes(path));
+            } catch (ApiException e) {
+                if (!e.isIndexing() || !indexing.again()) {
+                    throw e;
+                }
+            }
+        }
     }
 
     /** As {@link #read}, but empty if the resource does not exist. */
@@ -70,12 +90,12 @@ public final class ApiClient {
 
     /** Reads a resource that is not JSON. */
     public byte[] readBytes(String path) throws IOException {
-        HttpResponse<byte[]> response =
-                client.send(client.request(path).GET().build(), HttpResponse.BodyHandlers.ofByteArray());
-        if (response.statusCode() != 200) {
-            throw client.problem(response.statusCode(), response.body());
+        ByteArrayOutputStream body = new ByteArrayOutputStream();
+        Optional<HttpTransport.Response> refusal = reads.copy(path, 0, body, TIMEOUT);
+        if (refusal.isPresent()) {
+            throw problem(refusal.get());
         }
-        return response.body();
+        return body.toByteArray();
     }
 
     /**
@@ -84,7 +104,7 @@ public final class ApiClient {
      * @throws ApiException with the fault's slug if the peer rejects it
      */
     public JsonNode submit(Transaction transaction) throws IOException {
-        return client.change("POST", "/v1/txs", submission(transaction));
+        return post("/v1/txs", submission(transaction));
     }
 
     /**
@@ -94,10 +114,7 @@ public final class ApiClient {
      */
     public List<JsonNode> submitAll(List<Transaction> transactions) throws IOException {
         List<JsonNode> answers = new ArrayList<>();
-        client.change(
-                        "POST",
-                        "/v1/txs",
-                        transactions.stream().map(ApiClient::submission).toList())
+        post("/v1/txs", transactions.stream().map(ApiClient::submission).toList())
                 .forEach(answers::add);
         return answers;
     }
@@ -108,17 +125,17 @@ public final class ApiClient {
 
     /** Sends an instruction: {@code mine}, {@code stop-mining}, {@code befriend}, {@code unfriend}. */
     public JsonNode instruct(String name, Map<String, String> body) throws IOException {
-        return client.change("POST", "/v1/instructions/" + name, body);
+        return post("/v1/instructions/" + name, body);
     }
 
     /** Bans a node or a host for so many seconds; when this returns, the ban is on that peer's disk. */
     public JsonNode ban(String whom, long seconds, String reason) throws IOException {
-        return client.change("POST", "/v1/bans", Map.of("whom", whom, "seconds", seconds, "reason", reason));
+        return post("/v1/bans", Map.of("whom", whom, "seconds", seconds, "reason", reason));
     }
 
     /** Lifts the ban of a node or a host. */
     public JsonNode unban(String whom) throws IOException {
-        return client.delete("/v1/bans/" + URLEncoder.encode(whom, UTF_8));
+        return change("DELETE", "/v1/bans/" + URLEncoder.encode(whom, UTF_8), new byte[0]);
     }
 
     /**
@@ -140,14 +157,13 @@ public final class ApiClient {
     }
 
     private void listen(String path, Predicate<JsonNode> hasEnough) throws IOException {
-        HttpResponse<Stream<String>> response =
-                client.send(client.request(path).GET().build(), HttpResponse.BodyHandlers.ofLines());
-        try (Stream<String> lines = response.body()) {
-            if (response.statusCode() != 200) {
-                throw client.problem(
-                        response.statusCode(), lines.collect(joining()).getBytes(UTF_8));
+        HttpURLConnection connection = reads.open(path, STREAM_SILENCE_MAX);
+        try {
+            if (connection.getResponseCode() != HttpURLConnection.HTTP_OK) {
+                throw problem(HttpTransport.response(connection, System.nanoTime() + TIMEOUT.toNanos()));
             }
-            for (Iterator<String> all = lines.iterator(); all.hasNext(); ) {
+            BufferedReader text = new BufferedReader(new InputStreamReader(connection.getInputStream(), UTF_8));
+            for (Iterator<String> all = text.lines().iterator(); all.hasNext(); ) {
                 String line = all.next();
                 if (line.startsWith(FACT) && hasEnough.test(JSON.readTree(line.substring(FACT.length())))) {
                     return;
@@ -155,6 +171,41 @@ public final class ApiClient {
             }
         } catch (UncheckedIOException e) {
             throw new IOException("the peer at " + base() + " closed the event stream", e);
+        } finally {
+            connection.disconnect();
         }
+    }
+
+    private JsonNode post(String path, Object body) throws IOException {
+        return change("POST", path, JSON.writeValueAsBytes(body));
+    }
+
+    private JsonNode change(String method, String path, byte[] body) throws IOException {
+        HttpTransport.Response response = changes.send(method, path, body, TIMEOUT);
+        if (response.status() / 100 != 2) {
+            throw problem(response);
+        }
+        return JSON.readTree(response.body());
+    }
+
+    private static ApiException problem(HttpTransport.Response response) {
+        int status = response.status();
+        try {
+            JsonNode body = JSON.readTree(response.body());
+            if (body.hasNonNull("fault")) {
+                return new ApiException(
+                        status, body.path("fault").asText(), body.path("detail").asText(), body);
+            }
+        } catch (IOException notJson) {
+            // Only the status is known.
+        }
+        // Over TLS, the JDK discards the body of a 401.
+        return status == HttpURLConnection.HTTP_UNAUTHORIZED && response.body().length == 0
+                ? new ApiException(status, "token", "send " + ServerKind.PEER.token(), JSON.createObjectNode())
+                : new ApiException(
+                        status,
+                        "unknown",
+                        "HTTP status " + status + " from what does not look like a peer's API",
+                        JSON.createObjectNode());
     }
 }

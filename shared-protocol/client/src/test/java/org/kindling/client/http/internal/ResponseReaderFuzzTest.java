@@ -1,11 +1,11 @@
-package org.kindling.client.http;
+package org.kindling.client.http.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.code_intelligence.jazzer.junit.FuzzTest;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import org.kindling.client.http.HttpTransport.Response;
+import org.kindling.client.http.internal.HttpTransport.Response;
 
 /** Any bytes are an answer or are refused, and never crash their reader. */
 class ResponseReaderFuzzTest {

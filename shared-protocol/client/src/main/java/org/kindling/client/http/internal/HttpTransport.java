@@ -1,4 +1,4 @@
-package org.kindling.client.http;
+package org.kindling.client.http.internal;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
+import org.kindling.protocol.Check;
 import org.kindling.protocol.identity.UrlHost;
 
 /**
@@ -31,7 +32,7 @@ import org.kindling.protocol.identity.UrlHost;
  *
  * <p>Rationale for {@link HttpURLConnection}: {@code java.net.http} takes longer to load than a whole command may.
  */
-final class HttpTransport {
+public final class HttpTransport {
     /** Longest answer; a full block in JSON is a small part of it. */
     static final int ANSWER_BYTES_MAX = 64 << 20;
 
@@ -44,13 +45,32 @@ final class HttpTransport {
 
     private final String base;
     private final String token;
-    private final ServerKind kind;
+    private final Server kind;
+
+    /**
+     * What differs between the kinds of servers.
+     *
+     * @param noun such as {@code peer}
+     * @param hint what to check if it does not answer
+     * @param isPublic whether a proxy may see its tokens
+     */
+    public record Server(String noun, String hint, boolean isPublic, Unreachable unreachable) {
+        /** One that is not public, for a caller that treats all failures alike. */
+        public static Server of(String noun, String hint) {
+            return new Server(noun, hint, false, (message, isUnsent, cause) -> new IOException(message, cause));
+        }
+    }
+
+    /** Makes the exception for a request without an answer. */
+    public interface Unreachable {
+        IOException of(String message, boolean isUnsent, Exception cause);
+    }
 
     @SuppressWarnings("ArrayRecordComponent") // never compared, and too large to copy
-    record Response(int status, byte[] body) {}
+    public record Response(int status, byte[] body) {}
 
     /** @param token empty to send none */
-    HttpTransport(String base, String token, ServerKind kind) {
+    public HttpTransport(String base, String token, Server kind) {
         this.token = token;
         this.base = base;
         this.kind = kind;
@@ -60,21 +80,22 @@ final class HttpTransport {
      * @param target path and query, encoded
      * @param body JSON; ignored for GET
      */
-    Response send(String method, String target, byte[] body, Duration timeout) throws IOException {
-        if (method.equals("POST")) {
+    public Response send(String method, String target, byte[] body, Duration timeout) throws IOException {
+        if (!method.equals("GET")) {
             URI uri = uri(target);
             if (uri.getScheme().equals("http") && proxy(uri).type() == Proxy.Type.DIRECT) {
-                return post(uri, body, timeout);
+                return change(method, uri, body, timeout);
             }
         }
         return send(method, target, body, Map.of("Content-Type", "application/json"), timeout);
     }
 
-    private Response post(URI uri, byte[] body, Duration timeout) throws IOException {
+    private Response change(String method, URI uri, byte[] body, Duration timeout) throws IOException {
+        Check.argument(token.indexOf('\r') < 0 && token.indexOf('\n') < 0, "a token has one line");
         requireNotInterrupted();
         URL url = uri.toURL(); // unlike a URI, it knows a host with an underscore
         int port = url.getPort() < 0 ? HTTP_PORT : url.getPort();
-        byte[] head = ("POST " + uri.getRawPath() + (uri.getRawQuery() == null ? "" : "?" + uri.getRawQuery())
+        byte[] head = (method + " " + uri.getRawPath() + (uri.getRawQuery() == null ? "" : "?" + uri.getRawQuery())
                         + " HTTP/1.1\r\nHost: " + url.getHost() + (port == HTTP_PORT ? "" : ":" + port)
                         + "\r\nAccept: " + ACCEPTED + "\r\nPrefer: " + PREFERRED
                         + (token.isEmpty() ? "" : "\r\nAuthorization: Bearer " + token)
@@ -88,14 +109,10 @@ final class HttpTransport {
         try {
             connection = KeptConnection.to(url.getHost(), port, CONNECT_TIMEOUT_MILLIS);
         } catch (IOException e) {
-            throw new UnreachableException(notConnected(e), /* isUnsent= */ true, e);
+            throw kind.unreachable().of(notConnected(e), /* isUnsent= */ true, e);
         }
         try {
-            Response response = connection.exchange(request, timeout.toNanos());
-            // The JDK discards this body, and a program must get the same problem either way.
-            return response.status() == HttpURLConnection.HTTP_UNAUTHORIZED
-                    ? new Response(response.status(), new byte[0])
-                    : response;
+            return connection.exchange(request, timeout.toNanos());
         } catch (IOException e) {
             throw unanswered(e);
         }
@@ -114,7 +131,7 @@ final class HttpTransport {
     }
 
     /** @param headers of a request with a body */
-    Response send(String method, String target, byte[] body, Map<String, String> headers, Duration timeout)
+    public Response send(String method, String target, byte[] body, Map<String, String> headers, Duration timeout)
             throws IOException {
         HttpURLConnection connection =
                 connect(method, target, body.length, method.equals("GET") ? Map.of() : headers, timeout);
@@ -133,12 +150,12 @@ final class HttpTransport {
     }
 
     /** Starts a GET whose answer has no end; the timeout applies to each read. The caller disconnects. */
-    HttpURLConnection open(String target, Duration timeout) throws IOException {
+    public HttpURLConnection open(String target, Duration timeout) throws IOException {
         return connect("GET", target, 0, Map.of(), timeout);
     }
 
     /** Copies the answer to a GET from this byte on, or returns the refusal. The timeout applies to each read. */
-    Optional<Response> copy(String target, long from, OutputStream out, Duration timeout) throws IOException {
+    public Optional<Response> copy(String target, long from, OutputStream out, Duration timeout) throws IOException {
         HttpURLConnection connection =
                 connect("GET", target, 0, from == 0 ? Map.of() : Map.of("Range", "bytes=" + from + "-"), timeout);
         boolean isWriting = false;
@@ -201,14 +218,13 @@ final class HttpTransport {
             connection.connect();
             return connection;
         } catch (IOException e) {
-            throw new UnreachableException(notConnected(e) + through(proxy), /* isUnsent= */ true, e);
+            throw kind.unreachable().of(notConnected(e) + through(proxy), /* isUnsent= */ true, e);
         }
     }
 
     private Proxy proxy(URI uri) {
         ProxySelector selector = ProxySelector.getDefault();
-        boolean showsApiToken =
-                !token.isEmpty() && uri.getScheme().equals("http") && !kind.equals(ServerKind.WALLET_LISTENER);
+        boolean showsApiToken = !token.isEmpty() && uri.getScheme().equals("http") && !kind.isPublic();
         return selector == null || showsApiToken
                 ? Proxy.NO_PROXY
                 : selector.select(uri).stream().findFirst().orElse(Proxy.NO_PROXY);
@@ -235,7 +251,7 @@ final class HttpTransport {
     }
 
     /** Reads the whole answer, after which the connection can serve another request. */
-    static Response response(HttpURLConnection connection, long deadlineNanos) throws IOException {
+    public static Response response(HttpURLConnection connection, long deadlineNanos) throws IOException {
         int status = connection.getResponseCode();
         if (status < 0) {
             throw new IOException("not HTTP");
@@ -276,11 +292,11 @@ final class HttpTransport {
     }
 
     /** The failure of a request that the server may have received. */
-    UnreachableException unanswered(Exception cause) {
+    public IOException unanswered(Exception cause) {
         String message = cause instanceof SocketTimeoutException
                 ? tooSlow()
                 : "the response of " + base + " ended early, or it is not the API of a " + kind.noun();
-        return new UnreachableException(message, /* isUnsent= */ false, cause);
+        return kind.unreachable().of(message, /* isUnsent= */ false, cause);
     }
 
     private String tooSlow() {

@@ -1,4 +1,4 @@
-package org.kindling.client.http;
+package org.kindling.client.http.internal;
 
 import java.io.ByteArrayOutputStream;
 import java.io.EOFException;
@@ -6,7 +6,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.net.HttpURLConnection;
 import java.util.Locale;
-import org.kindling.client.http.HttpTransport.Response;
+import org.kindling.client.http.internal.HttpTransport.Response;
 
 /** Reads one answer of HTTP/1.1 (RFC 9112), and nothing after it. */
 final class ResponseReader {

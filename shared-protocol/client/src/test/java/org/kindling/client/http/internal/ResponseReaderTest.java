@@ -1,4 +1,4 @@
-package org.kindling.client.http;
+package org.kindling.client.http.internal;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -11,7 +11,7 @@ import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.kindling.client.http.HttpTransport.Response;
+import org.kindling.client.http.internal.HttpTransport.Response;
 
 final class ResponseReaderTest {
     @Test

@@ -1,4 +1,4 @@
-package org.kindling.client.http;
+package org.kindling.client.http.internal;
 
 import java.io.BufferedInputStream;
 import java.io.IOException;
@@ -16,7 +16,7 @@ import java.util.Deque;
 import java.util.Iterator;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
-import org.kindling.client.http.HttpTransport.Response;
+import org.kindling.client.http.internal.HttpTransport.Response;
 
 /**
  * A connection without TLS or proxy, which is kept for further requests. An interruption does not end a request.

@@ -1,0 +1,99 @@
+package org.kindling.club;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.kindling.api.pledge.ForeignPaymentsAnswer;
+import org.kindling.api.pledge.PartnerAnswer;
+import org.kindling.protocol.ledger.Address;
+import org.kindling.protocol.ledger.Amount;
+import org.kindling.protocol.ledger.Payload;
+import org.kindling.protocol.ledger.Payment;
+import org.kindling.protocol.ledger.Purpose;
+
+/**
+ * Gives up a debt, as far as it is certain. Rationale: units that come back from a tab or another ledger repay the debt.
+ * Once that is written off, they are a gift.
+ */
+public final class WriteOffPlan {
+
+    /** @param amount empty for the whole debt */
+    public record Wish(Address debtor, Optional<Amount> amount, Purpose purpose, boolean isForced) {}
+
+    public enum Reason implements Objection {
+        /** The account owes nothing, or less. */
+        NO_SUCH_DEBT,
+        /** More can come back than would remain of the debt. */
+        DEBT_UNCERTAIN,
+        /** The same, as a warning about a forced write-off. */
+        MAY_BE_A_GIFT;
+
+        @Override
+        public boolean refuses() {
+            return this != MAY_BE_A_GIFT;
+        }
+    }
+
+    /**
+     * Units that can come back from another ledger.
+     *
+     * @param underWay a payment that may not arrive; empty for a balance in a child, which this ledger does not know
+     */
+    public record Abroad(String ledger, Optional<Long> underWay) {}
+
+    private WriteOffPlan() {}
+
+    public static Plan<Reason> of(BooksView books, Wish wish) {
+        long debt = books.debt(wish.debtor());
+        Amount amount = wish.amount().orElse(Amount.of(debt));
+        if (debt == 0 || amount.units() > debt) {
+            return Plan.against(Reason.NO_SUCH_DEBT);
+        }
+        Reason doubt = wish.isForced() ? Reason.MAY_BE_A_GIFT : Reason.DEBT_UNCERTAIN;
+        return new Plan<>(
+                List.of(Payload.Booking.to(wish.debtor(), amount, wish.purpose())),
+                amount.units() > certain(books, wish.debtor(), debt) ? List.of(doubt) : List.of());
+    }
+
+    /** What refuses payments that were not planned here, such as the rows of a list; nothing for other kinds. */
+    public static Optional<Reason> refusal(BooksView books, Purpose purpose, List<Payment> payments) {
+        Map<Address, Long> sums = new TreeMap<>();
+        payments.forEach(
+                each -> sums.merge(each.to(), each.amount().units(), (a, b) -> Math.min(a + b, Amount.MAX_UNITS)));
+        return sums.entrySet().stream()
+                .filter(any -> purpose.kind() == Purpose.Kind.WRITE_OFF)
+                .map(sum ->
+                        new Wish(sum.getKey(), Optional.of(Amount.of(sum.getValue())), purpose, /* isForced= */ false))
+                .flatMap(wish -> of(books, wish).refusal().stream())
+                .findFirst();
+    }
+
+    /** The part of a debt that remains if everything comes back. */
+    public static long certain(BooksView books, Address debtor, long debt) {
+        long inTabs = books.tabs(debtor).stream()
+                .filter(tab -> tab.payer().equals(books.text(debtor)))
+                .mapToLong(tab -> tab.amount() - tab.paid())
+                .sum();
+        long elsewhere = abroad(books, debtor).stream()
+                .mapToLong(each -> each.underWay().orElse(debt))
+                .sum();
+        return Math.max(0, debt - inTabs - elsewhere);
+    }
+
+    public static List<Abroad> abroad(BooksView books, Address account) {
+        List<Abroad> found = new ArrayList<>();
+        for (PartnerAnswer other : books.ledgers()) {
+            List<ForeignPaymentsAnswer.Sent> sent =
+                    other.state() == PartnerAnswer.State.ENDED ? List.of() : books.sent(account, other);
+            sent.stream()
+                    .filter(payment -> payment.state() == ForeignPaymentsAnswer.State.UNDER_WAY)
+                    .forEach(payment -> found.add(new Abroad(other.name(), Optional.of(payment.amount()))));
+            if (other.relation() == PartnerAnswer.Relation.CHILD && !sent.isEmpty()) {
+                found.add(new Abroad(other.name(), Optional.empty()));
+            }
+        }
+        return found;
+    }
+}

@@ -3,6 +3,7 @@ package org.kindling.peer.core.books;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.internal.Payloads;
 import org.kindling.protocol.ledger.Block;
@@ -13,6 +14,7 @@ import org.kindling.protocol.ledger.Transaction;
 /** The requests of a chain. The state has only their ids, so they follow from its transactions, oldest first. */
 public final class RequestRegister {
     private final Map<Hash, Entry> entries = new LinkedHashMap<>();
+    private List<Entry> listed = List.of();
 
     /**
      * @param id that of the request
@@ -32,8 +34,15 @@ public final class RequestRegister {
         }
     }
 
-    /** Oldest first. */
+    /** Oldest first. It is the same list until a request is added. */
     public List<Entry> entries() {
-        return List.copyOf(entries.values());
+        if (listed.size() != entries.size()) {
+            listed = List.copyOf(entries.values());
+        }
+        return listed;
+    }
+
+    public Optional<Entry> entry(Hash id) {
+        return Optional.ofNullable(entries.get(id));
     }
 }

@@ -33,6 +33,12 @@ public final class PledgeClaims {
         return Pauses.at(view::account, ActiveRules.clockAt(view.spec(), nowMillis));
     }
 
+    /** The same as an immutable value, which another thread may read. */
+    public static StateView lastingState(PeerView view, long nowMillis) {
+        PeerView.State state = view.stateAfter(view.head().block()).orElseThrow();
+        return Pauses.at(state::account, ActiveRules.clockAt(view.spec(), nowMillis));
+    }
+
     /** Returns the rest of a tab whose notice is over. */
     public static Optional<PledgeAct> due(StateView state, Tab tab) {
         Pledge pledge = tab.pledge();

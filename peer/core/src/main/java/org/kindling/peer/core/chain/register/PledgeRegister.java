@@ -22,6 +22,7 @@ import org.kindling.protocol.proof.Evidence;
 public final class PledgeRegister {
     private final Map<Pledge, OpenedTab> tabs = new LinkedHashMap<>();
     private final Map<Pledge, Side> sides = new LinkedHashMap<>();
+    private Hash lastBlock = Hash.ZERO;
 
     /**
      * @param transaction that opened it, or brought it into a fork
@@ -98,8 +99,18 @@ public final class PledgeRegister {
     /** Adds the next transaction, of the block with this header. */
     public void add(Transaction transaction, BlockHeader header) {
         Payload payload = transaction.body().payload();
-        Payloads.pledgeAct(payload).ifPresent(act -> act.fold(new Reader(transaction.id(), header, false)));
-        Payloads.inheritedPledges(payload).forEach(act -> act.fold(new Reader(transaction.id(), header, true)));
+        Payloads.pledgeAct(payload).ifPresent(act -> add(act, new Reader(transaction.id(), header, false)));
+        Payloads.inheritedPledges(payload).forEach(act -> add(act, new Reader(transaction.id(), header, true)));
+    }
+
+    private void add(PledgeAct act, Reader reader) {
+        lastBlock = reader.block.id();
+        act.fold(reader);
+    }
+
+    /** The id of the last block with an act. */
+    public Hash lastBlock() {
+        return lastBlock;
     }
 
     /** Oldest first, also the closed ones. */

@@ -19,6 +19,7 @@ import org.kindling.cli.support.ShellWord;
 import org.kindling.cli.transaction.InheritanceFile;
 import org.kindling.files.FileFailure;
 import org.kindling.localnet.spec.StakeNetwork;
+import org.kindling.peer.club.files.FileService;
 import org.kindling.peer.core.chain.Fork;
 import org.kindling.peer.shell.transfer.ForkSource;
 import org.kindling.protocol.Bytes;
@@ -130,7 +131,7 @@ final class NetworkForkCommand implements Runnable {
                         leftBehind(source),
                         taken.unfinal(),
                         taken.unexplained(),
-                        source.files()));
+                        source.losses().getOrDefault(FileService.class, 0L)));
     }
 
     private static List<LeftBehind> leftBehind(ForkSource source) {

@@ -13,7 +13,6 @@ import org.kindling.peer.boundary.SourceReason;
 import org.kindling.peer.boundary.TrackerFault.Kind;
 import org.kindling.peer.boundary.step.Action;
 import org.kindling.peer.boundary.step.Event;
-import org.kindling.peer.shell.file.FileService;
 import org.kindling.peer.shell.net.RecentFailures;
 import org.kindling.peer.shell.net.Transport;
 import org.kindling.peer.shell.seed.SeedClient;
@@ -32,7 +31,7 @@ final class ActionExecutor implements Action.Cases {
     private final SeedClient seeds;
     private final StandInTracker standIn;
     private final DiskWriter disk;
-    private final FileService files;
+    private final Services services;
     private final BooleanSupplier isIdle;
     private final Consumer<Event> events;
     private final Consumer<Fact> facts;
@@ -51,7 +50,7 @@ final class ActionExecutor implements Action.Cases {
             SeedClient seeds,
             StandInTracker standIn,
             DiskWriter disk,
-            FileService files,
+            Services services,
             BooleanSupplier isIdle,
             Consumer<Event> events,
             Consumer<Fact> facts,
@@ -62,7 +61,7 @@ final class ActionExecutor implements Action.Cases {
         this.seeds = seeds;
         this.standIn = standIn;
         this.disk = disk;
-        this.files = files;
+        this.services = services;
         this.isIdle = isIdle;
         this.events = events;
         this.facts = facts;
@@ -193,12 +192,12 @@ final class ActionExecutor implements Action.Cases {
 
     @Override
     public void useFiles(Action.UseFiles action) {
-        files.run(action.task());
+        services.find(FileActions.class).ifPresent(files -> files.run(action.task()));
     }
 
     @Override
     public void answerFiles(Action.AnswerFiles action) {
-        files.answer(action.number(), action.reply());
+        services.find(FileActions.class).ifPresent(files -> files.answer(action.number(), action.reply()));
     }
 
     @Override

@@ -11,6 +11,7 @@ import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -38,9 +39,9 @@ import org.kindling.peer.shell.diagnosis.NatWarning;
 import org.kindling.peer.shell.diagnosis.NoMember;
 import org.kindling.peer.shell.disk.Index;
 import org.kindling.peer.shell.disk.IndexProgress;
+import org.kindling.peer.shell.disk.Registers;
 import org.kindling.peer.shell.disk.log.SmallFile;
 import org.kindling.peer.shell.disk.store.OpenDirectory;
-import org.kindling.peer.shell.file.FileService;
 import org.kindling.peer.shell.net.AddressWatch;
 import org.kindling.peer.shell.net.ConnectionFailure;
 import org.kindling.peer.shell.net.Transport;
@@ -64,7 +65,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A running peer: a core on one event loop, with its sockets, disk, worker threads and trackers.
+ * A running peer: a core on one event loop, with its sockets, disk, worker threads, trackers and services.
  *
  * <p>It runs until {@link #close}, or until a step of the core throws. That is a bug: it is logged with the step's name
  * and stops this peer only. Files are closed cleanly in both cases.
@@ -94,7 +95,7 @@ public final class PeerNode implements PeerAccess {
     private final SeedClient seeds;
     private final StandInTracker standIn;
     private final DiskWriter disk;
-    private final FileService files;
+    private final Services services;
     private final ActionExecutor actionExecutor;
     private final EventWaits waits;
     private final CoreLoop loop;
@@ -156,11 +157,7 @@ public final class PeerNode implements PeerAccess {
                 facilities.wayOut());
         this.standIn = new StandInTracker(
                 facilities.vertx(), transport, openDirectory.spec().announcedId(), openDirectory.key());
-        this.files = new FileService(
-                context,
-                directory,
-                openDirectory.spec(),
-                new FileService.Wiring(facilities.workers().files(), this::askIndex, this::receive, this::workThrew));
+        this.services = new Services(serviceHost());
         this.actionExecutor = new ActionExecutor(
                 facilities,
                 transport,
@@ -168,7 +165,7 @@ public final class PeerNode implements PeerAccess {
                 seeds,
                 standIn,
                 disk,
-                files,
+                services,
                 this::isIdle,
                 this::post,
                 this::handle,
@@ -197,6 +194,16 @@ public final class PeerNode implements PeerAccess {
                 nowMillis);
     }
 
+    private ServiceHost serviceHost() {
+        return new ServiceHost(
+                this,
+                context,
+                new ServiceTimers(facilities.vertx(), () -> clock.now().toEpochMilli(), facilities.delays()),
+                new Registers(),
+                facilities.wayOut(),
+                name -> new SmallFile(directory.resolve(name), openDirectory.reports()));
+    }
+
     private Transport transport() {
         return new Transport(
                 facilities.vertx(),
@@ -212,7 +219,7 @@ public final class PeerNode implements PeerAccess {
 
     /** Opens the data directory, listens and starts the peer; if it fails, the message says what to do. */
     public static Future<PeerNode> start(Facilities facilities, PeerOptions options) {
-        return new PeerStart(facilities, options).start();
+        return new PeerStart(facilities, options, Services.installed()).start();
     }
 
     @Override
@@ -302,7 +309,10 @@ public final class PeerNode implements PeerAccess {
     @Override
     public Future<FileReply> files(FileRequest request) {
         Promise<FileReply> reply = promise();
-        context.runOnContext(here -> files.ask(request, reply));
+        context.runOnContext(here -> services.find(FileActions.class)
+                .ifPresentOrElse(
+                        files -> files.ask(request, reply),
+                        () -> PeerAccess.super.files(request).onComplete(reply)));
         return reply.future();
     }
 
@@ -472,7 +482,11 @@ public final class PeerNode implements PeerAccess {
         return clock.now();
     }
 
-    void start(Peer core, PeerOptions options, Optional<AbsentKey> absent) {
+    Services services() {
+        return services;
+    }
+
+    void start(Peer core, PeerOptions options, List<PeerService> installed, Optional<AbsentKey> absent) {
         absentKey = absent;
         isMining = options.production().makesBlocks(openDirectory.spec().rules());
         loop.start(core);
@@ -484,8 +498,7 @@ public final class PeerNode implements PeerAccess {
             LOG.error("{} {}", node.shortHex(), Production.doppelganger(spec()));
         }
         disk.follow(core.view().head().block());
-        files.configure(options.files());
-        files.follow(core.view().head().block());
+        services.start(installed, new PeerService.Core(options, facilities.workers(), this::receive, this::workThrew));
         facilities.vertx().setPeriodic(INDEX_RETRY_MILLIS, this::retryIndex);
         facilities.vertx().setPeriodic(NatWarning.CHECK_MILLIS, this::warnOfNat);
         addressWatch.start();
@@ -564,7 +577,6 @@ public final class PeerNode implements PeerAccess {
             storageFailure = null;
         } else if (fact instanceof Fact.TipChanged changed) {
             disk.follow(changed.block());
-            files.follow(changed.block());
             postOffice.wake();
         } else if (fact instanceof VotingFact.Finalised) {
             postOffice.wake();
@@ -585,6 +597,7 @@ public final class PeerNode implements PeerAccess {
                     .warning(fact, () -> loop.view().neighbourhood())
                     .ifPresent(line -> LOG.warn("{} {}", node.shortHex(), line));
         }
+        services.hear(fact);
         publisher.post(fact);
     }
 
@@ -638,8 +651,7 @@ public final class PeerNode implements PeerAccess {
     }
 
     private Future<Void> closeFiles() {
-        return Future.join(files.close(new PeerStopped("the peer has stopped")), rent.close())
-                .mapEmpty();
+        return Future.join(services.stop(), rent.close()).mapEmpty();
     }
 
     private Future<Void> unlock() {

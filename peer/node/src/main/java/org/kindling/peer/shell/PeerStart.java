@@ -50,7 +50,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Starts a peer: data directory, network spec, sockets and core, in this order. */
-record PeerStart(Facilities facilities, PeerOptions options) {
+record PeerStart(Facilities facilities, PeerOptions options, List<PeerService> services) {
     /** A lighter branch may be higher than the best chain by a few blocks. */
     private static final long SIDE_BRANCH_BLOCKS = 8;
 
@@ -175,7 +175,7 @@ record PeerStart(Facilities facilities, PeerOptions options) {
                         return blocking(() -> restored(openDirectory, bound, isPunching, created.now()));
                     })
                     .map(restored -> {
-                        created.start(restored.core(), options, restored.absentKey());
+                        created.start(restored.core(), options, services, restored.absentKey());
                         if (options.nat().isMapping()
                                 && openPort(created.endpoint()) != 0
                                 && !created.endpoint().isLoopback()) {

@@ -32,6 +32,11 @@ public final class ServiceTimers {
         return () -> vertx.cancelTimer(timer);
     }
 
+    /** How many times sooner than asked timers fire; more than 1 only in tests. */
+    public int speed() {
+        return (int) Math.max(1, 60_000 / Math.max(1, delays.applyAsLong(60_000)));
+    }
+
     public void stop() {
         isStopped = true;
     }

@@ -52,7 +52,7 @@ public final class ApiServer {
         long sweep = vertx.setPeriodic(
                 limits.sweepMillis(),
                 timer -> loop.runOnContext(now -> {
-                    routes.transfers().connections().forEach(connections::heard);
+                    routes.table().keptOpen().forEach(connections::heard);
                     connections.sweep();
                 }));
         Runnable release = () -> {

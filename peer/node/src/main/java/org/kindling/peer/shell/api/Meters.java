@@ -22,7 +22,7 @@ import org.kindling.peer.boundary.PeerView;
 import org.kindling.peer.boundary.RuleStatus;
 import org.kindling.peer.boundary.nat.Reachability;
 import org.kindling.peer.shell.PeerAccess;
-import org.kindling.peer.shell.api.answer.FileAnswers;
+import org.kindling.peer.shell.api.answer.FileStatusAnswers;
 import org.kindling.tracker.process.ProcessMeters;
 
 /**
@@ -214,7 +214,7 @@ final class Meters {
         known.set(neighbourhood.known());
         calls.set(neighbourhood.trackerCalls());
         needed.set(neighbourhood.trackerCallsNeeded());
-        view.files().map(FileAnswers::summary).ifPresent(this::measureFiles);
+        view.files().map(FileStatusAnswers::summary).ifPresent(this::measureFiles);
         keyMissing.set(peer.absentKey().flatMap(key -> key.report(view)).isPresent() ? 1 : 0);
         conflict.set(finality.hasConflict() ? 1 : 0);
         RuleStatus rules = view.rules();

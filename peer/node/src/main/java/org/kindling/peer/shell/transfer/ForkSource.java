@@ -2,22 +2,25 @@ package org.kindling.peer.shell.transfer;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.function.IntConsumer;
 import org.kindling.files.Draft;
 import org.kindling.peer.boundary.PeerView;
 import org.kindling.peer.core.chain.Fork;
 import org.kindling.peer.core.chain.ForkState;
 import org.kindling.peer.core.chain.state.GivenNames;
-import org.kindling.peer.core.file.FileRegister;
+import org.kindling.peer.shell.PeerService;
+import org.kindling.peer.shell.Services;
 import org.kindling.protocol.ledger.Block;
 import org.kindling.protocol.ledger.Height;
 
 /**
  * What a fork takes from the last final block of a peer's ledger, or from its head in a network without validators.
  *
- * @param files how many the ledger lists that are not removed; they stay behind
+ * @param losses how many things of each service stay behind
  */
-public record ForkSource(Fork fork, GivenNames names, long files) {
+public record ForkSource(Fork fork, GivenNames names, Map<Class<?>, Long> losses) {
     /**
      * @param data data directory of the peer, which may be running
      * @param beside a temporary copy of the ledger is made beside this path
@@ -35,13 +38,16 @@ public record ForkSource(Fork fork, GivenNames names, long files) {
                 ? view.finality().lastHeight()
                 : view.head().height();
         ForkState state = new ForkState(view.spec());
-        FileRegister register = new FileRegister(view.spec());
+        Map<Class<?>, PeerService.ForkLoss> losses = new HashMap<>();
+        for (PeerService service : Services.installed()) {
+            service.fork(view.spec()).ifPresent(loss -> losses.put(service.getClass(), loss));
+        }
         for (long height = 1; height <= last.value(); height++) {
             Block block = ledger.block(height);
             if (!state.add(block)) {
                 throw ledger.damaged(height);
             }
-            register.add(block);
+            losses.values().forEach(loss -> loss.blocks().accept(block));
             NetworkFile.report(height, last.value(), percent);
         }
         if (state.isChild()) {
@@ -57,11 +63,8 @@ public record ForkSource(Fork fork, GivenNames names, long files) {
         for (long height = last.value() + 1; height <= view.head().height().value(); height++) {
             state.addUnfinal(ledger.block(height));
         }
-        return new ForkSource(
-                state.at(System.currentTimeMillis()),
-                state.names(),
-                register.files().stream()
-                        .filter(file -> file.removal().isEmpty())
-                        .count());
+        Map<Class<?>, Long> counts = new HashMap<>();
+        losses.forEach((service, loss) -> counts.put(service, loss.count().getAsLong()));
+        return new ForkSource(state.at(System.currentTimeMillis()), state.names(), counts);
     }
 }

@@ -16,6 +16,8 @@ import org.kindling.peer.shell.PeerBusy;
 import org.kindling.peer.shell.PeerStopped;
 import org.kindling.peer.shell.api.request.ApiError;
 import org.kindling.peer.shell.api.request.RequestRejected;
+import org.kindling.peer.shell.api.request.Requester;
+import org.kindling.peer.shell.api.request.RouteTable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -26,8 +28,13 @@ public final class ApiReply {
 
     private ApiReply() {}
 
+    /** Runs the handler of a route for a request that is admitted. */
+    public static <A> void serve(RoutingContext context, RouteTable.Row<A> row, Requester who) {
+        row.handler().apply(context, who).ifPresent(answer -> with(context, row.route(), answer));
+    }
+
     /** Responds with the answer in the route's media type, or with 503 if there is none in time. */
-    public static <A> void with(RoutingContext context, ApiRoute<?, A> route, Future<A> answer) {
+    private static <A> void with(RoutingContext context, ApiRoute<?, A> route, Future<A> answer) {
         answer.timeout(TIMEOUT_SECONDS, TimeUnit.SECONDS)
                 .map(body -> body instanceof byte[] bytes ? bytes : Json.writeBytes(body))
                 .onSuccess(body -> end(context, 200, route.mediaType(), body))

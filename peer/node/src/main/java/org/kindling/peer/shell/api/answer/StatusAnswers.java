@@ -61,7 +61,7 @@ public final class StatusAnswers {
                 Optional.of(RuleAnswers.of(view)),
                 history(view.history()),
                 Optional.of(OwnBuild.ANSWER),
-                view.files().map(FileAnswers::summary));
+                view.files().map(FileStatusAnswers::summary));
     }
 
     private static Optional<StatusAnswer.History> history(HistoryStatus status) {

@@ -8,9 +8,9 @@ import java.util.function.BiPredicate;
 import org.kindling.api.wallet.WalletsAnswer;
 import org.kindling.peer.shell.PeerAccess;
 import org.kindling.peer.shell.api.answer.IndexAnswer;
-import org.kindling.peer.shell.api.file.Attachments;
 import org.kindling.peer.shell.api.request.ApiError;
 import org.kindling.peer.shell.api.request.Parameters;
+import org.kindling.peer.shell.api.request.RouteTable;
 import org.kindling.peer.shell.api.request.Visibility;
 import org.kindling.peer.shell.disk.Index;
 import org.kindling.protocol.crypto.Hash;
@@ -35,10 +35,10 @@ public final class ProofRoutes {
 
     private final PeerAccess peer;
     private final Charter charter;
-    private final Attachments attachments;
+    private final RouteTable.Disclosure provable;
 
-    public ProofRoutes(PeerAccess peer, Attachments attachments) {
-        this.attachments = attachments;
+    public ProofRoutes(PeerAccess peer, RouteTable.Disclosure provable) {
+        this.provable = provable;
         this.peer = peer;
         this.charter = Charter.of(peer.spec());
     }
@@ -54,8 +54,8 @@ public final class ProofRoutes {
                 Parameters.hashes(context, "electorate", 1).stream().findFirst(),
                 Parameters.words(context, "with").contains("evidence"));
         KnownPayloads known = KnownPayloads.of(context);
-        BiPredicate<Index, Transaction> isSent = (index, transaction) -> known.include(transaction)
-                && (visibility.shows(transaction) || attachments.showsRecord(index, visibility, transaction));
+        BiPredicate<Index, Transaction> isSent =
+                (index, transaction) -> known.include(transaction) && provable.shows(index, visibility, transaction);
         return peer.ask(view -> view.prove(accounts).orElseThrow(ApiError.NO_FINAL_STATE::rejection))
                 .compose(state -> completed(state, request, transactions, isSent))
                 .map(ProofCodec::encode);

@@ -3,15 +3,20 @@ package org.kindling.peer.shell.api.request;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import io.vertx.core.http.HttpConnection;
+import io.vertx.core.http.HttpMethod;
+import io.vertx.ext.web.Route;
 import io.vertx.ext.web.RoutingContext;
+import io.vertx.ext.web.handler.BodyHandler;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.kindling.api.ApiRoute;
+import org.kindling.http.PathMethods;
 import org.kindling.peer.shell.disk.Index;
 import org.kindling.protocol.Check;
 import org.kindling.protocol.ledger.Transaction;
@@ -32,7 +37,16 @@ public final class RouteTable {
             ApiRoute<?, A> route,
             Readers readers,
             Optional<Handler<RoutingContext>> bodyReader,
-            BiFunction<RoutingContext, Requester, Optional<Future<A>>> handler) {}
+            BiFunction<RoutingContext, Requester, Optional<Future<A>>> handler) {
+
+        /** Adds an entry for its method and path to a router. */
+        public Route in(PathMethods paths) {
+            return paths.route(
+                    HttpMethod.valueOf(route.method().name()),
+                    route.routerPath(),
+                    route.query().toArray(String[]::new));
+        }
+    }
 
     /** Shows a restricted reader a transaction that its visibility hides. Runs within a query of the index. */
     public interface Disclosure {
@@ -102,6 +116,25 @@ public final class RouteTable {
     /** Those of this listener. */
     public List<Row<?>> rows() {
         return List.copyOf(rows);
+    }
+
+    /** Adds rows to a router, those with a fixed path first: {@code /v1/txs/{id}} also matches {@code /v1/txs/next}. */
+    public static void mount(List<Row<?>> rows, PathMethods paths, Consumer<Row<?>> adder) {
+        for (boolean hasParameter : List.of(false, true)) {
+            rows.stream()
+                    .filter(row -> row.route().path().contains("{") == hasParameter)
+                    .forEach(adder);
+            paths.answerOthers();
+        }
+    }
+
+    /** An entry of the router whose further handlers have the body of a POST. */
+    public Route withBody(Row<?> row, PathMethods paths) {
+        Route added = row.in(paths);
+        return row.route().method() == ApiRoute.Method.POST
+                ? added.handler(row.bodyReader()
+                        .orElseGet(() -> BodyHandler.create(false).setBodyLimit(bodyBytesMax)))
+                : added;
     }
 
     /** Names connections that are not idle, however long ago their request came. */

@@ -237,12 +237,7 @@ public final class ReadHandlers {
                         .orElse(FinalityTime.NONE));
     }
 
-    /** Pending here, or in a block. */
-    public Future<TransactionAnswer> transaction(RoutingContext context) {
-        return transaction(context, Visibility.ALL);
-    }
-
-    /** A hidden transaction is unknown. */
+    /** Pending here, or in a block. A hidden transaction is unknown. */
     public Future<TransactionAnswer> transaction(RoutingContext context, Visibility visibility) {
         Hash id = Parameters.hash(context, "id", "a transaction id");
         Set<String> wait = Parameters.words(context, "wait");

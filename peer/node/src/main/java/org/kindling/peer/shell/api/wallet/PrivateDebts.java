@@ -5,6 +5,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -14,11 +15,14 @@ import org.kindling.peer.core.chain.entry.StateView;
 import org.kindling.peer.core.chain.register.PledgeRegister;
 import org.kindling.peer.core.membership.ReadAccess;
 import org.kindling.peer.shell.PeerAccess;
+import org.kindling.peer.shell.Services;
 import org.kindling.peer.shell.api.answer.IndexAnswer;
 import org.kindling.peer.shell.api.request.ApiError;
+import org.kindling.peer.shell.api.request.Requester;
 import org.kindling.peer.shell.api.request.Visibility;
 import org.kindling.peer.shell.api.route.MemberKeys;
-import org.kindling.peer.shell.books.IndexedRequests;
+import org.kindling.peer.shell.disk.Index;
+import org.kindling.peer.shell.disk.Registers;
 import org.kindling.protocol.BoundedMap;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.PublicKey;
@@ -35,7 +39,7 @@ final class PrivateDebts {
 
     private final PeerAccess peer;
     private final MemberKeys members;
-    private final IndexedRequests requests = new IndexedRequests();
+    private final Registers registers;
 
     /** The keys that have read with each invitation before they joined. */
     private final BoundedMap<PublicKey, Set<PublicKey>> guests = new BoundedMap<>(INVITATIONS_MAX);
@@ -45,7 +49,7 @@ final class PrivateDebts {
      * @param isGuest whether it has only an invitation
      */
     private record Reader(List<PublicKey> accounts, boolean isGuest) {
-        static Reader of(PeerView view, WalletSessions.Session session, List<PublicKey> members) {
+        static Reader of(PeerView view, Requester.Session session, List<PublicKey> members) {
             StateView state = view::account;
             List<PublicKey> signed = Stream.concat(members.stream(), Stream.of(session.account()))
                     .filter(account -> ReadAccess.signsFor(view, account, session.key()))
@@ -68,10 +72,11 @@ final class PrivateDebts {
 
     PrivateDebts(PeerAccess peer) {
         this.peer = peer;
+        this.registers = Services.of(peer).map(Services::registers).orElseGet(Registers::new);
         this.members = new MemberKeys(peer.spec());
     }
 
-    Future<Visibility> visibility(WalletSessions.Session session) {
+    Future<Visibility> visibility(Requester.Session session) {
         return peer.ask(view -> isRestricted(view, session.key()))
                 .compose(isRestricted -> isRestricted ? restricted(session) : Future.succeededFuture(Visibility.ALL));
     }
@@ -89,11 +94,11 @@ final class PrivateDebts {
     }
 
     /** Whether it is an administrator, or signs for the treasury. */
-    Future<Boolean> keepsBooks(WalletSessions.Session session) {
+    Future<Boolean> keepsBooks(Requester.Session session) {
         return peer.ask(view -> keepsBooks(view, session.key()));
     }
 
-    private Future<Visibility> restricted(WalletSessions.Session session) {
+    private Future<Visibility> restricted(Requester.Session session) {
         return IndexAnswer.of(peer, members::in)
                 .compose(keys -> peer.ask(view -> Reader.of(view, session, keys.value())))
                 .map(reader -> {
@@ -118,7 +123,11 @@ final class PrivateDebts {
         return peer.ask(view -> StateView.of(view::account).treasury().map(Address::of))
                 .compose(treasury -> treasury.equals(Optional.of(account))
                         ? Future.succeededFuture(true)
-                        : peer.askIndex(index -> peer.pledges().read(index, PledgeRegister::tabs))
+                        : registers
+                                .pledges()
+                                .catchUp(peer::askIndex)
+                                .compose(done -> peer.askIndex(
+                                        index -> registers.pledges().read(index, PledgeRegister::tabs)))
                                 .map(tabs -> newestOwn(tabs, visibility)
                                         .flatMap(ProvableAddresses::accountsOfTab)
                                         .anyMatch(account::equals)))
@@ -135,22 +144,22 @@ final class PrivateDebts {
     }
 
     /** Fails unless the session may have a proof of each address. */
-    Future<Boolean> requireProvable(WalletSessions.Session session, List<Address> asked, List<Hash> marks) {
+    Future<Boolean> requireProvable(Requester.Session session, List<Address> asked, List<Hash> marks) {
         record Known(
                 List<PublicKey> members,
                 List<RequestRegister.Entry> requests,
                 List<PledgeRegister.OpenedTab> tabs,
                 List<PledgeRegister.Partner> partners) {}
-        return IndexAnswer.of(
-                        peer,
-                        index -> peer.pledges()
-                                .read(
-                                        index,
-                                        pledges -> new Known(
-                                                members.in(index),
-                                                requests.in(index),
-                                                pledges.tabs(),
-                                                pledges.partners())))
+        Function<Index, Known> query = index -> new Known(
+                members.in(index),
+                registers.requests().read(index, RequestRegister::entries),
+                registers.pledges().read(index, PledgeRegister::tabs),
+                registers.pledges().read(index, PledgeRegister::partners));
+        return registers
+                .requests()
+                .catchUp(peer::askIndex)
+                .compose(done -> registers.pledges().catchUp(peer::askIndex))
+                .compose(done -> IndexAnswer.of(peer, query))
                 .compose(known -> peer.ask(view -> {
                     Reader reader = Reader.of(view, session, known.value().members());
                     Visibility visibility = reader.visibility();

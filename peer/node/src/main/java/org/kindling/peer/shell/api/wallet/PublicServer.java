@@ -124,11 +124,11 @@ public final class PublicServer {
                     vertx,
                     peer,
                     new ClientLimits(vertx, options.proxies(), clock),
-                    new WalletSessions(peer, address::all, clock),
+                    debts -> new WalletSessions(peer, debts, address::all, clock),
                     streams);
             vertx.setPeriodic(SWEEP_MILLIS, timer -> {
                 streams.connections().forEach(connections::heard);
-                routes.transfers().connections().forEach(connections::heard);
+                routes.table().keptOpen().forEach(connections::heard);
                 connections.sweep();
             });
             releases.add(streams::close);

@@ -26,6 +26,8 @@ import org.kindling.peer.core.membership.ReadAccess;
 import org.kindling.peer.shell.PeerAccess;
 import org.kindling.peer.shell.api.request.Parameters;
 import org.kindling.peer.shell.api.request.RequestRejected;
+import org.kindling.peer.shell.api.request.Requester;
+import org.kindling.peer.shell.api.request.Visibility;
 import org.kindling.protocol.BoundedMap;
 import org.kindling.protocol.Bytes;
 import org.kindling.protocol.Fault;
@@ -57,6 +59,7 @@ final class WalletSessions {
             EnumSet.of(Fault.INVITATION_EXPIRED, Fault.INVITATION_USED_UP, Fault.INVITATION_WITHDRAWN);
 
     private final PeerAccess peer;
+    private final PrivateDebts debts;
     private final SignedAccounts accounts;
     private final Supplier<List<WalletUrl>> urls;
     private final LongSupplier clockMillis;
@@ -74,8 +77,7 @@ final class WalletSessions {
         }
     }
 
-    /** A wallet that has signed in. */
-    final class Session {
+    private final class Session implements Requester.Session {
         private final Identity identity;
         private final long endMillis = now() + SESSION_MILLIS;
         private long checkedMillis = now();
@@ -84,20 +86,28 @@ final class WalletSessions {
             this.identity = identity;
         }
 
-        PublicKey key() {
+        @Override
+        public PublicKey key() {
             return identity.signer();
         }
 
-        /** The first key of the account that it has named. The key need not sign for it. */
-        PublicKey account() {
+        @Override
+        public PublicKey account() {
             return identity.account();
         }
 
-        Optional<Credential> credential() {
+        @Override
+        public Optional<Credential> credential() {
             return identity.credential();
         }
 
-        Future<Boolean> isValid() {
+        @Override
+        public Future<Visibility> visibility() {
+            return debts.visibility(this);
+        }
+
+        @Override
+        public Future<Boolean> isValid() {
             if (now() < checkedMillis + RECHECK_MILLIS) {
                 return Future.succeededFuture(true);
             }
@@ -109,8 +119,9 @@ final class WalletSessions {
         }
     }
 
-    WalletSessions(PeerAccess peer, Supplier<List<WalletUrl>> urls, LongSupplier clockMillis) {
+    WalletSessions(PeerAccess peer, PrivateDebts debts, Supplier<List<WalletUrl>> urls, LongSupplier clockMillis) {
         this.peer = peer;
+        this.debts = debts;
         this.accounts = new SignedAccounts(peer);
         this.urls = urls;
         this.clockMillis = clockMillis;
@@ -123,7 +134,7 @@ final class WalletSessions {
         return peer.spec().membership().isPrivate();
     }
 
-    Optional<Session> of(HttpServerRequest request) {
+    Optional<Requester.Session> of(HttpServerRequest request) {
         return Optional.ofNullable(request.getHeader("Authorization"))
                 .filter(header -> header.regionMatches(true, 0, BEARER, 0, BEARER.length()))
                 .map(header -> sessions.get(hashed(header.substring(BEARER.length()))));
@@ -175,7 +186,7 @@ final class WalletSessions {
                             "this key was replaced and no longer signs for its account; use one of the account's present keys"));
         }
         if (fault.isPresent()) {
-            throw refusal(fault.filter(TOLD::contains).orElse(Fault.NOT_A_MEMBER));
+            throw RequestRejected.forbidden(fault.filter(TOLD::contains).orElse(Fault.NOT_A_MEMBER));
         }
         return new SessionAnswer(open(identity));
     }
@@ -198,7 +209,7 @@ final class WalletSessions {
                     || !credential
                             .map(used -> used.isTrulySigned(request.signer(), rule))
                             .orElse(true)) {
-                throw refusal(Fault.NOT_A_MEMBER);
+                throw RequestRejected.forbidden(Fault.NOT_A_MEMBER);
             }
             return new Identity(request.account(), request.signer(), credential);
         } catch (MalformedException | IllegalArgumentException e) {
@@ -223,10 +234,6 @@ final class WalletSessions {
                                     .map(WalletUrl::text)
                                     .orElse("no URL") + "; its operator can change that with --public-url"));
         }
-    }
-
-    static RequestRejected refusal(Fault fault) {
-        return new RequestRejected(new Problem(403, fault.slug(), "Refused", fault.text() + "; " + fault.remedy()));
     }
 
     private long now() {

@@ -161,7 +161,8 @@ public record PeerBackup(Path data) {
         return contents;
     }
 
-    private static List<Path> list(Path directory) throws IOException {
+    /** The files in a folder, without temporary and damaged ones. */
+    public static List<Path> list(Path directory) throws IOException {
         List<Path> files = new ArrayList<>();
         try (DirectoryStream<Path> found = Files.newDirectoryStream(directory, Files::isRegularFile)) {
             for (Path file : found) {

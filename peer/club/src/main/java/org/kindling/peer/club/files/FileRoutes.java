@@ -1,11 +1,17 @@
-package org.kindling.peer.shell.api.file;
+package org.kindling.peer.club.files;
+
+import static org.kindling.peer.shell.api.request.Readers.FROM_DISK;
+import static org.kindling.peer.shell.api.request.Readers.FROM_MEMORY;
 
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.ext.web.RoutingContext;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.stream.IntStream;
+import org.kindling.api.ApiRoute;
+import org.kindling.api.PeerRoutes;
 import org.kindling.api.file.FileAnswer;
 import org.kindling.api.file.FileObstacle;
 import org.kindling.api.file.FileSpaceAnswer;
@@ -16,28 +22,57 @@ import org.kindling.peer.boundary.file.FileRequest;
 import org.kindling.peer.boundary.file.FileStatus;
 import org.kindling.peer.boundary.file.ListedFile;
 import org.kindling.peer.shell.PeerAccess;
-import org.kindling.peer.shell.api.answer.FileAnswers;
+import org.kindling.peer.shell.ServiceHost;
+import org.kindling.peer.shell.api.answer.FileStatusAnswers;
 import org.kindling.peer.shell.api.request.ApiError;
 import org.kindling.peer.shell.api.request.Parameters;
+import org.kindling.peer.shell.api.request.Readers;
 import org.kindling.peer.shell.api.request.RequestRejected;
+import org.kindling.peer.shell.api.request.RouteTable;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.ledger.Address;
 
 /** Lists files, and tells whether there is room for more. */
-public final class FileRoutes {
+final class FileRoutes {
 
+    private final Vertx vertx;
     private final PeerAccess peer;
     private final CurrentFiles current;
     private final Attachments attachments;
 
-    public FileRoutes(Vertx vertx, PeerAccess peer, Attachments attachments) {
-        this.peer = peer;
+    FileRoutes(ServiceHost host) {
+        this.vertx = host.context().owner();
+        this.peer = host.peer();
         this.current = new CurrentFiles(vertx, peer);
-        this.attachments = attachments;
+        this.attachments = new Attachments(host);
     }
 
-    public Future<FilesAnswer> files(RoutingContext context, FileAudience audience) {
+    void addTo(RouteTable table) {
+        serve(table, PeerRoutes.FILES, FROM_DISK, this::files);
+        serve(table, PeerRoutes.FILE, FROM_DISK, this::file);
+        serve(table, PeerRoutes.FILE_SPACE, FROM_MEMORY, this::space);
+        table.serve(PeerRoutes.CHECK_FILES, context -> check());
+        FileTransfers transfers = new FileTransfers(
+                vertx, peer, this, table.isPublic() ? FileTransfers.Bounds.WALLETS : FileTransfers.Bounds.OPERATOR);
+        table.handle(PeerRoutes.FILE_CONTENT, Readers.admitted(FROM_DISK), transfers::download);
+        table.handle(PeerRoutes.FILE_UPLOAD, Readers.admitted(FROM_MEMORY), transfers::upload);
+        table.keepOpen(transfers::connections);
+        table.disclose(attachments::showsRecord);
+    }
+
+    private <A> void serve(
+            RouteTable table,
+            ApiRoute<?, A> route,
+            double points,
+            BiFunction<RoutingContext, FileAudience, Future<A>> handler) {
+        table.serve(
+                route,
+                Readers.admitted(points),
+                (context, who) -> FileAudience.of(peer, who).compose(audience -> handler.apply(context, audience)));
+    }
+
+    private Future<FilesAnswer> files(RoutingContext context, FileAudience audience) {
         FileFilter filter = FileFilter.of(context, peer.spec().addressPrefix());
         List<Hash> after = Parameters.hashes(context, "after", 1);
         int count = Parameters.count(context, FilesAnswer.COUNT_MAX);
@@ -71,7 +106,7 @@ public final class FileRoutes {
                 .orElseThrow(() -> unknown(id));
     }
 
-    public Future<FileAnswer> file(RoutingContext context, FileAudience audience) {
+    private Future<FileAnswer> file(RoutingContext context, FileAudience audience) {
         return find(id(context), audience)
                 .compose(file -> peer.ask(
                         view -> FileAnswers.file(view.spec(), CurrentFiles.of(view), file, audience.isOperator())));
@@ -114,7 +149,7 @@ public final class FileRoutes {
         return ApiError.UNKNOWN_FILE.rejection(id.hex());
     }
 
-    public Future<FileSpaceAnswer> space(RoutingContext context, FileAudience audience) {
+    private Future<FileSpaceAnswer> space(RoutingContext context, FileAudience audience) {
         Optional<PublicKey> owner =
                 Parameters.hashes(context, "owner", 1).stream().findFirst().map(key -> new PublicKey(key.bytes()));
         owner.map(Address::of).ifPresent(audience.visibility()::require);
@@ -133,20 +168,20 @@ public final class FileRoutes {
                     owner.map(files::share)
                             .map(share -> new FileSpaceAnswer.Share(share.usedBytes(), share.limitBytes())),
                     owner.flatMap(key -> files.refusal(key, bytes))
-                            .map(refusal -> FileAnswers.obstacle(refusal, space)));
+                            .map(refusal -> FileStatusAnswers.obstacle(refusal, space)));
         });
     }
 
-    public Future<FilesSummary> check() {
+    private Future<FilesSummary> check() {
         return peer.files(new FileRequest.Check())
-                .compose(begun -> peer.ask(view -> FileAnswers.summary(CurrentFiles.of(view))));
+                .compose(begun -> peer.ask(view -> FileStatusAnswers.summary(CurrentFiles.of(view))));
     }
 
     /** Fails with the problem that a refusal means. */
     <T> Future<T> refuse(Hash id, FileRefusal refusal) {
         return peer.ask(view -> {
             FileObstacle obstacle =
-                    FileAnswers.obstacle(refusal, CurrentFiles.of(view).space());
+                    FileStatusAnswers.obstacle(refusal, CurrentFiles.of(view).space());
             String text = obstacle.words() + "; " + obstacle.remedy();
             throw switch (refusal) {
                 case UNLISTED -> unknown(id);

@@ -1,4 +1,4 @@
-package org.kindling.peer.shell.api.file;
+package org.kindling.peer.club.files;
 
 import java.util.Optional;
 import java.util.regex.Matcher;

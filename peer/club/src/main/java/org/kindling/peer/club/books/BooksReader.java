@@ -1,4 +1,4 @@
-package org.kindling.peer.shell.api.statement;
+package org.kindling.peer.club.books;
 
 import io.vertx.core.Future;
 import io.vertx.core.Promise;

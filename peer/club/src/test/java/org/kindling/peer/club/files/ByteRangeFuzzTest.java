@@ -1,4 +1,4 @@
-package org.kindling.peer.shell.api.file;
+package org.kindling.peer.club.files;
 
 import com.code_intelligence.jazzer.junit.FuzzTest;
 import java.nio.charset.StandardCharsets;

@@ -1,4 +1,4 @@
-package org.kindling.peer.shell.api.file;
+package org.kindling.peer.club.files;
 
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -16,7 +16,7 @@ import org.kindling.protocol.ledger.Height;
  * Waits until the files of a peer follow its head. Rationale: they are read from the index a moment after each block,
  * and after each start; until then a file would seem unknown.
  */
-public final class CurrentFiles {
+final class CurrentFiles {
 
     private static final long LOOK_MILLIS = 40;
     private static final int LOOKS_MAX = 75;
@@ -24,13 +24,13 @@ public final class CurrentFiles {
     private final Vertx vertx;
     private final PeerAccess peer;
 
-    public CurrentFiles(Vertx vertx, PeerAccess peer) {
+    CurrentFiles(Vertx vertx, PeerAccess peer) {
         this.vertx = vertx;
         this.peer = peer;
     }
 
     /** Runs the query once the list has every record that was in a block at the call. */
-    public <T> Future<T> ask(BiFunction<PeerView, FileStatus, T> query) {
+    <T> Future<T> ask(BiFunction<PeerView, FileStatus, T> query) {
         return peer.ask(view -> of(view).height())
                 .compose(listed -> IndexAnswer.complete(
                         peer,

@@ -1,29 +1,27 @@
-package org.kindling.peer.shell.api.file;
+package org.kindling.peer.club.files;
 
 import io.vertx.core.Future;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import org.kindling.peer.boundary.file.ListedFile;
 import org.kindling.peer.core.books.RequestRegister;
 import org.kindling.peer.shell.PeerAccess;
+import org.kindling.peer.shell.ServiceHost;
 import org.kindling.peer.shell.api.answer.IndexAnswer;
 import org.kindling.peer.shell.api.request.Visibility;
-import org.kindling.peer.shell.books.IndexedRequests;
 import org.kindling.peer.shell.disk.Index;
+import org.kindling.peer.shell.disk.IndexedRegister;
 import org.kindling.protocol.BoundedMap;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.file.FileRecord;
 import org.kindling.protocol.ledger.Address;
-import org.kindling.protocol.ledger.Request;
 import org.kindling.protocol.ledger.Transaction;
 
 /** While debts are private, a receipt is for its owner and for the readers of its payment or request. Thread-safe. */
-public final class Attachments {
+final class Attachments {
 
     /** Transactions that are kept, so that a list does not read the block of each payment again. */
     private static final int KEPT_MAX = 16_384;
@@ -34,17 +32,16 @@ public final class Attachments {
     private static final int LOOKUPS_MAX = 128;
 
     private final PeerAccess peer;
-    private final IndexedRequests indexed = new IndexedRequests();
+    private final IndexedRegister<RequestRegister> requests;
     private final BoundedMap<Hash, Transaction> kept = new BoundedMap<>(KEPT_MAX);
-    private List<RequestRegister.Entry> listed = List.of();
-    private Map<Hash, Request> requests = Map.of();
 
-    public Attachments(PeerAccess peer) {
-        this.peer = peer;
+    Attachments(ServiceHost host) {
+        this.peer = host.peer();
+        this.requests = host.registers().requests();
     }
 
     /** Whether this transaction adds files that the reader may read. Runs within a query of the index. */
-    public boolean showsRecord(Index index, Visibility visibility, Transaction transaction) {
+    boolean showsRecord(Index index, Visibility visibility, Transaction transaction) {
         return FileRecord.in(transaction).orElse(null) instanceof FileRecord.Add add
                 && add.attachedTo().map(id -> shows(index, visibility, id)).orElse(true);
     }
@@ -61,7 +58,7 @@ public final class Attachments {
                 .distinct()
                 .toList();
         Set<Hash> shown = new HashSet<>();
-        Future<?> done = Future.succeededFuture();
+        Future<?> done = ids.isEmpty() ? Future.succeededFuture() : requests.catchUp(peer::askIndex);
         for (int from = 0; from < ids.size(); from += LOOKUPS_MAX) {
             List<Hash> part = ids.subList(from, Math.min(ids.size(), from + LOOKUPS_MAX));
             done = done.compose(any -> IndexAnswer.of(
@@ -76,22 +73,18 @@ public final class Attachments {
                 .toList());
     }
 
-    @SuppressWarnings("ReferenceEquality") // an unchanged list is the same object
     private synchronized boolean shows(Index index, Visibility visibility, Hash id) {
         Transaction known = kept.get(id);
         if (known != null) {
             return visibility.shows(known);
         }
-        List<RequestRegister.Entry> now = indexed.in(index);
-        if (now != listed) {
-            listed = now;
-            requests = now.stream()
-                    .collect(Collectors.toMap(
-                            RequestRegister.Entry::id, RequestRegister.Entry::request, (first, same) -> first));
-        }
-        Request request = requests.get(id);
-        if (request != null) {
-            return visibility.shows(request);
+        Optional<RequestRegister.Entry> asked = requests.read(
+                index,
+                all -> all.entries().stream()
+                        .filter(each -> each.id().equals(id))
+                        .findFirst());
+        if (asked.isPresent()) {
+            return visibility.shows(asked.get().request());
         }
         Optional<Transaction> found = index.transaction(id).map(location -> location.transaction());
         found.filter(transaction -> transaction.sizeBytes() <= KEPT_BYTES_MAX).ifPresent(small -> kept.put(id, small));

@@ -1,4 +1,4 @@
-package org.kindling.peer.shell.api.file;
+package org.kindling.peer.club.files;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

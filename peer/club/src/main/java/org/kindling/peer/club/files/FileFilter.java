@@ -1,4 +1,4 @@
-package org.kindling.peer.shell.api.file;
+package org.kindling.peer.club.files;
 
 import io.vertx.ext.web.RoutingContext;
 import java.util.Objects;
@@ -8,7 +8,7 @@ import org.kindling.api.file.FileAnswer;
 import org.kindling.api.file.FilesAnswer;
 import org.kindling.peer.boundary.file.FileStatus;
 import org.kindling.peer.boundary.file.ListedFile;
-import org.kindling.peer.shell.api.answer.FileAnswers;
+import org.kindling.peer.shell.api.answer.FileStatusAnswers;
 import org.kindling.peer.shell.api.request.Parameters;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.ledger.Address;
@@ -58,7 +58,8 @@ record FileFilter(
     boolean matchesState(FileStatus files, ListedFile file) {
         return selects(states, FileAnswers.state(files, file))
                 && (!isOnlyScarce
-                        || FileAnswers.isScarce(file, files.copies(file.entry().content())));
+                        || FileStatusAnswers.isScarce(
+                                file, files.copies(file.entry().content())));
     }
 
     private static <T> boolean selects(Set<T> wanted, T value) {

@@ -1,4 +1,4 @@
-package org.kindling.peer.shell.api.file;
+package org.kindling.peer.club.files;
 
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -14,7 +14,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import org.kindling.api.file.UploadAnswer;
 import org.kindling.http.ApiHttp;
 import org.kindling.http.Problem;
@@ -27,12 +26,13 @@ import org.kindling.peer.shell.api.answer.ApiReply;
 import org.kindling.peer.shell.api.request.ApiError;
 import org.kindling.peer.shell.api.request.Parameters;
 import org.kindling.peer.shell.api.request.RequestRejected;
+import org.kindling.peer.shell.api.request.Requester;
 import org.kindling.protocol.Bytes;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.file.Content;
 
 /** Uploads and downloads of one listener, within its limits. Confined to one event loop. */
-public final class FileTransfers {
+final class FileTransfers {
 
     private static final long BODY_SECONDS = 60;
     private static final long BUSY_MILLIS = 100;
@@ -54,9 +54,9 @@ public final class FileTransfers {
      * @param sendBufferBytes of its connection; the larger, the faster a client must read to count as reading
      * @param bodyBytesMax of one upload
      */
-    public record Bounds(int transfersMax, int perClientMax, int piecesAhead, int sendBufferBytes, int bodyBytesMax) {
+    record Bounds(int transfersMax, int perClientMax, int piecesAhead, int sendBufferBytes, int bodyBytesMax) {
 
-        public static final Bounds OPERATOR = new Bounds(
+        static final Bounds OPERATOR = new Bounds(
                 /* transfersMax= */ 32,
                 /* perClientMax= */ 32,
                 /* piecesAhead= */ 8,
@@ -64,7 +64,7 @@ public final class FileTransfers {
                 UploadAnswer.BYTES_MAX);
 
         /** All wallets together leave a quarter of the reads of a peer to its operator. */
-        public static final Bounds WALLETS = new Bounds(
+        static final Bounds WALLETS = new Bounds(
                 /* transfersMax= */ 48,
                 /* perClientMax= */ 4,
                 /* piecesAhead= */ 2,
@@ -72,19 +72,7 @@ public final class FileTransfers {
                 UploadAnswer.PUBLIC_BYTES_MAX);
     }
 
-    /**
-     * Who transfers.
-     *
-     * @param id the same for all requests that share a limit
-     * @param audience asked again during a download; fails if the client may read no files
-     */
-    public record Client(Bytes id, Supplier<Future<FileAudience>> audience) {
-
-        public static final Client OPERATOR =
-                new Client(Bytes.EMPTY, () -> Future.succeededFuture(FileAudience.OPERATOR));
-    }
-
-    public FileTransfers(Vertx vertx, PeerAccess peer, FileRoutes files, Bounds bounds) {
+    FileTransfers(Vertx vertx, PeerAccess peer, FileRoutes files, Bounds bounds) {
         this.vertx = vertx;
         this.peer = peer;
         this.files = files;
@@ -92,11 +80,11 @@ public final class FileTransfers {
     }
 
     /** Those with an open transfer, which are not idle however long ago their request came. */
-    public List<HttpConnection> connections() {
+    List<HttpConnection> connections() {
         return open.keySet().stream().map(HttpServerRequest::connection).toList();
     }
 
-    public void download(RoutingContext context, Client client) {
+    void download(RoutingContext context, Requester client) {
         ApiHttp.widen(context.request().connection(), bounds.sendBufferBytes());
         transfer(
                 context,
@@ -117,7 +105,7 @@ public final class FileTransfers {
     }
 
     /** Must be called before the body arrives, which is read only once the upload is permitted. */
-    public void upload(RoutingContext context, Client client) {
+    void upload(RoutingContext context, Requester client) {
         long offset = Parameters.bytes(context, "offset");
         transfer(
                 context,
@@ -145,7 +133,7 @@ public final class FileTransfers {
                 .map(reply -> ((FileReply.Received) reply).bytes());
     }
 
-    private void transfer(RoutingContext context, Client client, Function<ListedFile, Future<?>> work) {
+    private void transfer(RoutingContext context, Requester client, Function<ListedFile, Future<?>> work) {
         Hash id = FileRoutes.id(context);
         HttpServerRequest request = context.request();
         if (!request.isEnded()) {
@@ -176,8 +164,8 @@ public final class FileTransfers {
                 });
     }
 
-    private Future<ListedFile> permitted(Hash id, Client client) {
-        return client.audience().get().compose(audience -> files.transferable(id, audience));
+    private Future<ListedFile> permitted(Hash id, Requester client) {
+        return FileAudience.of(peer, client).compose(audience -> files.transferable(id, audience));
     }
 
     private Future<Bytes> body(HttpServerRequest request) {

@@ -1,26 +1,33 @@
-package org.kindling.peer.shell.api.route;
+package org.kindling.peer.club.books;
+
+import static org.kindling.peer.shell.api.request.Readers.FROM_DISK;
+import static org.kindling.peer.shell.api.request.Readers.FROM_MEMORY;
+import static org.kindling.peer.shell.api.request.Readers.wallets;
 
 import io.vertx.core.Future;
 import io.vertx.ext.web.RoutingContext;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.stream.IntStream;
+import org.kindling.api.PeerRoutes;
 import org.kindling.api.books.BooksAnswer;
 import org.kindling.api.books.RequestAnswer;
 import org.kindling.api.books.RequestsAnswer;
 import org.kindling.api.books.SettingAnswer;
+import org.kindling.peer.boundary.PeerView;
 import org.kindling.peer.core.books.RequestRegister;
 import org.kindling.peer.core.chain.entry.StateView;
 import org.kindling.peer.core.chain.register.PledgeRegister;
 import org.kindling.peer.shell.PeerAccess;
-import org.kindling.peer.shell.api.answer.BooksAnswers;
+import org.kindling.peer.shell.ServiceHost;
 import org.kindling.peer.shell.api.answer.IndexAnswer;
 import org.kindling.peer.shell.api.request.ApiError;
 import org.kindling.peer.shell.api.request.Parameters;
+import org.kindling.peer.shell.api.request.RouteTable;
 import org.kindling.peer.shell.api.request.Visibility;
-import org.kindling.peer.shell.books.IndexedRequests;
-import org.kindling.peer.shell.disk.Index;
+import org.kindling.peer.shell.disk.IndexedRegister;
 import org.kindling.protocol.Slug;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.PublicKey;
@@ -28,21 +35,31 @@ import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Setting;
 
 /** The treasury, settings, requests and standing orders. */
-public final class BooksRoutes {
+final class BooksRoutes {
     private static final int COUNT_MAX = 500;
 
     private final PeerAccess peer;
-    private final IndexedRequests requests = new IndexedRequests();
+    private final ServiceHost host;
 
-    public BooksRoutes(PeerAccess peer) {
-        this.peer = peer;
+    BooksRoutes(ServiceHost host) {
+        this.peer = host.peer();
+        this.host = host;
+    }
+
+    void addTo(RouteTable table) {
+        table.serve(PeerRoutes.BOOKS, wallets(FROM_MEMORY), (context, who) -> books(who.visibility()));
+        table.serve(PeerRoutes.SETTING, wallets(FROM_MEMORY), (context, who) -> setting(context, who.visibility()));
+        table.serve(PeerRoutes.REQUESTS, wallets(FROM_DISK), (context, who) -> requests(context, who.visibility()));
+        table.serve(PeerRoutes.REQUEST, wallets(FROM_DISK), (context, who) -> request(context, who.visibility()));
     }
 
     /** It does not wait for a complete index, because payments need the treasury and the settings. */
-    public Future<BooksAnswer> books(Visibility visibility) {
+    private Future<BooksAnswer> books(Visibility visibility) {
+        IndexedRegister<PledgeRegister> pledges = host.registers().pledges();
         return peer.ask(view -> StateView.of(view::account).pledges() > 0)
                 .compose(hasPledges -> hasPledges
-                        ? peer.askIndex(index -> peer.pledges().read(index, PledgeRegister::partners))
+                        ? pledges.catchUp(peer::askIndex)
+                                .compose(done -> peer.askIndex(index -> pledges.read(index, PledgeRegister::partners)))
                         : Future.succeededFuture(List.<PledgeRegister.Partner>of()))
                 .map(all ->
                         all.stream().map(partner -> partner.pledge().address()).toList())
@@ -50,7 +67,7 @@ public final class BooksRoutes {
                         peer.ask(view -> BooksAnswers.books(view, partnerships, visibility.isRestricted())));
     }
 
-    public Future<SettingAnswer> setting(RoutingContext context, Visibility visibility) {
+    private Future<SettingAnswer> setting(RoutingContext context, Visibility visibility) {
         List<String> names = Arrays.stream(Setting.values()).map(Slug::of).toList();
         Setting setting = Arrays.stream(Setting.values())
                 .filter(known -> Slug.of(known).equals(context.pathParam("name")))
@@ -68,15 +85,14 @@ public final class BooksRoutes {
     }
 
     /** Those in which the account of the query is payer or payee; without one, all. */
-    public Future<RequestsAnswer> requests(RoutingContext context, Visibility visibility) {
+    private Future<RequestsAnswer> requests(RoutingContext context, Visibility visibility) {
         List<Address> account =
                 Parameters.addresses(context, "account", peer.spec().addressPrefix(), 1);
         account.forEach(visibility::require);
         boolean isOnlyAlive = Parameters.flag(context, "alive");
         List<Hash> before = Parameters.hashes(context, "before", 1);
         int count = Parameters.count(context, COUNT_MAX);
-        return IndexAnswer.complete(peer, index -> shown(index, visibility), (view, read) -> {
-            List<RequestRegister.Entry> all = read.value();
+        return read(visibility, (view, all) -> {
             int end = before.isEmpty() ? all.size() : position(all, before.get(0));
             StateView state = view::account;
             List<RequestRegister.Entry> found = IntStream.range(0, end)
@@ -91,7 +107,7 @@ public final class BooksRoutes {
             return new RequestsAnswer(
                     found.stream()
                             .limit(count)
-                            .map(entry -> BooksAnswers.request(view, entry, System.currentTimeMillis()))
+                            .map(entry -> BooksAnswers.request(view, entry, host.nowMillis()))
                             .toList(),
                     found.size() > count && count > 0
                             ? Optional.of(found.get(count - 1).id())
@@ -99,17 +115,18 @@ public final class BooksRoutes {
         });
     }
 
-    public Future<RequestAnswer> request(RoutingContext context, Visibility visibility) {
+    private Future<RequestAnswer> request(RoutingContext context, Visibility visibility) {
         Hash id = Parameters.hash(context, "id", "the id of a request");
-        return IndexAnswer.complete(
-                peer,
-                index -> shown(index, visibility),
-                (view, read) -> BooksAnswers.request(
-                        view, read.value().get(position(read.value(), id)), System.currentTimeMillis()));
+        return read(
+                visibility, (view, all) -> BooksAnswers.request(view, all.get(position(all, id)), host.nowMillis()));
     }
 
-    private List<RequestRegister.Entry> shown(Index index, Visibility visibility) {
-        List<RequestRegister.Entry> all = requests.in(index);
+    private <A> Future<A> read(Visibility visibility, BiFunction<PeerView, List<RequestRegister.Entry>, A> answer) {
+        return IndexAnswer.ofRegister(
+                peer, host.registers().requests(), all -> shown(all.entries(), visibility), answer);
+    }
+
+    private static List<RequestRegister.Entry> shown(List<RequestRegister.Entry> all, Visibility visibility) {
         return visibility.isRestricted()
                 ? all.stream()
                         .filter(entry -> visibility.shows(entry.request()))

@@ -1,4 +1,4 @@
-package org.kindling.peer.shell.api.answer;
+package org.kindling.peer.club.books;
 
 import java.time.Instant;
 import java.time.LocalDate;
@@ -26,11 +26,11 @@ import org.kindling.protocol.ledger.Setting;
 
 /** The treasury, settings and requests. */
 @SuppressWarnings("OptionalUsedAsFieldOrParameterType")
-public final class BooksAnswers {
+final class BooksAnswers {
     private BooksAnswers() {}
 
     /** @param partnerships the addresses of their pledges, whose units are owed to no member */
-    public static BooksAnswer books(PeerView view, List<Address> partnerships, boolean isRestricted) {
+    static BooksAnswer books(PeerView view, List<Address> partnerships, boolean isRestricted) {
         StateView state = view::account;
         return new BooksAnswer(
                 state.has(Feature.BOOKS),
@@ -59,7 +59,7 @@ public final class BooksAnswers {
                 state.recoveryMillis(key));
     }
 
-    public static SettingAnswer setting(PeerView view, Setting setting, Optional<PublicKey> member) {
+    static SettingAnswer setting(PeerView view, Setting setting, Optional<PublicKey> member) {
         StateView state = view::account;
         return new SettingAnswer(
                 boxed(state.setting(setting, member)),
@@ -72,7 +72,7 @@ public final class BooksAnswers {
         return value.stream().boxed().findFirst();
     }
 
-    public static RequestAnswer request(PeerView view, RequestRegister.Entry entry, long nowMillis) {
+    static RequestAnswer request(PeerView view, RequestRegister.Entry entry, long nowMillis) {
         Request request = entry.request();
         Schedule schedule = request.schedule();
         Progress progress = StateView.of(view::account).progress(request);

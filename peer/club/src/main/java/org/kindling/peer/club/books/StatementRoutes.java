@@ -1,4 +1,4 @@
-package org.kindling.peer.shell.api.statement;
+package org.kindling.peer.club.books;
 
 import io.vertx.core.Future;
 import io.vertx.ext.web.RoutingContext;
@@ -10,6 +10,8 @@ import java.time.ZoneId;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
+import org.kindling.api.ApiRoute;
+import org.kindling.api.PeerRoutes;
 import org.kindling.api.books.StatementAnswer;
 import org.kindling.api.books.StatementQuery;
 import org.kindling.files.Csv;
@@ -18,6 +20,8 @@ import org.kindling.peer.core.chain.entry.StateView;
 import org.kindling.peer.shell.PeerAccess;
 import org.kindling.peer.shell.api.request.ApiError;
 import org.kindling.peer.shell.api.request.Parameters;
+import org.kindling.peer.shell.api.request.Readers;
+import org.kindling.peer.shell.api.request.RouteTable;
 import org.kindling.peer.shell.statement.Daybook;
 import org.kindling.peer.shell.statement.Selection;
 import org.kindling.peer.shell.statement.TooLarge;
@@ -27,7 +31,7 @@ import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.NetworkSpec;
 
 /** Statements as JSON and as files. Used on the event loop of one listener. */
-public final class StatementRoutes {
+final class StatementRoutes {
     private static final int AT_ONCE_MAX = 4;
 
     private final PeerAccess peer;
@@ -35,20 +39,37 @@ public final class StatementRoutes {
     private final AuditRoute audits;
     private int running;
 
-    public StatementRoutes(PeerAccess peer) {
+    StatementRoutes(PeerAccess peer) {
         this.peer = peer;
         this.books = new BooksReader(peer);
         this.audits = new AuditRoute(peer, books);
     }
 
-    public Future<StatementAnswer> statement(RoutingContext context) {
+    void addTo(RouteTable table) {
+        serve(table, PeerRoutes.STATEMENT, this::statement);
+        serve(table, PeerRoutes.STATEMENT_CSV, this::csv);
+        serve(table, PeerRoutes.STATEMENT_JOURNAL, this::journal);
+        table.handle(PeerRoutes.STATEMENT_PROOF, Readers.bookkeepers(Readers.COSTLY), (context, any) -> proof(context));
+    }
+
+    /** Without an account it is the statement of the whole club. */
+    private <A> void serve(RouteTable table, ApiRoute<?, A> route, Function<RoutingContext, Future<A>> handler) {
+        table.serve(route, Readers.wallets(Readers.COSTLY), (context, who) -> {
+            if (who.visibility().isRestricted()) {
+                who.visibility().require(account(context).orElseThrow(ApiError.PRIVATE_DEBTS::rejection));
+            }
+            return handler.apply(context);
+        });
+    }
+
+    private Future<StatementAnswer> statement(RoutingContext context) {
         // A client that names no count would take a part of the rows for all.
         boolean isWhole = !context.queryParams().contains("count");
         int count = isWhole ? Daybook.ROWS_MAX : Parameters.count(context, Daybook.ROWS_MAX);
         return answer(context, new Daybook.Page(Parameters.skip(context), count, isWhole), statement -> statement);
     }
 
-    public Future<byte[]> csv(RoutingContext context) {
+    private Future<byte[]> csv(RoutingContext context) {
         String mark = Objects.requireNonNullElse(context.queryParams().get("decimal"), "point");
         if (!mark.equals("point") && !mark.equals("comma")) {
             throw Parameters.bad("decimal", "decimal is point or comma");
@@ -57,13 +78,13 @@ public final class StatementRoutes {
                 .onSuccess(any -> attach(context, "statement.csv"));
     }
 
-    public Future<byte[]> journal(RoutingContext context) {
+    private Future<byte[]> journal(RoutingContext context) {
         return answer(context, statement -> StatementJournal.of(statement).getBytes(StandardCharsets.UTF_8))
                 .onSuccess(any -> attach(context, "statement.journal"));
     }
 
     /** Answers the request itself, because the answer is a stream. */
-    public void proof(RoutingContext context) {
+    private void proof(RoutingContext context) {
         audits.answer(
                 context,
                 query(context).beginMillis(),

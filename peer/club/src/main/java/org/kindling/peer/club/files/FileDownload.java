@@ -1,4 +1,4 @@
-package org.kindling.peer.shell.api.file;
+package org.kindling.peer.club.files;
 
 import io.vertx.core.Future;
 import io.vertx.core.Promise;

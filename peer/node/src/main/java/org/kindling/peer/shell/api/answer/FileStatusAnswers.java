@@ -1,10 +1,8 @@
 package org.kindling.peer.shell.api.answer;
 
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.kindling.api.file.FileAnswer;
 import org.kindling.api.file.FileObstacle;
 import org.kindling.api.file.FileSizes;
 import org.kindling.api.file.FilesSummary;
@@ -12,67 +10,17 @@ import org.kindling.peer.boundary.file.FileRefusal;
 import org.kindling.peer.boundary.file.FileStatus;
 import org.kindling.peer.boundary.file.ListedFile;
 import org.kindling.protocol.Slug;
-import org.kindling.protocol.file.FileEntry;
-import org.kindling.protocol.ledger.Address;
-import org.kindling.protocol.ledger.NetworkSpec;
 
-/** What a peer tells about files. */
-public final class FileAnswers {
+/** What the status and the metrics tell about the core's exchange of files. */
+public final class FileStatusAnswers {
 
     private static final int SCARCE_MAX = 10;
 
-    private FileAnswers() {}
-
-    /** @param namesHolders whether the reader may know which machines are linked */
-    public static FileAnswer file(NetworkSpec spec, FileStatus files, ListedFile file, boolean namesHolders) {
-        FileEntry entry = file.entry();
-        FileAnswer.State state = state(files, file);
-        FileStatus.Copies copies = state == FileAnswer.State.ERASED
-                ? new FileStatus.Copies(0, false, List.of(), 0, Optional.empty())
-                : files.copies(entry.content());
-        return new FileAnswer(
-                file.id(),
-                entry.name(),
-                entry.content().size(),
-                entry.sha256(),
-                entry.content().root(),
-                Address.of(file.owner()).text(spec.addressPrefix()),
-                file.owner(),
-                file.attachedTo(),
-                file.added().transaction(),
-                Instant.ofEpochMilli(file.added().timeMillis()),
-                state,
-                file.removal().map(removal -> removal(spec, removal)),
-                copies.storedBytes(),
-                copies.isWhole(),
-                copies.count(),
-                namesHolders ? copies.checked() : List.of(),
-                copies.claimed(),
-                isScarce(file, copies),
-                copies.refusal().map(refusal -> obstacle(refusal, files.space())));
-    }
-
-    public static FileAnswer.State state(FileStatus files, ListedFile file) {
-        if (file.removal().isEmpty()) {
-            return FileAnswer.State.PRESENT;
-        }
-        return files.isErased(file) ? FileAnswer.State.ERASED : FileAnswer.State.REMOVED;
-    }
+    private FileStatusAnswers() {}
 
     /** The ledger itself has all there is of an empty file. */
     public static boolean isScarce(ListedFile file, FileStatus.Copies copies) {
         return file.removal().isEmpty() && file.entry().content().size() > 0 && copies.areTooFew();
-    }
-
-    private static FileAnswer.Removal removal(NetworkSpec spec, ListedFile.Removal removal) {
-        return new FileAnswer.Removal(
-                Address.of(removal.act().sender()).text(spec.addressPrefix()),
-                removal.act().transaction(),
-                Instant.ofEpochMilli(removal.act().timeMillis()),
-                Instant.ofEpochMilli(removal.erasureMillis()),
-                !removal.isImposed(),
-                removal.votes(),
-                spec.membership().adminsNeeded());
     }
 
     public static FilesSummary summary(FileStatus files) {

@@ -1,0 +1,19 @@
+package org.kindling.peer.club.books;
+
+import org.kindling.peer.shell.PeerService;
+import org.kindling.peer.shell.ServiceHost;
+import org.kindling.peer.shell.api.request.RouteTable;
+
+/** Serves the books, and collects standing orders. All that it knows follows from the ledger. */
+public final class BooksService implements PeerService {
+    @Override
+    public Running start(ServiceHost host, Core core) {
+        return new Running() {
+            @Override
+            public void routes(RouteTable table) {
+                new BooksRoutes(host).addTo(table);
+                new StatementRoutes(host.peer()).addTo(table);
+            }
+        };
+    }
+}

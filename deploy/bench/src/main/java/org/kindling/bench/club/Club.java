@@ -26,6 +26,7 @@ import org.kindling.client.wallet.WalletFile;
 import org.kindling.localnet.process.Stopper;
 import org.kindling.localnet.spec.NetworkDirectory;
 import org.kindling.localnet.spec.StakeNetwork;
+import org.kindling.peer.shell.Services;
 import org.kindling.peer.shell.disk.store.PeerBackup;
 import org.kindling.protocol.MalformedException;
 import org.kindling.protocol.identity.Capsule;
@@ -198,7 +199,9 @@ final class Club {
     private void backUp() throws IOException {
         Path copy = work.resolve("backup");
         long start = System.nanoTime();
-        long bytes = new PeerBackup(work.resolve(PEER)).copyTo(copy, percent -> {});
+        long bytes = new PeerBackup(work.resolve(PEER))
+                .copyTo(copy, Services.installed(), /* hasBulk= */ true, percent -> {})
+                .bytes();
         note(
                 "backup",
                 new ClubBench.Figure(

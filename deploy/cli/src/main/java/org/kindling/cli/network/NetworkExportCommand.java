@@ -7,7 +7,7 @@ import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.ExitCode;
 import org.kindling.cli.support.Printer;
 import org.kindling.files.FileFailure;
-import org.kindling.peer.shell.disk.store.PeerBackup;
+import org.kindling.peer.club.files.FileService;
 import org.kindling.peer.shell.transfer.NetworkExport;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -40,7 +40,7 @@ final class NetworkExportCommand implements Runnable {
         try {
             Transfer.print(
                     new NetworkExport(data, file).run(new Transfer(printer, "exported")), "exported", file, printer);
-            if (new PeerBackup(data).hasFiles()) {
+            if (FileService.hasContents(data)) {
                 printer.message("the export lists the files, but lacks their contents; for those, use 'kindling backup'"
                         + " or 'kindling file get --all'");
             }

@@ -8,6 +8,8 @@ import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.ExitCode;
 import org.kindling.cli.support.Printer;
 import org.kindling.files.FileFailure;
+import org.kindling.peer.club.files.FileService;
+import org.kindling.peer.shell.Services;
 import org.kindling.peer.shell.disk.store.PeerBackup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -48,12 +50,12 @@ public final class BackupCommand implements Runnable {
     public void run() {
         Path data = directory.directory();
         try {
-            PeerBackup backup = new PeerBackup(data);
-            PeerBackup.Size size = backup.copyTo(copy, !isWithoutFiles, this::report);
+            PeerBackup.Size size =
+                    new PeerBackup(data).copyTo(copy, Services.installed(), !isWithoutFiles, this::report);
             printer.result(
                     new Result(copy, size.bytes(), !isWithoutFiles, size.fileBytes()),
                     "copied " + (size.bytes() >> 10) + " KiB to " + copy);
-            if (backup.hasFiles()) {
+            if (FileService.hasContents(data)) {
                 printer.message(
                         isWithoutFiles
                                 ? "the copy has no contents of files; a restored peer fetches them from other peers,"

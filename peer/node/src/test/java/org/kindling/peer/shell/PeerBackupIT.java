@@ -8,6 +8,7 @@ import static org.kindling.peer.shell.PeerNetworkFixture.until;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.kindling.peer.boundary.PeerView;
@@ -30,7 +31,7 @@ final class PeerBackupIT {
                 until(miner, view -> view.head().height().value() >= blocks);
                 PeerView.Head head = settle(miner.ask(PeerView::head));
 
-                new PeerBackup(data).copyTo(directory.resolve("copy-" + i), percent -> {});
+                new PeerBackup(data).copyTo(directory.resolve("copy-" + i), List.of(), true, percent -> {});
 
                 assertThat(Files.getPosixFilePermissions(directory.resolve("copy-" + i + "/node.key")))
                         .isEqualTo(PosixFilePermissions.fromString("rw-------"));
@@ -46,9 +47,9 @@ final class PeerBackupIT {
     void nothingIsOverwrittenOrLeftHalfDone() throws Exception {
         Path none = Files.createDirectory(directory.resolve("none"));
 
-        assertThatThrownBy(() -> new PeerBackup(none).copyTo(directory.resolve("copy"), percent -> {}))
+        assertThatThrownBy(() -> new PeerBackup(none).copyTo(directory.resolve("copy"), List.of(), true, percent -> {}))
                 .hasMessageContaining("is no data directory of a peer");
-        assertThatThrownBy(() -> new PeerBackup(none).copyTo(none, percent -> {}))
+        assertThatThrownBy(() -> new PeerBackup(none).copyTo(none, List.of(), true, percent -> {}))
                 .hasMessageContaining("none");
         assertThat(directory).isDirectoryNotContaining(path -> path.toString().contains("copy"));
     }

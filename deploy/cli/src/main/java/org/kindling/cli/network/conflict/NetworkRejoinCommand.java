@@ -11,8 +11,8 @@ import org.kindling.cli.support.ExitCode;
 import org.kindling.cli.support.Printer;
 import org.kindling.cli.support.ShellWord;
 import org.kindling.files.DirectoryLock;
+import org.kindling.peer.club.files.FileService;
 import org.kindling.peer.shell.disk.store.CredentialFile;
-import org.kindling.peer.shell.disk.store.PeerBackup;
 import org.kindling.peer.shell.disk.store.SigningKeyFile;
 import org.kindling.peer.shell.transfer.LedgerComparison;
 import org.kindling.peer.shell.transfer.NetworkRejoin;
@@ -136,7 +136,7 @@ public final class NetworkRejoinCommand implements Runnable {
                         : "  start the peer, without its old invitation: kindling peer" + option);
         printer.line("  when all peers have rejoined, restart those that still report the conflict");
         printer.line("  once it has caught up, see what to pay again: kindling network conflict" + option);
-        if (new PeerBackup(data).hasFiles()) {
+        if (FileService.hasContents(data)) {
             printer.line("  files that only the abandoned side lists stay on this disk until their room is needed;"
                     + " add them again, and repeat its removals and erasures, which 'network conflict' lists");
         }

@@ -78,11 +78,7 @@ final class Attachments {
         if (known != null) {
             return visibility.shows(known);
         }
-        Optional<RequestRegister.Entry> asked = requests.read(
-                index,
-                all -> all.entries().stream()
-                        .filter(each -> each.id().equals(id))
-                        .findFirst());
+        Optional<RequestRegister.Entry> asked = requests.read(index, all -> all.entry(id));
         if (asked.isPresent()) {
             return visibility.shows(asked.get().request());
         }

@@ -18,7 +18,6 @@ import org.kindling.peer.shell.PeerService;
 import org.kindling.peer.shell.PeerStopped;
 import org.kindling.peer.shell.ServiceHost;
 import org.kindling.peer.shell.api.request.RouteTable;
-import org.kindling.peer.shell.file.DirectoryVolume;
 
 /**
  * Runs the file tasks of a core, tells it the files of the chain, and passes on the requests of clients. Confined to

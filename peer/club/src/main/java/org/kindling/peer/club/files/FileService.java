@@ -11,7 +11,6 @@ import org.kindling.peer.core.file.FileRegister;
 import org.kindling.peer.shell.PeerService;
 import org.kindling.peer.shell.ServiceHost;
 import org.kindling.peer.shell.disk.store.PeerBackup;
-import org.kindling.peer.shell.file.DirectoryVolume;
 import org.kindling.protocol.ledger.NetworkSpec;
 
 /** Stores and serves the files that the ledger lists. The core decides what is exchanged, audited and erased. */

@@ -37,7 +37,9 @@ public final class FileRegister {
     public static final int OWN_FILES_MAX = 50_000;
 
     private final int adminsNeeded;
+    /** As of the last transaction. Rationale: the ledger keeps no state from within a block, nor that of old ones. */
     private final Set<PublicKey> admins;
+
     private final Map<Hash, ListedFile> files = new LinkedHashMap<>();
     private final Map<PublicKey, Integer> presentByOwner = new LinkedHashMap<>();
     private int present;

@@ -25,7 +25,6 @@ import java.util.stream.Stream;
 import org.kindling.files.ChecksummedFile;
 import org.kindling.files.Draft;
 import org.kindling.files.PrivateFiles;
-import org.kindling.peer.shell.file.DirectoryVolume;
 
 /**
  * Copies the data directory of a peer, which may be running. The copy is a data directory itself.
@@ -33,7 +32,7 @@ import org.kindling.peer.shell.file.DirectoryVolume;
  * <p>The order of the files keeps the copy whole while the peer writes: snapshots and frozen blocks refer to the block
  * log, which is only appended to and copied after them. The log of own statements comes last, so that the copy knows as
  * many signatures of the validator key as possible. The index is left out, because a start builds it again.
- * The contents of files come first, because they take longest and refer to nothing.
+ * The bulk of the services comes first, because it takes longest and refers to nothing.
  *
  * @param data directory to copy
  */
@@ -50,7 +49,7 @@ public record PeerBackup(Path data) {
             Pattern.compile("lock|api\\.url|backup\\.mark|.*\\.new|.*\\.(torn|corrupt)-[0-9]+");
     private static final long CHUNK_BYTES = 16 << 20;
 
-    /** @param fileBytes the part of the bytes that holds the contents of files */
+    /** @param fileBytes the part of the bytes that is the bulk of the services */
     public record Size(long bytes, long fileBytes) {}
 
     /**
@@ -58,29 +57,24 @@ public record PeerBackup(Path data) {
      *
      * @param target must not exist, and exists only once the copy is complete
      * @param percent receives the progress
-     * @return the size of the copy in bytes
      */
-    public long copyTo(Path target, IntConsumer percent) throws IOException {
-        return copyTo(target, /* hasFiles= */ true, percent).bytes();
-    }
-
-    /** The same, with or without the contents of files. */
-    public Size copyTo(Path target, boolean hasFiles, IntConsumer percent) throws IOException {
+    public Size copyTo(Path target, List<? extends ServiceFiles> services, boolean hasBulk, IntConsumer percent)
+            throws IOException {
         require(DirectoryInventory.KEY);
-        return copyTo(target, hasFiles ? contents() : List.of(), file -> true, percent);
+        List<Path> bulk = new ArrayList<>();
+        for (ServiceFiles service : services) {
+            bulk.addAll(hasBulk ? service.bulkFiles(data) : List.of());
+        }
+        return copyTo(target, bulk, services, file -> true, percent);
     }
 
-    /** Whether the peer stores, or has stored, the contents of files. */
-    public boolean hasFiles() {
-        return Files.isDirectory(data.resolve(DirectoryVolume.NAME));
-    }
-
-    /** As {@link #copyTo}, without the node key, the address book, the files of the API, and contents. */
+    /** As {@link #copyTo}, without the node key, the address book, the files of the API, and those of services. */
     public void copyLedgerTo(Path target) throws IOException {
         // A ledger that was set aside has no key.
         require(DirectoryInventory.KEY, DirectoryInventory.BLOCKS);
         copyTo(
                 target,
+                List.of(),
                 List.of(),
                 file -> LEDGER.contains(String.valueOf(file.getFileName())) || !data.equals(file.getParent()),
                 percent -> {});
@@ -92,7 +86,12 @@ public record PeerBackup(Path data) {
         }
     }
 
-    private Size copyTo(Path target, List<Path> contents, Predicate<Path> isCopied, IntConsumer percent)
+    private Size copyTo(
+            Path target,
+            List<Path> contents,
+            List<? extends ServiceFiles> services,
+            Predicate<Path> isCopied,
+            IntConsumer percent)
             throws IOException {
         if (new LedgerSwap(data).isUnfinished()) {
             throw new IOException(
@@ -101,20 +100,18 @@ public record PeerBackup(Path data) {
         if (Draft.isTaken(target)) {
             throw new IOException("'" + target + "' already exists; choose another name");
         }
-        long bytes = size(contents) + size(files().stream().filter(isCopied).toList());
+        long bytes =
+                size(contents) + size(files(services).stream().filter(isCopied).toList());
         try (Draft draft = Draft.beside(target);
                 Copier copier = new Copier(bytes, percent)) {
             requireRoom(parentOf(target), bytes, !contents.isEmpty());
             Path unfinished = draft.of(target);
             PrivateFiles.createDirectory(unfinished);
-            if (!contents.isEmpty()) {
-                PrivateFiles.createChild(unfinished.resolve(DirectoryVolume.NAME));
-            }
             for (Path file : contents) {
                 copier.copy(file, unfinished.resolve(data.relativize(file)));
             }
             long fileBytes = copier.copied;
-            for (Path file : files().stream().filter(isCopied).toList()) {
+            for (Path file : files(services).stream().filter(isCopied).toList()) {
                 copier.copy(file, unfinished.resolve(data.relativize(file)));
             }
             copier.sync();
@@ -133,32 +130,19 @@ public record PeerBackup(Path data) {
     }
 
     /** The files in the order in which they are copied. */
-    private List<Path> files() throws IOException {
+    private List<Path> files(List<? extends ServiceFiles> services) throws IOException {
         List<Path> files = new ArrayList<>(list(data));
         files.removeIf(file -> LOGS.contains(file.getFileName().toString()));
+        for (ServiceFiles service : services) {
+            files.addAll(service.backupFiles(data));
+        }
         for (String directory : DIRECTORIES) {
             if (Files.isDirectory(data.resolve(directory))) {
                 files.addAll(list(data.resolve(directory)));
             }
         }
         LOGS.stream().map(data::resolve).filter(Files::exists).forEach(files::add);
-        return files;
-    }
-
-    /** The whole ones; the name of an unfinished one has a suffix. */
-    private List<Path> contents() throws IOException {
-        List<Path> contents = new ArrayList<>();
-        DirectoryVolume.requireReachable(data);
-        if (hasFiles()) {
-            try (DirectoryStream<Path> folders =
-                    Files.newDirectoryStream(data.resolve(DirectoryVolume.NAME), "[0-9a-f][0-9a-f]")) {
-                for (Path folder : folders) {
-                    contents.addAll(list(folder));
-                }
-            }
-        }
-        contents.removeIf(file -> file.getFileName().toString().contains("."));
-        return contents;
+        return files.stream().distinct().toList();
     }
 
     /** The files in a folder, without temporary and damaged ones. */
@@ -207,9 +191,7 @@ public record PeerBackup(Path data) {
 
         /** A running peer replaces some files; one that is gone was replaced by another snapshot, or erased. */
         void copy(Path file, Path target) throws IOException {
-            if (!Files.isDirectory(parentOf(target))) {
-                PrivateFiles.createChild(parentOf(target));
-            }
+            createFolder(parentOf(target));
             try (FileChannel from = FileChannel.open(file, StandardOpenOption.READ)) {
                 FileChannel to = PrivateFiles.create(target);
                 unsynced.add(to);
@@ -225,6 +207,13 @@ public record PeerBackup(Path data) {
             }
             if (unsynced.size() == UNSYNCED_MAX) {
                 sync();
+            }
+        }
+
+        private static void createFolder(Path folder) throws IOException {
+            if (!Files.isDirectory(folder)) {
+                createFolder(parentOf(folder));
+                PrivateFiles.createChild(folder);
             }
         }
 

@@ -69,7 +69,7 @@ class LedgerSwapTest {
         Path data = directory("data", "old", "node.key");
         new LedgerSwap(data).decide(directory("source", "new"));
 
-        assertThatThrownBy(() -> new PeerBackup(data).copyTo(root.resolve("copy"), percent -> {}))
+        assertThatThrownBy(() -> new PeerBackup(data).copyTo(root.resolve("copy"), List.of(), true, percent -> {}))
                 .hasMessageContaining("run it again");
     }
 }

@@ -1,4 +1,4 @@
-package org.kindling.peer.shell.file;
+package org.kindling.peer.club.files;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;

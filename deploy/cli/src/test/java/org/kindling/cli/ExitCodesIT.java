@@ -256,7 +256,7 @@ final class ExitCodesIT {
         String[] line = {"peer", "--network", "village", "--data", "me", "--listen", "192.0.2.7:7000"};
 
         for (int attempt = 1; attempt <= 2; attempt++) {
-            Kindling.Said said = Kindling.run(directory, line);
+            Kindling.Said said = InJvm.run(directory, line);
 
             assertThat(said.exitCode()).as(said.err()).isEqualTo(FAILED);
             assertThat(said.err()).doesNotContain("made-again", "ended suddenly", "WARN");
@@ -269,8 +269,8 @@ final class ExitCodesIT {
             NetworkFiles.write(directory, network("village"));
             taken.store(network("village"), Runnable::run).close();
 
-            expect(REFUSED, List.of("peer-1", "in use"), "peer", "--data", "peer-1");
-            expect(REFUSED, List.of("already running"), "up", "--data", ".");
+            expectOfProcess(REFUSED, List.of("peer-1", "in use"), "peer", "--data", "peer-1");
+            expectOfProcess(REFUSED, List.of("already running"), "up", "--data", ".");
 
             assertAll();
         }
@@ -278,7 +278,8 @@ final class ExitCodesIT {
 
     @Test
     void unreachablePeerIsNotReady() throws Exception {
-        expect(NOT_READY, List.of("http://127.0.0.1:1", "is it running?"), "status", "--api", "http://127.0.0.1:1");
+        expectOfProcess(
+                NOT_READY, List.of("http://127.0.0.1:1", "is it running?"), "status", "--api", "http://127.0.0.1:1");
         expect(NOT_READY, List.of("nowhere", "data directory"), "status", "--data", "nowhere");
         joinVillage("left");
         expect(NOT_READY, List.of("not running", "kindling peer --data left"), "status", "--data", "left");
@@ -314,6 +315,11 @@ final class ExitCodesIT {
     }
 
     private void expect(int exitCode, List<String> words, String... line) throws Exception {
+        running.put(InJvm.start(directory, line), new Expectation(exitCode, words));
+    }
+
+    /** For locks, and once for each exit code, which must reach the shell. */
+    private void expectOfProcess(int exitCode, List<String> words, String... line) throws Exception {
         running.put(Kindling.start(directory, line), new Expectation(exitCode, words));
     }
 
@@ -324,7 +330,7 @@ final class ExitCodesIT {
             Expectation expected = running.get(process);
             assertThat(said.exitCode()).as("%s: %s", said.line(), said.err()).isEqualTo(expected.exitCode());
             assertThat(said.out()).as(said.line()).isEmpty();
-            assertThat(said.err())
+            assertThat(said.err().replace(directory + "/", ""))
                     .as(said.line())
                     .contains(expected.words())
                     .doesNotContain("\tat ", "Exception", "not a message");

@@ -30,7 +30,7 @@ final class InitIT {
     void aMemberJoinsARestingClubAndBothResumeWithoutOptions() throws Exception {
         try (Kindling founder = init("club", "--tracker", TRACKER)) {
             founder.ready();
-            Kindling.ask(
+            InJvm.ask(
                     directory,
                     "invite",
                     "create",
@@ -41,8 +41,8 @@ final class InitIT {
                     "--save",
                     "anna.txt",
                     "--json");
-            try (Kindling anna = Kindling.start(
-                    directory, "join", "anna.txt", "--data", "anna", "--listen", "127.0.0.1:0", "--json")) {
+            try (Kindling anna =
+                    InJvm.start(directory, "join", "anna.txt", "--data", "anna", "--listen", "127.0.0.1:0", "--json")) {
                 anna.ready();
                 Patience.until("Anna is a member of a resting network", () -> {
                     JsonNode status = Kindling.api(directory.resolve("anna")).read("/v1/status");
@@ -51,10 +51,10 @@ final class InitIT {
                 });
             }
         }
-        assertThat(Kindling.run(directory, "options", "--data", "anna").out()).contains(TRACKER);
-        try (Kindling again = Kindling.start(directory, "peer", "--data", "me", "--json")) {
+        assertThat(InJvm.run(directory, "options", "--data", "anna").out()).contains(TRACKER);
+        try (Kindling again = InJvm.start(directory, "peer", "--data", "me", "--json")) {
             assertThat(again.ready().has("validator")).isTrue();
-            Kindling.ask(
+            InJvm.ask(
                     directory,
                     "wallet",
                     "send",
@@ -86,7 +86,7 @@ final class InitIT {
                             .path("members")
                             .findValuesAsText("name")
                             .containsAll(List.of("club", "founder")));
-            String spare = Kindling.run(directory, "wallet", "address", "club/admin-2.wallet")
+            String spare = InJvm.run(directory, "wallet", "address", "club/admin-2.wallet")
                     .out()
                     .strip();
             ask("wallet send club/founder.wallet --nonce 0 --to " + spare + "=25 --wait final");
@@ -96,7 +96,7 @@ final class InitIT {
             ask("wallet send club/admin-2.wallet --to founder=10 --to Club=5 --wait final");
 
             assertThat(ask("wallet balance club").path("balance").asLong()).isEqualTo(before + 1_500);
-            assertThat(Kindling.run(
+            assertThat(InJvm.run(
                                     directory,
                                     "member",
                                     "revoke",
@@ -111,7 +111,6 @@ final class InitIT {
     }
 
     @Test
-    @Tag("processes")
     void theFirstSettingsLeaveTheTreasuryItsFirstNonce() throws Exception {
         try (Kindling founder = init("club", "--stall", "1d", "--private-debts", "on")) {
             founder.ready();
@@ -130,7 +129,6 @@ final class InitIT {
     }
 
     @Test
-    @Tag("processes")
     void aClubCanBeginWithEarlierRulesWhichHaveNoSettings() throws Exception {
         try (Kindling refused = init("club", "--rules", "2", "--stall", "1d")) {
             assertThat(refused.end().err()).contains("need version 3");
@@ -149,18 +147,18 @@ final class InitIT {
             ask("wallet send club/founder.wallet --to founder=1 --wait final");
             assertThat(ask("status").at("/build/latestRules").asInt()).isEqualTo(RuleSet.LATEST_VERSION);
             assertThat(ask("status").path("build"))
-                    .isEqualTo(Kindling.ask(directory, "version", "--json").path("build"));
+                    .isEqualTo(InJvm.ask(directory, "version", "--json").path("build"));
             founder.interrupt();
         }
         Files.writeString(directory.resolve("passphrase"), "four long random words");
         String change = "wallet passphrase club/validator-1.wallet ";
-        assertThat(Kindling.run(directory, (change + "--new-passphrase-file passphrase").split(" ", -1))
+        assertThat(InJvm.run(directory, (change + "--new-passphrase-file passphrase").split(" ", -1))
                         .exitCode())
                 .isZero();
         assertThat(WalletFile.isEncrypted(
                         new KeptKey(directory.resolve("me")).find().orElseThrow()))
                 .isTrue();
-        Kindling.run(directory, (change + "--remove --passphrase-file passphrase").split(" ", -1));
+        InJvm.run(directory, (change + "--remove --passphrase-file passphrase").split(" ", -1));
         Files.move(directory.resolve("club"), directory.resolve("safe"));
         for (String backup : List.of("old", "copy")) {
             assertThat(new ProcessBuilder("cp", "-a", "me", backup)
@@ -171,30 +169,31 @@ final class InitIT {
         }
 
         String[] fromSafe = "peer --data old --validator safe/validator-1.wallet".split(" ", -1);
+        // A process, because the lock of a key must hold against other processes.
         try (Kindling peer = Kindling.start(directory, "peer", "--data", "me", "--json")) {
             peer.ready();
             ask("wallet send safe/founder.wallet --to founder=1 --wait final");
-            assertThat(Kindling.run(directory, fromSafe).err()).contains("another peer on this machine uses the key");
+            assertThat(InJvm.run(directory, fromSafe).err()).contains("another peer on this machine uses the key");
             peer.interrupt();
         }
-        assertThat(Kindling.run(directory, fromSafe).err()).contains("second history");
+        assertThat(InJvm.run(directory, fromSafe).err()).contains("second history");
 
         Files.move(directory.resolve("me"), directory.resolve("lost"));
         Files.move(directory.resolve("old"), directory.resolve("me"));
-        assertThat(Kindling.run(directory, "peer", "--data", "me").err()).contains("second history");
+        assertThat(InJvm.run(directory, "peer", "--data", "me").err()).contains("second history");
         Files.move(directory.resolve("safe"), directory.resolve("club"));
-        assertThat(Kindling.run(directory, "peer", "--data", "me").err())
+        assertThat(InJvm.run(directory, "peer", "--data", "me").err())
                 .as("with the wallet back, whose own history is as old as the directory")
                 .contains("second history");
 
         Files.move(directory.resolve("club"), directory.resolve("safe"));
-        assertThat(Kindling.run(directory, "peer", "--data", "lost").err())
+        assertThat(InJvm.run(directory, "peer", "--data", "lost").err())
                 .as("without any copy of the key")
                 .contains("--validator FILE --remember")
                 .doesNotContain("wallet new");
         Files.move(directory.resolve("me.validator"), directory.resolve("lost.validator"));
         for (int attempt = 0; attempt < 2; attempt++) {
-            assertThat(Kindling.run(
+            assertThat(InJvm.run(
                                     directory,
                                     "peer --data copy --validator safe/validator-1.wallet --remember".split(" ", -1))
                             .err())
@@ -203,25 +202,25 @@ final class InitIT {
         }
         assertThat(directory.resolve("copy.validator")).doesNotExist();
         String copy = "peer --data copy --validator safe/validator-1.wallet";
-        assertThat(Kindling.run(directory, (copy + " --take-over --reward-to nonsense").split(" ", -1))
+        assertThat(InJvm.run(directory, (copy + " --take-over --reward-to nonsense").split(" ", -1))
                         .exitCode())
                 .isEqualTo(ExitCode.USAGE.code());
-        assertThat(Kindling.run(directory, copy.split(" ", -1)).err())
+        assertThat(InJvm.run(directory, copy.split(" ", -1)).err())
                 .as("after a take-over that has failed")
                 .contains("second history");
-        try (Kindling peer = Kindling.start(
+        try (Kindling peer = InJvm.start(
                 directory, "peer --data lost --validator safe/validator-1.wallet --remember --json".split(" ", -1))) {
             assertThat(peer.ready().at("/validator/share").asDouble()).isEqualTo(1);
         }
     }
 
     private JsonNode ask(String line) throws Exception {
-        return Kindling.ask(directory, (line + " --data me --json").split(" ", -1));
+        return InJvm.ask(directory, (line + " --data me --json").split(" ", -1));
     }
 
     private Kindling init(String name, String... options) throws IOException {
         List<String> line = new ArrayList<>(List.of("init", name, "--data", "me", "--listen", "127.0.0.1:0", "--json"));
         line.addAll(List.of(options));
-        return Kindling.start(directory, line.toArray(String[]::new));
+        return InJvm.start(directory, line.toArray(String[]::new));
     }
 }

@@ -51,6 +51,17 @@ public final class Networks {
         return forWallets(directory, host, "", TestPeer::spawn);
     }
 
+    /** The same with only the peer of this name as a process. */
+    static TestNetwork forWalletsWithProcess(String name, Path directory, String host) throws Exception {
+        return forWallets(directory, host, "", (peer, options) -> {
+            if (peer.directory().endsWith(name)) {
+                peer.spawn(options);
+            } else {
+                peer.start(options);
+            }
+        });
+    }
+
     private interface PeerStart {
         void of(TestPeer peer, String options) throws Exception;
     }
@@ -77,7 +88,20 @@ public final class Networks {
         });
     }
 
-    /** The same with each peer in a namespace of its own. */
+    /** The same in this JVM, except for the peers with these numbers. */
+    static TestNetwork validatorsInJvm(int count, Path directory, String options, Integer... processes)
+            throws Exception {
+        return started(TestNetwork.found(directory, "village", "--validators " + count + " " + options), network -> {
+            network.startTracker();
+            spawnTogether(network, List.of(processes));
+            IntStream.rangeClosed(1, count)
+                    .mapToObj(network::peer)
+                    .filter(peer -> !peer.isRunning())
+                    .forEach(peer -> peer.start(network.entrance()));
+        });
+    }
+
+    /** The same with each peer as a process in a namespace of its own. */
     static TestNetwork validators(NetworkNamespaces namespaces, int count, Path directory, String options)
             throws Exception {
         return started(TestNetwork.found(directory, "village", "--validators " + count + " " + options), network -> {

@@ -30,7 +30,7 @@ final class RecoveryPageIT {
 
     private static final Pattern PEER = Pattern.compile("kindling peer(.*) --data (\\S+)(.*)");
 
-    /** The words of a command that name files; all but {@code peer} run in this JVM, whose directory is another. */
+    /** The words of a command that name files; it runs in this JVM, whose directory is another. */
     private static final Pattern FILE = Pattern.compile("(?<=--data )\\S+|\\S+(/\\S+|\\.wallet\\b)");
 
     /** A vote counts as recent for four checkpoints. */
@@ -80,7 +80,7 @@ final class RecoveryPageIT {
 
     @Test
     void stolenKey() throws Exception {
-        network = Networks.validators(2, directoryPath, "--slot 1s --unstake-delay 1s");
+        network = Networks.validatorsInJvm(2, directoryPath, "--slot 500ms --unstake-delay 1s");
         network.peer(1).awaitNewFinalBlock();
         network.peer(2).kill();
         network.shell("mv peer-2 me");
@@ -101,8 +101,8 @@ final class RecoveryPageIT {
 
     @Test
     void lostFounder() throws Exception {
-        network = Networks.validators(1, directoryPath, "--slot 1s");
-        network.peer(2).spawnAsNew();
+        network = Networks.validatorsInJvm(1, directoryPath, "--slot 500ms");
+        network.peer(2).start(network.entrance());
         network.peer(2).awaitNewFinalBlock();
         network.peer(1).kill();
         placeholders.put("kindling:…", network.peer(2).capsule());
@@ -116,7 +116,7 @@ final class RecoveryPageIT {
     /** Copies of a key behave as in a private network, which only adds checks of links. */
     @Test
     void communityNetwork() throws Exception {
-        network = Networks.validators(3, directoryPath, "--slot 500ms --profile community");
+        network = Networks.validatorsInJvm(3, directoryPath, "--slot 500ms --profile community");
         appointAnna();
         Files.createSymbolicLink(directoryPath.resolve(ME), directoryPath.resolve("peer-1"));
 
@@ -126,7 +126,7 @@ final class RecoveryPageIT {
     /** One network goes through all sections, because starting one takes longer than most of them. */
     @Test
     void privateNetwork() throws Exception {
-        network = Networks.validators(3, directoryPath, "--slot 500ms --profile private");
+        network = Networks.validatorsInJvm(3, directoryPath, "--slot 500ms --profile private");
         appointAnna();
         execute("kindling backup --data anna backup/anna");
 
@@ -212,7 +212,7 @@ final class RecoveryPageIT {
     }
 
     private void foundWithTwoValidators() throws Exception {
-        network = Networks.validators(2, directoryPath, "--slot 1s");
+        network = Networks.validatorsInJvm(2, directoryPath, "--slot 500ms");
         network.peer(1).awaitNewFinalBlock();
     }
 
@@ -289,10 +289,7 @@ final class RecoveryPageIT {
     }
 
     private static void restart(TestPeer peer, String options) throws Exception {
-        if (peer.isRunning()) {
-            peer.process().interrupt();
-            peer.kill();
-        }
-        peer.spawn(options);
+        peer.kill();
+        peer.serve(options);
     }
 }

@@ -273,11 +273,11 @@ public final class TestNetwork implements AutoCloseable {
         assertThat(blocks).as("final blocks at height %s", height).containsOnly(blocks.get(0));
     }
 
-    /** The logs of all running peers, which must be processes. */
+    /** The logs of all running peers. */
     String story() throws IOException {
         StringBuilder story = new StringBuilder();
         for (TestPeer peer : running()) {
-            story.append(peer.process().story());
+            story.append(peer.story());
         }
         return story.toString();
     }

@@ -11,6 +11,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -20,6 +22,7 @@ import org.kindling.cli.peer.ProductionOption;
 import org.kindling.client.wallet.WalletFile;
 import org.kindling.localnet.LocalPeer;
 import org.kindling.localnet.process.RunningPeer;
+import org.kindling.peer.boundary.Fact;
 import org.kindling.peer.shell.PeerOptions;
 import org.kindling.peer.shell.Production;
 import org.kindling.peer.shell.api.ApiClient;
@@ -31,14 +34,15 @@ import org.kindling.tracker.Patience;
 import picocli.CommandLine;
 
 /**
- * A data directory of a {@link TestNetwork}, and the peer that runs in it. {@link #start} and {@link #spawn} both take
- * options of {@code kindling peer}. A process costs seconds; it is for tests of signals, logs and the command itself.
+ * A data directory of a {@link TestNetwork}, and the peer that runs in it. {@link #start}, {@link #serve} and
+ * {@link #spawn} take options of {@code kindling peer}. A process costs seconds; it is for signals and SIGKILL.
  */
 public final class TestPeer {
     private static final int UNAVAILABLE = 503;
 
     private final TestNetwork network;
     private final String name;
+    private final Queue<String> facts = new ConcurrentLinkedQueue<>();
     private List<String> through = List.of();
     private String door = "";
     private String always = "";
@@ -127,7 +131,13 @@ public final class TestPeer {
     /** For what the command cannot say; begin with {@link #options}. */
     public TestPeer start(PeerOptions options) {
         assertThat(isRunning()).as("%s runs already", name).isFalse();
+        facts.clear();
         inJvm = network.local().add(options);
+        inJvm().node().listen(fact -> {
+            if (fact.level() != Fact.Level.DEBUG) {
+                facts.add(fact.line());
+            }
+        });
         return this;
     }
 
@@ -141,6 +151,13 @@ public final class TestPeer {
                 .map(type::cast)
                 .findFirst()
                 .orElseThrow();
+    }
+
+    /** Runs the whole command {@link InJvm}, with its checks and stored options. {@link #kill} ends it in order. */
+    public TestPeer serve(String options, Object... values) throws Exception {
+        process = InJvm.start(network.directory(), commandLine(options, values));
+        process().ready();
+        return this;
     }
 
     /** Starts it as a process, and waits until it is ready. */
@@ -168,13 +185,17 @@ public final class TestPeer {
      * @param prefix the words before the command, such as those of a {@link ShiftedClock}
      */
     Kindling launch(List<String> prefix, String options, Object... values) throws IOException {
-        assertThat(isRunning()).as("%s runs already", name).isFalse();
         List<String> before = new ArrayList<>(through);
         before.addAll(prefix);
+        process = Kindling.start(before, network.directory(), commandLine(options, values));
+        return process();
+    }
+
+    private String[] commandLine(String options, Object... values) {
+        assertThat(isRunning()).as("%s runs already", name).isFalse();
         List<String> line = new ArrayList<>(List.of("peer", "--data", name, "--json"));
         line.addAll(words(options, values));
-        process = Kindling.start(before, network.directory(), line.toArray(String[]::new));
-        return process();
+        return line.toArray(String[]::new);
     }
 
     private List<String> words(String options, Object... values) {
@@ -210,6 +231,11 @@ public final class TestPeer {
 
     boolean isProcess() {
         return process != null;
+    }
+
+    /** Its log since its last start; after {@link #start}, only the facts. */
+    public String story() throws IOException {
+        return isProcess() ? process().story() : String.join("\n", facts);
     }
 
     Kindling process() {
@@ -324,10 +350,7 @@ public final class TestPeer {
         try {
             Patience.until("a block above " + height + " is final at " + name, () -> finalHeight() > height);
         } catch (AssertionError late) {
-            throw new AssertionError(
-                    late.getMessage() + "\nstatus: " + status()
-                            + (isProcess() ? "\nlog: " + process().story() : ""),
-                    late);
+            throw new AssertionError(late.getMessage() + "\nstatus: " + status() + "\nlog: " + story(), late);
         }
     }
 

@@ -3,6 +3,7 @@ package org.kindling.cli.lifecycle;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
+import java.util.Objects;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -16,6 +17,7 @@ import org.kindling.localnet.process.Leftovers;
 public final class ShutdownSignal {
     private static final CountDownLatch REQUESTED = new CountDownLatch(1);
     private static final CountDownLatch CLEANED_UP = new CountDownLatch(1);
+    private static final InheritableThreadLocal<CountDownLatch> REPLACEMENT = new InheritableThreadLocal<>();
     private static volatile int exitCode;
     private static volatile boolean isInstalled;
     private static volatile boolean isStarted;
@@ -42,8 +44,17 @@ public final class ShutdownSignal {
         return isInstalled;
     }
 
+    /** For one of several commands in a process: this thread and those that it starts get their own request to end. */
+    public static void replaceBy(CountDownLatch request) {
+        REPLACEMENT.set(request);
+    }
+
+    private static CountDownLatch request() {
+        return Objects.requireNonNullElse(REPLACEMENT.get(), REQUESTED);
+    }
+
     static boolean isRequested() {
-        return REQUESTED.getCount() == 0;
+        return request().getCount() == 0;
     }
 
     /** From now on, SIGINT and SIGTERM end {@link #await} instead of the process. */
@@ -133,7 +144,7 @@ public final class ShutdownSignal {
     /** Waits this long or until the process is asked to end; returns whether it was. */
     public static boolean isRequestedWithin(long millis) {
         try {
-            return REQUESTED.await(millis, TimeUnit.MILLISECONDS);
+            return request().await(millis, TimeUnit.MILLISECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return true;
@@ -143,7 +154,7 @@ public final class ShutdownSignal {
     /** Blocks until the process is asked to end. */
     public static void await() {
         try {
-            REQUESTED.await();
+            request().await();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
@@ -157,6 +168,6 @@ public final class ShutdownSignal {
 
     /** Ends {@link #await}, because a part that must keep running has failed. */
     public static void stop() {
-        REQUESTED.countDown();
+        request().countDown();
     }
 }

@@ -1,0 +1,375 @@
+package org.kindling.peer.club.partners.step;
+
+import java.security.MessageDigest;
+import java.time.Instant;
+import java.util.EnumSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import org.kindling.peer.boundary.Verdict;
+import org.kindling.peer.core.chain.entry.StateView;
+import org.kindling.peer.core.chain.register.PledgeRegister;
+import org.kindling.peer.core.pledge.ChildExit;
+import org.kindling.peer.core.pledge.PledgeClaims;
+import org.kindling.protocol.Bytes;
+import org.kindling.protocol.crypto.Hash;
+import org.kindling.protocol.ledger.Partnership;
+import org.kindling.protocol.ledger.PledgeAct;
+import org.kindling.protocol.ledger.Transaction;
+import org.kindling.protocol.proof.Letter;
+
+/** All that this peer exchanges with one other ledger. */
+@SuppressWarnings("OptionalUsedAsFieldOrParameterType")
+final class Correspondence {
+    /** Further requests are answered at once. */
+    private static final int HELD_MAX = 256;
+
+    /** While the other side calls this one, it does not matter that this one cannot call back. */
+    private static final long CALLED_MILLIS = 3 * Post.HOLD_MILLIS;
+
+    /** Twice the longest pause of a caller whose calls fail. */
+    private static final long RECALL_MILLIS = 120_000;
+
+    private final Surroundings around;
+    private final LetterWriter writer;
+    private final Exits exits;
+    private final Inbox inbox = new Inbox();
+    private final Caller caller;
+    private final Set<Pending<Boolean>> held = new LinkedHashSet<>();
+    private final Set<Source> untrusted = EnumSet.noneOf(Source.class);
+    private PledgeRegister.Partner partner;
+    private Standing standing;
+    private Optional<Edition> edition = Optional.empty();
+    private Optional<Partnership.Status> theirStatus = Optional.empty();
+    private Optional<Hash> theirRoot = Optional.empty();
+    private Optional<Letter.Wish> theirWish = Optional.empty();
+    private long contactMillis;
+    private long calledMillis;
+
+    /** In a parent: until when the latest state of the child shows that it runs. */
+    private long runsUntilMillis;
+
+    private long newestBlockMillis;
+
+    /** Until then a running child may not have called again since this peer started. */
+    private final long unheardUntilMillis;
+
+    enum Source {
+        /** The answer of a URL that the ledger names. */
+        FETCHED,
+        OPERATOR,
+        PUBLIC
+    }
+
+    /**
+     * It changes whenever there is something to tell.
+     *
+     * @param root of the state that the parent pays, once it has named one
+     */
+    private record Edition(LetterWriter.News news, Optional<Hash> root, long exitVersion) {}
+
+    Correspondence(
+            Surroundings around, LetterWriter writer, Exits exits, PledgeRegister.Partner partner, Standing standing) {
+        this.around = around;
+        this.unheardUntilMillis = around.now() + around.scaled(RECALL_MILLIS);
+        this.writer = writer;
+        this.exits = exits;
+        this.partner = partner;
+        this.standing = standing;
+        this.caller = new Caller(around.timerMillis());
+    }
+
+    PledgeRegister.Partner partner() {
+        return partner;
+    }
+
+    boolean hasPassword(Hash password) {
+        return MessageDigest.isEqual(
+                password.toArray(), partner.open().password().toArray());
+    }
+
+    Post.Contact contact(Function<Throwable, String> inWords) {
+        boolean isCalled = calledMillis > 0 && around.now() - calledMillis < around.scaled(CALLED_MILLIS);
+        return new Post.Contact(
+                Optional.of(contactMillis).filter(millis -> millis > 0).map(Instant::ofEpochMilli),
+                Optional.of(Math.max(runsUntilMillis, unheardUntilMillis))
+                        .filter(any -> partner.open().role() == Partnership.Role.PARENT && !hasEndedThere())
+                        .map(Instant::ofEpochMilli),
+                exits.problem()
+                        .or(this::distrust)
+                        .or(this::runningChild)
+                        .or(() -> caller.problem()
+                                .filter(any -> !isCalled)
+                                .map(failure -> unreachable(failure, inWords))));
+    }
+
+    private String unreachable(Caller.Failure failure, Function<Throwable, String> inWords) {
+        String name = partner.open().name();
+        return Refusal.is(failure.cause(), PostFailure.Reason.UNKNOWN_PARTNERSHIP)
+                ? "the peer at " + failure.url() + " does not know this partnership; the treasurer of '" + name
+                        + "' has to accept this club's introduction"
+                : "the peer of '" + name + "' at " + failure.url() + " cannot be reached: "
+                        + inWords.apply(failure.cause()) + "; ask that club to start it, or for its new address";
+    }
+
+    private Optional<String> distrust() {
+        String name = partner.open().name();
+        return untrusted.isEmpty() || standing.isOver()
+                ? Optional.empty()
+                : Optional.of("the letters of '" + name + "' are not signed by validators that this ledger trusts, so"
+                        + " no payment is confirmed; if it has continued as a fork, an administrator here must run:"
+                        + " kindling " + (partner.open().role() == Partnership.Role.PARTNER ? "partner" : "child")
+                        + " end " + name + " WALLET");
+    }
+
+    private Optional<String> runningChild() {
+        String name = partner.open().name();
+        return standing.awaitsLastState() && around.now() < runsUntilMillis && !hasEndedThere()
+                ? Optional.of("'" + name + "' still runs, by its latest letter, so its balances are not paid yet;"
+                        + " unless it freezes by itself, its administrator must run there: kindling child end " + name
+                        + " WALLET")
+                : Optional.empty();
+    }
+
+    /** A parent that has ended needs no more of a child that is frozen. */
+    private boolean isOver() {
+        boolean isParent = partner.open().role() == Partnership.Role.PARENT;
+        return standing.isOver()
+                && theirStatus.stream()
+                        .anyMatch(status -> isParent ? status.hasEnded() : status.stage() == Partnership.Stage.ENDED);
+    }
+
+    private boolean hasEndedThere() {
+        return theirRoot.isPresent() || theirStatus.stream().anyMatch(Partnership.Status::hasEnded);
+    }
+
+    /**
+     * Does what is due in this state.
+     *
+     * @param partnerships the number of those that are open
+     */
+    void advance(PledgeRegister.Partner latest, Standing now, int partnerships) {
+        partner = latest;
+        standing = now;
+        Edition next = new Edition(now.news(), theirRoot.filter(any -> hasStopped()), exits.version());
+        if (!edition.equals(Optional.of(next))) {
+            edition = Optional.of(next);
+            release(true);
+        }
+        inbox.next(around.timerMillis(), standing, partnerships).ifPresent(this::claim);
+        boolean mayBeLastCopy =
+                partner.open().role() == Partnership.Role.CHILD && (standing.isAlone() || hasEndedThere());
+        Caller.Situation situation =
+                new Caller.Situation(partner.contact().urls(), standing, next, partnerships, isOver(), mayBeLastCopy);
+        caller.next(around.timerMillis(), situation).ifPresent(this::call);
+    }
+
+    private void claim(Inbox.Kept kept) {
+        PledgeRegister.Partner known = partner;
+        StateView state = PledgeClaims.lastingState(around.view(), around.now());
+        around.work(() -> kept.claim(state, known))
+                .then(claim -> submit(kept, claim))
+                .whenDone(done -> {
+                    done.failure().ifPresent(why -> {
+                        around.add(driver -> driver.note(
+                                "a claim of partnership " + known.pledge().id().shortHex() + " is not made", why));
+                        if (inbox.refused(around.timerMillis(), kept)) {
+                            caller.forget(around.timerMillis());
+                        }
+                    });
+                    if (inbox.finished(kept)) {
+                        around.wake();
+                    }
+                });
+    }
+
+    /** Fails if the claim is refused. */
+    private Pending<Inbox.Kept> submit(Inbox.Kept kept, Optional<PledgeAct> claim) {
+        if (claim.isEmpty()) {
+            inbox.exhausted(around.timerMillis(), kept);
+        }
+        if (claim.isEmpty() || inbox.isPaced(around.timerMillis(), claim.get())) {
+            return Pending.of(kept);
+        }
+        Transaction signed = PledgeClaims.next(around.view(), claim.get(), around.now())
+                .orElseThrow(() -> new IllegalStateException("another claim waits, or the rules forbid this one"));
+        return around.<Verdict>ask((driver, outcome) -> driver.submit(signed, outcome))
+                .map(verdict -> {
+                    if (!verdict.isAccepted() && !verdict.equals(Verdict.ALREADY_KNOWN)) {
+                        throw new IllegalStateException(verdict.code());
+                    }
+                    inbox.accepted(kept);
+                    return kept;
+                });
+    }
+
+    private void call(Caller.Call call) {
+        Pending<Letter> own = Pending.attempt(() -> call.tells() ? write(theirWish) : writeShort(theirWish));
+        own.then(letter -> around.work(letter::encoded))
+                .then(body -> post(call, body))
+                .then(this::fetched)
+                .whenDone(done -> {
+                    if (own.failure().isPresent()) {
+                        caller.abandoned(call);
+                    } else {
+                        done.value().ifPresent(answer -> caller.answered(around.timerMillis(), call, answer));
+                        done.failure().ifPresent(why -> caller.failed(around.timerMillis(), call, why));
+                    }
+                    around.wake();
+                });
+    }
+
+    private Pending<byte[]> post(Caller.Call call, byte[] body) {
+        long timeoutMillis =
+                call.timeoutMillis(body.length, standing.news().wish().decided().isPresent());
+        PostAction.Envelope envelope = new PostAction.Envelope(
+                call.url(), partner.open().password(), Bytes.wrap(body), call.after(), timeoutMillis);
+        return around.ask((driver, outcome) -> driver.call(envelope, outcome));
+    }
+
+    private Pending<Optional<Arrival>> fetched(byte[] answer) {
+        return answer.length == 0
+                ? Pending.of(Optional.empty())
+                : around.work(() -> Letter.decode(answer))
+                        .then(letter -> take(letter, Source.FETCHED))
+                        .map(Optional::of);
+    }
+
+    /** Ends the wait of all requests that are held. */
+    void release(boolean hasNews) {
+        List.copyOf(held).forEach(request -> request.complete(hasNews));
+    }
+
+    /** Checks a letter of the other ledger, and keeps it if it is of use. */
+    private Pending<Arrival> take(Letter letter, Source source) {
+        if (!letter.pledge().equals(partner.pledge()) || !hasPassword(letter.password())) {
+            throw PostFailure.unknownPartnership();
+        }
+        PledgeRegister.Partner known = partner;
+        Letter.Wish own = standing.news().wish();
+        return around.work(() -> Arrival.of(letter, known, own)).map(arrival -> {
+            boolean isProven = arrival.kind() == Arrival.Kind.SIGNED || arrival.kind() == Arrival.Kind.EXIT;
+            boolean isAnswer = source == Source.FETCHED && arrival.kind() != Arrival.Kind.UNTRUSTED;
+            contactMillis = isProven || isAnswer ? around.now() : contactMillis;
+            if (arrival.kind() == Arrival.Kind.UNTRUSTED) {
+                untrusted.add(source);
+            } else if (arrival.kind() == Arrival.Kind.SIGNED) {
+                untrusted.removeIf(earlier -> earlier == source || earlier != Source.FETCHED);
+            }
+            calledMillis = isProven && source == Source.PUBLIC ? around.now() : calledMillis;
+            arrival.status()
+                    .filter(status ->
+                            theirStatus.stream().allMatch(old -> old.stage().isBefore(status.stage())))
+                    .ifPresent(status -> theirStatus = Optional.of(status));
+            if (source == Source.FETCHED && partner.open().role() == Partnership.Role.CHILD) {
+                theirRoot = letter.wish().decided();
+            }
+            theirWish = source == Source.FETCHED ? Optional.of(letter.wish()) : theirWish;
+            boolean isRunning = noteLife(arrival, source);
+            inbox.add(arrival, source == Source.FETCHED, source == Source.OPERATOR || !isRunning);
+            around.wake();
+            return arrival;
+        });
+    }
+
+    /**
+     * Whether the letter is that of a child which is not frozen, and whose validators are not evidently gone. The
+     * child's clock may be behind, so a new block that it sends by itself counts from its arrival.
+     */
+    private boolean noteLife(Arrival arrival, Source source) {
+        if (partner.open().role() != Partnership.Role.PARENT
+                || arrival.status().stream().allMatch(Partnership.Status::hasEnded)) {
+            return false;
+        }
+        long blockMillis = arrival.letter().evidence().header().orElseThrow().timeMillis();
+        long restMillis =
+                partner.trusted().charter().orElseThrow().rules().firstRules().idleMillis();
+        boolean isNew = source != Source.OPERATOR && blockMillis > newestBlockMillis;
+        newestBlockMillis = Math.max(newestBlockMillis, blockMillis);
+        long seenMillis = isNew ? Math.max(blockMillis, around.now()) : blockMillis;
+        runsUntilMillis = Math.max(runsUntilMillis, ChildExit.goneMillis(seenMillis, restMillis));
+        return around.now() < runsUntilMillis;
+    }
+
+    /**
+     * Takes a letter, and answers it.
+     *
+     * @param after a mark; an answer that would have it is held back, and is empty if the wait brings no news
+     */
+    Pending<byte[]> answer(Letter letter, Source source, Optional<Hash> after) {
+        long deadlineMillis = around.timerMillis() + Post.HOLD_MILLIS;
+        return take(letter, source).then(arrival -> answer(letter.wish(), source, after, deadlineMillis));
+    }
+
+    private Pending<byte[]> answer(Letter.Wish wish, Source source, Optional<Hash> after, long deadlineMillis) {
+        Optional<Edition> written = edition;
+        Pending<Letter> answer = wish.decided().isPresent() && showsBalances(source)
+                ? exit(wish, deadlineMillis)
+                : writer.write(
+                        partner,
+                        Optional.of(wish),
+                        source == Source.OPERATOR ? Letter.BATCHES_MAX : LetterWriter.BATCHES_MAX);
+        Partnership terms = partner.open().terms();
+        Predicate<Letter> isNews =
+                letter -> after.stream().noneMatch(mark -> mark.equals(LetterWriter.mark(letter, terms)));
+        return answer.then(letter -> around.work(() -> isNews.test(letter) ? letter.encoded() : new byte[0]))
+                .then(encoded -> encoded.length > 0
+                        ? Pending.of(encoded)
+                        : change(written, deadlineMillis)
+                                .then(hasChanged -> hasChanged
+                                        ? answer(wish, source, after, deadlineMillis)
+                                        : Pending.of(encoded)));
+    }
+
+    /** Rationale: the members of both ledgers can know the password, and a replay is expensive. */
+    private boolean showsBalances(Source source) {
+        return partner.open().role() == Partnership.Role.CHILD && (source == Source.OPERATOR || hasStopped());
+    }
+
+    /**
+     * Of a child: whether it is frozen, or has lost its validators. A peer without links counts only once the end is
+     * proven, because that also freezes a child that runs elsewhere.
+     */
+    private boolean hasStopped() {
+        return standing.isOver()
+                || standing.isStalled()
+                || standing.isAlone()
+                        && !standing.isValidator()
+                        && theirStatus.stream().anyMatch(Partnership.Status::hasEnded);
+    }
+
+    /** A copy that lacks the decided state answers as if the parent had not decided. */
+    private Pending<Letter> exit(Letter.Wish wish, long deadlineMillis) {
+        return exits.letter(partner, wish, deadlineMillis)
+                .then(letter -> letter.map(Pending::of).orElseGet(() -> writeShort(Optional.of(wish))));
+    }
+
+    /** Whether there are news before the deadline. */
+    private Pending<Boolean> change(Optional<Edition> since, long deadlineMillis) {
+        long leftMillis = deadlineMillis - around.timerMillis();
+        if (leftMillis <= 0 || held.size() >= HELD_MAX || !edition.equals(since)) {
+            return Pending.of(leftMillis > 0 && !edition.equals(since));
+        }
+        Pending<Boolean> request = around.until(deadlineMillis);
+        held.add(request);
+        request.whenDone(held::remove);
+        return request;
+    }
+
+    /** The letter for a wish that this peer has fetched. */
+    private Pending<Letter> write(Optional<Letter.Wish> wish) {
+        return theirRoot.isPresent()
+                        && hasStopped()
+                        && wish.flatMap(Letter.Wish::decided).isPresent()
+                ? exit(wish.get(), around.timerMillis() + Post.HOLD_MILLIS)
+                : writeShort(wish);
+    }
+
+    /** The same without the balances of an exit. */
+    private Pending<Letter> writeShort(Optional<Letter.Wish> wish) {
+        return writer.write(partner, wish, LetterWriter.BATCHES_MAX);
+    }
+}

@@ -18,10 +18,11 @@ import org.kindling.protocol.membership.MemberName;
 import org.kindling.protocol.proof.Charter;
 
 /** Partnerships in the words of the API. */
-final class PartnerAnswers {
+public final class PartnerAnswers {
     private PartnerAnswers() {}
 
-    static PartnerAnswer partner(StateView state, String prefix, PledgeRegister.Partner partner, Post.Contact contact) {
+    public static PartnerAnswer partner(
+            StateView state, String prefix, PledgeRegister.Partner partner, Post.Contact contact) {
         StoredPartner stored = state.partner(partner.pledge());
         PledgeAct.Open open = partner.open();
         Charter other = partner.trusted().charter().orElseThrow();
@@ -70,7 +71,7 @@ final class PartnerAnswers {
         };
     }
 
-    static ForeignPaymentsAnswer.Sent payment(
+    public static ForeignPaymentsAnswer.Sent payment(
             StoredPartner stored, String prefix, PledgeRegister.Partner partner, SentPayments.Sent sent) {
         Remittance payment = sent.payment();
         return new ForeignPaymentsAnswer.Sent(

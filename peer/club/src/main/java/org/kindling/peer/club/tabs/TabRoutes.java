@@ -2,7 +2,6 @@ package org.kindling.peer.club.tabs;
 
 import io.vertx.core.Future;
 import io.vertx.ext.web.RoutingContext;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -19,7 +18,6 @@ import org.kindling.http.Problem;
 import org.kindling.peer.boundary.file.FileReply;
 import org.kindling.peer.boundary.file.FileRequest;
 import org.kindling.peer.core.chain.entry.StateView;
-import org.kindling.peer.core.chain.entry.StoredTabs;
 import org.kindling.peer.core.chain.register.PledgeRegister;
 import org.kindling.peer.core.pledge.PledgeClaims;
 import org.kindling.peer.shell.ServiceHost;
@@ -73,7 +71,10 @@ final class TabRoutes {
                     .limit(count + 1L)
                     .toList();
             return new TabsAnswer(
-                    found.stream().limit(count).map(tab -> answer(state, tab)).toList(),
+                    found.stream()
+                            .limit(count)
+                            .map(tab -> TabAnswers.tab(state, prefix, tab))
+                            .toList(),
                     found.size() > count
                             ? Optional.of(found.get(count - 1).pledge().id())
                             : Optional.empty());
@@ -103,31 +104,8 @@ final class TabRoutes {
         Hash id = Parameters.hash(context, "id", "the id of a tab");
         return read(
                 register -> register.tab(new Pledge(id)).filter(tab -> visibility.shows(tab.tab())),
-                (state, tab) -> answer(state, tab.orElseThrow(() -> ApiError.UNKNOWN_TAB.rejection(id.hex()))));
-    }
-
-    private TabAnswer answer(StateView state, PledgeRegister.OpenedTab opened) {
-        Tab tab = opened.tab();
-        Tab.Status status = state.tab(opened.pledge());
-        Optional<Instant> noticeEnds = Optional.of(StoredTabs.dueMillis(state, opened.pledge()))
-                .filter(millis -> millis > 0)
-                .map(Instant::ofEpochMilli);
-        TabAnswer.State running = state.clockMillis() < tab.untilMillis() ? TabAnswer.State.OPEN : TabAnswer.State.OVER;
-        return new TabAnswer(
-                opened.pledge().id(),
-                status.stage() == Tab.Stage.CLOSED
-                        ? TabAnswer.State.CLOSED
-                        : noticeEnds.isPresent() ? TabAnswer.State.NOTICE : running,
-                Address.of(tab.payer()).text(prefix),
-                tab.payee().text(prefix),
-                opened.pledge().address().text(prefix),
-                tab.amount().units(),
-                status.paid(),
-                Instant.ofEpochMilli(tab.untilMillis()),
-                noticeEnds,
-                Instant.ofEpochMilli(opened.timeMillis()),
-                opened.transaction(),
-                Bytes.wrap(tab.encoded()).hex());
+                (state, tab) ->
+                        TabAnswers.tab(state, prefix, tab.orElseThrow(() -> ApiError.UNKNOWN_TAB.rejection(id.hex()))));
     }
 
     private Future<RentAnswer> payRent(RoutingContext context) {

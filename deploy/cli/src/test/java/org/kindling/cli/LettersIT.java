@@ -27,7 +27,7 @@ import org.kindling.client.PeerClient;
 import org.kindling.client.internal.LetterPart;
 import org.kindling.client.partner.Partners;
 import org.kindling.client.wallet.Wallet;
-import org.kindling.peer.shell.pledge.PartnerPost;
+import org.kindling.peer.club.partners.PartnerPost;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.identity.WalletUrl;
 import org.kindling.protocol.ledger.Amount;

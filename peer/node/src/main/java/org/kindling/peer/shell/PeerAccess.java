@@ -33,6 +33,7 @@ import org.kindling.protocol.ledger.Transaction;
  *
  * <p>All methods fail with {@link PeerStopped} once the peer is no longer running.
  */
+@SuppressWarnings("deprecation")
 public interface PeerAccess extends OwnLedger {
     NodeId node();
 
@@ -67,13 +68,23 @@ public interface PeerAccess extends OwnLedger {
         return submit(transaction);
     }
 
-    /** The tabs and partnerships in the index. Other implementations read them anew each time. */
+    /**
+     * The tabs and partnerships in the index. Other implementations read them anew each time.
+     *
+     * @deprecated read {@code /v1/tabs} and {@code /v1/partners}
+     */
+    @Deprecated
     @Override
     default IndexedPledges pledges() {
         return new IndexedPledges();
     }
 
-    /** What exchanges letters with other ledgers. Empty in other implementations. */
+    /**
+     * What exchanges letters with other ledgers. Empty in other implementations.
+     *
+     * @deprecated use the routes of partners and letters
+     */
+    @Deprecated
     default Optional<PostOffice> postOffice() {
         return Optional.empty();
     }

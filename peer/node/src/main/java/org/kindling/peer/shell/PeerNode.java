@@ -18,7 +18,6 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.kindling.api.wallet.WalletsAnswer;
 import org.kindling.peer.boundary.Fact;
@@ -46,9 +45,9 @@ import org.kindling.peer.shell.net.AddressWatch;
 import org.kindling.peer.shell.net.ConnectionFailure;
 import org.kindling.peer.shell.net.Transport;
 import org.kindling.peer.shell.pledge.IndexedPledges;
+import org.kindling.peer.shell.pledge.PostCarrier;
 import org.kindling.peer.shell.pledge.PostOffice;
 import org.kindling.peer.shell.portmap.PortMapper;
-import org.kindling.peer.shell.rent.RentTill;
 import org.kindling.peer.shell.seed.SeedClient;
 import org.kindling.peer.shell.seed.SeedOptions;
 import org.kindling.peer.shell.tracker.SignallingClient;
@@ -100,10 +99,10 @@ public final class PeerNode implements PeerAccess {
     private final EventWaits waits;
     private final CoreLoop loop;
     private final AddressWatch addressWatch;
-    private final Collector collector;
-    private final PostOffice postOffice;
-    private final RentTill rent;
+
+    @SuppressWarnings("deprecation")
     private final IndexedPledges pledges = new IndexedPledges();
+
     private final DuplicateNode duplicateNode = new DuplicateNode();
     private volatile Optional<AbsentKey> absentKey = Optional.empty();
     private volatile Optional<WalletsAnswer.Listener> publicListener = Optional.empty();
@@ -173,25 +172,7 @@ public final class PeerNode implements PeerAccess {
         this.waits = new EventWaits(openDirectory.spec().blockIntervalMillis());
         this.loop = new CoreLoop(context, limits, clock, actionExecutor, this::breakDown, waits, transport::flush);
         this.addressWatch = new AddressWatch(facilities.vertx(), AddressWatch::ofThisMachine, this::addressesChanged);
-        LongSupplier nowMillis = () -> clock.now().toEpochMilli();
-        this.collector = new Collector(facilities.vertx(), this, nowMillis);
-        this.postOffice = newPostOffice(nowMillis);
-        this.rent = newRentTill(nowMillis);
         transport.onSameKey(this::sameKeyProven);
-    }
-
-    private RentTill newRentTill(LongSupplier nowMillis) {
-        return new RentTill(
-                facilities.vertx(), new RentTill.Peer(this::ask, this::files, this::submit), directory, nowMillis);
-    }
-
-    private PostOffice newPostOffice(LongSupplier nowMillis) {
-        return new PostOffice(
-                context,
-                this,
-                facilities.wayOut(),
-                name -> new SmallFile(directory.resolve(name), openDirectory.reports()),
-                nowMillis);
     }
 
     private ServiceHost serviceHost() {
@@ -296,14 +277,19 @@ public final class PeerNode implements PeerAccess {
         return verdict.future();
     }
 
+    /** @deprecated as in {@link PeerAccess} */
+    @Deprecated
     @Override
     public IndexedPledges pledges() {
         return pledges;
     }
 
+    /** @deprecated as in {@link PeerAccess} */
+    @Deprecated
     @Override
+    @SuppressWarnings("InlineMeSuggester")
     public Optional<PostOffice> postOffice() {
-        return Optional.of(postOffice);
+        return PostCarrier.officeOf(this);
     }
 
     @Override
@@ -430,8 +416,7 @@ public final class PeerNode implements PeerAccess {
                 isEnding = true;
                 isClosingDown = true;
                 addressWatch.stop();
-                collector.stop();
-                postOffice.stop();
+                Future<?> idle = services.stop();
                 signerRecorder.ifPresent(SignerRecorder::cancel);
                 loop.stop();
                 pendingSubmissions.end();
@@ -440,7 +425,6 @@ public final class PeerNode implements PeerAccess {
                 seeds.close();
                 unmapPort();
                 standIn.close();
-                Future<Void> idle = closeFiles();
                 disk.kill()
                         .eventually(() -> idle)
                         .transform(closed -> unlock())
@@ -502,9 +486,6 @@ public final class PeerNode implements PeerAccess {
         facilities.vertx().setPeriodic(INDEX_RETRY_MILLIS, this::retryIndex);
         facilities.vertx().setPeriodic(NatWarning.CHECK_MILLIS, this::warnOfNat);
         addressWatch.start();
-        collector.start();
-        postOffice.start();
-        rent.start();
     }
 
     /** Asks the router to forward the listening port, until the peer ends. */
@@ -577,9 +558,6 @@ public final class PeerNode implements PeerAccess {
             storageFailure = null;
         } else if (fact instanceof Fact.TipChanged changed) {
             disk.follow(changed.block());
-            postOffice.wake();
-        } else if (fact instanceof VotingFact.Finalised) {
-            postOffice.wake();
         } else if (fact instanceof VotingFact.TwinHeard) {
             LOG.error("{} {}", node.shortHex(), Production.doppelganger(spec()));
         } else if (fact instanceof VotingFact.HistoryMissing history && history.isMissing()) {
@@ -634,11 +612,10 @@ public final class PeerNode implements PeerAccess {
         }
         isClosingDown = true;
         addressWatch.stop();
-        collector.stop();
-        postOffice.stop();
+        Future<?> idle = services.stop();
         signerRecorder.ifPresent(SignerRecorder::cancel);
         signalling.close();
-        Future<?> withdrawn = Future.join(seeds.close(), unmapPort(), closeFiles());
+        Future<?> withdrawn = Future.join(seeds.close(), unmapPort(), idle);
         standIn.close()
                 .transform(closed -> transport.shutdown())
                 .transform(down -> Future.join(actionExecutor.unanswered())
@@ -648,10 +625,6 @@ public final class PeerNode implements PeerAccess {
                 .transform(done -> disk.close())
                 .transform(written -> unlock().transform(unlocked -> firstFailure(written, unlocked)))
                 .onComplete(ended -> context.runOnContext(here -> finish(ended)));
-    }
-
-    private Future<Void> closeFiles() {
-        return Future.join(services.stop(), rent.close()).mapEmpty();
     }
 
     private Future<Void> unlock() {

@@ -26,7 +26,7 @@ import org.kindling.protocol.ledger.Setting;
 
 /** The treasury, settings and requests. */
 @SuppressWarnings("OptionalUsedAsFieldOrParameterType")
-final class BooksAnswers {
+public final class BooksAnswers {
     private BooksAnswers() {}
 
     /** @param partnerships the addresses of their pledges, whose units are owed to no member */
@@ -72,7 +72,7 @@ final class BooksAnswers {
         return value.stream().boxed().findFirst();
     }
 
-    static RequestAnswer request(PeerView view, RequestRegister.Entry entry, long nowMillis) {
+    public static RequestAnswer request(PeerView view, RequestRegister.Entry entry, long nowMillis) {
         Request request = entry.request();
         Schedule schedule = request.schedule();
         Progress progress = StateView.of(view::account).progress(request);

@@ -1,5 +1,7 @@
 package org.kindling.peer.club.books;
 
+import org.kindling.peer.club.claims.ClaimLoop;
+import org.kindling.peer.club.claims.step.StandingOrders;
 import org.kindling.peer.shell.PeerService;
 import org.kindling.peer.shell.ServiceHost;
 import org.kindling.peer.shell.api.request.RouteTable;
@@ -8,6 +10,8 @@ import org.kindling.peer.shell.api.request.RouteTable;
 public final class BooksService implements PeerService {
     @Override
     public Running start(ServiceHost host, Core core) {
+        StandingOrders orders = new StandingOrders(() -> host.peer().vitals().isMining());
+        new ClaimLoop<>(host, orders, host.registers().requests()).start();
         return new Running() {
             @Override
             public void routes(RouteTable table) {

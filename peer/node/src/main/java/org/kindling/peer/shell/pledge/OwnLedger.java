@@ -9,7 +9,12 @@ import org.kindling.peer.shell.disk.Index;
 import org.kindling.protocol.ledger.NetworkSpec;
 import org.kindling.protocol.ledger.Transaction;
 
-/** What this package needs of its peer. Futures complete on the caller's context. */
+/**
+ * What a {@link PostOffice} needs of its peer. Futures complete on the caller's context.
+ *
+ * @deprecated use {@code PeerAccess}
+ */
+@Deprecated
 public interface OwnLedger {
     NetworkSpec spec();
 
@@ -28,8 +33,7 @@ public interface OwnLedger {
         return ask(view -> view.head().height())
                 .compose(head -> askIndex(index -> {
                     if (head.isAbove(index.height())) {
-                        throw new PostFailure(
-                                PostFailure.Reason.BUSY, "the index lacks block " + head.value() + "; try again later");
+                        throw new IllegalStateException("the index lacks block " + head.value() + "; try again later");
                     }
                     return pledges().read(index, question);
                 }));

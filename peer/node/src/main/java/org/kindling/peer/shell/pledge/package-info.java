@@ -1,4 +1,4 @@
-/** Claims what is due of tabs and partnerships, and exchanges letters with other ledgers. */
+/** Adapters for the types that a34d8bc has promised by accident. Kindling itself uses none of them. */
 @NullMarked
 package org.kindling.peer.shell.pledge;
 

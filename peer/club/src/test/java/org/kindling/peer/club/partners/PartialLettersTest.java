@@ -1,4 +1,4 @@
-package org.kindling.peer.shell.api.pledge;
+package org.kindling.peer.club.partners;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

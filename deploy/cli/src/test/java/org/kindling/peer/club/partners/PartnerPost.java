@@ -1,8 +1,10 @@
-package org.kindling.peer.shell.pledge;
+package org.kindling.peer.club.partners;
 
 import io.vertx.core.Vertx;
-import org.kindling.api.PeerRoutes;
+import java.util.Optional;
+import org.kindling.peer.club.partners.step.PostAction;
 import org.kindling.peer.shell.net.WayOut;
+import org.kindling.protocol.Bytes;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.identity.WalletUrl;
 
@@ -15,7 +17,8 @@ public final class PartnerPost {
         PartnerHttp http = new PartnerHttp(vertx, WayOut.DIRECT);
         try {
             return vertx.timer(1)
-                    .compose(onLoop -> http.post(new WalletUrl(url), PeerRoutes.LETTERS.at(), password, letter, 60_000))
+                    .compose(onLoop -> http.post(new PostAction.Envelope(
+                            new WalletUrl(url), password, Bytes.wrap(letter), Optional.empty(), 60_000)))
                     .toCompletionStage()
                     .toCompletableFuture()
                     .get();

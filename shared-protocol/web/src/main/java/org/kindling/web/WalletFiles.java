@@ -27,11 +27,11 @@ public final class WalletFiles {
                     + " requests schedules schema sending state stores submissions tabs text till validators waiting"
                     + " watching wordlist words";
     private static final String WALLET =
-            "asking attachments books camera chart cheques contents cosign creation database decisions deeds documents"
-                    + " dom fields files frames handover home language main migration modules more navigation origin"
-                    + " partners pay picker pictures pledges receive recovery refusals repeats requests retry settings"
-                    + " sharing start statement storage succession tabs till treasurer treasury uploads wallet"
-                    + " texts/de texts/en texts/es texts/fr";
+            "asking attachments booking books camera chart cheques contents cosign creation database decisions deeds"
+                    + " documents dom fields files frames handover home language main migration modules more navigation"
+                    + " origin partners pay picker pictures pledges receive recovery refusals repeats requests retry"
+                    + " settings sharing signers signing start statement storage succession tabs till treasurer"
+                    + " treasury uploads wallet texts/de texts/en texts/es texts/fr";
 
     /** By path; the page loads its libraries from its own host. */
     private static final Map<String, String> LIBRARIES = new TreeMap<>(Map.of(

@@ -6,6 +6,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
@@ -20,7 +21,14 @@ import org.kindling.protocol.Fault;
 
 class WalletFilesTest {
     private static final Pattern IMPORT = Pattern.compile("(?:from |import |src=|href=|new URL\\()['\"]([^'\"]+)['\"]");
-    private static final Pattern ON_DEMAND = Pattern.compile("=> import\\('([^']+)'");
+    private static final Pattern ON_DEMAND = Pattern.compile("\\(import\\('([^']+)'");
+
+    /** A slow mobile connection, 384 kbit/s. */
+    private static final int BYTES_PER_SECOND = 48_000;
+
+    private static final Duration FIRST_SCREEN_MAX = Duration.ofSeconds(5);
+    /** The rest follows in the background. */
+    private static final Duration ALL_FILES_MAX = Duration.ofMillis(5_800);
 
     @Test
     void everyFileThatThePageLoadsIsAmongThem() {
@@ -55,7 +63,7 @@ class WalletFilesTest {
     }
 
     @Test
-    void theFirstLoadAndAllFilesTogetherAreSmallEnoughForAPhone() throws IOException {
+    void theFirstLoadAndAllFilesArriveInTimeOverASlowConnection() throws IOException {
         Map<String, WalletFiles.Entry> all =
                 WalletFiles.all().stream().collect(Collectors.toMap(WalletFiles.Entry::path, file -> file));
         List<String> first = new ArrayList<>(List.of(WalletFiles.PAGE));
@@ -69,8 +77,8 @@ class WalletFilesTest {
         }
 
         assertThat(first).contains("wallet/home.js").doesNotContain("wallet/till.js", "kindling/partners.js");
-        assertThat(bytesSent(first.stream().map(all::get).toList())).isLessThan(240_000);
-        assertThat(bytesSent(WalletFiles.all())).isLessThan(282_000);
+        assertThat(transferTime(first.stream().map(all::get).toList())).isLessThan(FIRST_SCREEN_MAX);
+        assertThat(transferTime(WalletFiles.all())).isLessThan(ALL_FILES_MAX);
     }
 
     private static Stream<String> named(WalletFiles.Entry file, Pattern pattern) {
@@ -79,13 +87,13 @@ class WalletFilesTest {
                 .map(found -> URI.create(file.path()).resolve(found.group(1)).toString());
     }
 
-    private static int bytesSent(List<WalletFiles.Entry> files) throws IOException {
+    private static Duration transferTime(List<WalletFiles.Entry> files) throws IOException {
         ByteArrayOutputStream sent = new ByteArrayOutputStream();
         for (WalletFiles.Entry file : files) {
             try (GZIPOutputStream out = new GZIPOutputStream(sent)) {
                 out.write(file.content().toArray());
             }
         }
-        return sent.size();
+        return Duration.ofSeconds(sent.size()).dividedBy(BYTES_PER_SECOND);
     }
 }

@@ -1,10 +1,10 @@
 // The proven totals, credit and signers of a club.
 import {addressOf, entries} from './addresses.js';
 import {fromHex, hex} from './bytes.js';
-import {ACCOUNTS_MAX} from './client.js';
 import {decode} from './codec.js';
 import {check} from './errors.js';
 import {partnershipId, pledgeAddress} from './pledges.js';
+import {ACCOUNTS_MAX} from './proofs.js';
 import {accountIn, hasFeature, stateOf, wordsOf} from './state.js';
 
 export {movements} from './movements.js';

@@ -10,7 +10,7 @@ import {withMovements} from './movements.js';
 import {OnceCalls, OncePayer} from './once.js';
 import {failureOf, findOutcomes, unanswered, withOutcome} from './outcomes.js';
 import {Peers, isRefusal} from './peers.js';
-import {TRUSTING_PERIOD_MILLIS, slotMillis, verifyProof} from './proofs.js';
+import {ACCOUNTS_MAX, TRANSACTIONS_MAX, TRUSTING_PERIOD_MILLIS, slotMillis, verifyProof} from './proofs.js';
 import {Sender, deliver} from './sending.js';
 import {accountIn, stateOf} from './state.js';
 import {idOf} from './submissions.js';
@@ -35,20 +35,12 @@ import {watchFinal} from './watching.js';
  * @property {number} [patienceMillis] its earlier name
  */
 
-export const ACCOUNTS_MAX = 63;
-export const TRANSACTIONS_MAX = 32;
 const TIMEOUT_MILLIS = 30_000;
 const CLOCK_ERROR_MILLIS = 120_000;
 const LAG_CHECKPOINTS = 16;
 const ADMIN = 3;
 const COMPARISON_MILLIS = 60_000;
 const COMPARISON_WAIT_MILLIS = 1_000;
-
-/** @type {(a: string, b: string) => number} */
-export function compareCursors(a, b) {
-  const [[height, index = 1e9], [otherHeight, otherIndex = 1e9]] = [a, b].map(text => text.split('.').map(Number));
-  return height - otherHeight || index - otherIndex;
-}
 
 /**
  * The time lets a validator that was off make blocks again.
@@ -138,7 +130,7 @@ export class Client {
 
   /**
    * Proves accounts and transactions as of one recent final block. Transactions that are not final are left out.
-   * @param {Uint8Array[]} addresses at most {@link ACCOUNTS_MAX}
+   * @param {Uint8Array[]} addresses at most `ACCOUNTS_MAX`
    * @param {string[]} [ids] at most {@link TRANSACTIONS_MAX}
    * @param {ProofOptions} [options] `evenIfOld` also takes the last state of a stopped network, which then `isOld`;
    *     under private debts, the entries of own `marks` are proven only if these are named

@@ -2,7 +2,7 @@
 export {addressOf, addressText, entries, parseAddress} from './addresses.js';
 export {fundsOf, keysOf, movements, readBooks, standingOf} from './books.js';
 export {base64, fromBase64, fromHex, hashFile, hex} from './bytes.js';
-export {ACCOUNTS_MAX, Client, compareCursors} from './client.js';
+export {Client} from './client.js';
 export {decode, encode} from './codec.js';
 export {KindlingError, check} from './errors.js';
 export * as fileRecords from './file-records.js';
@@ -39,7 +39,7 @@ export {
 export {Outbox, isBeingCancelled, isOpen, transactionOf} from './outbox.js';
 export * as payloads from './payloads.js';
 export * as pledges from './pledges.js';
-export {TRUSTING_PERIOD_MILLIS, verifyProof} from './proofs.js';
+export {ACCOUNTS_MAX, TRUSTING_PERIOD_MILLIS, verifyProof} from './proofs.js';
 export {isUnanswered, listRequests, requestId, termsOf} from './requests.js';
 export * as schedules from './schedules.js';
 export {accountIn} from './state.js';
@@ -54,6 +54,7 @@ export {
   shownName,
   storedName
 } from './text.js';
+export {compareCursors} from './watching.js';
 export {keyOfWords, newWords, parseWords} from './words.js';
 
 /** @typedef {import('./books.js').Books} Books */

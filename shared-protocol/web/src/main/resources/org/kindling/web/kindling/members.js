@@ -2,11 +2,11 @@
 import {addressOf, entries} from './addresses.js';
 import {treasuryOf} from './books.js';
 import {equal, fromHex, hex, random} from './bytes.js';
-import {ACCOUNTS_MAX} from './client.js';
 import {present} from './codec.js';
 import {check} from './errors.js';
 import {Key} from './keys.js';
 import {grantDigest} from './messages.js';
+import {ACCOUNTS_MAX} from './proofs.js';
 import {accountIn, hasFeature, stateOf} from './state.js';
 import {isSameName, shownName, storedName} from './text.js';
 

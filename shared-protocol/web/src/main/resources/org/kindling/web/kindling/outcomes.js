@@ -1,8 +1,8 @@
 // What has become of signed transactions, by proofs alone; see docs/decisions/0033.
 import {addressOf} from './addresses.js';
 import {equal} from './bytes.js';
-import {TRANSACTIONS_MAX} from './client.js';
 import {KindlingError} from './errors.js';
+import {TRANSACTIONS_MAX} from './proofs.js';
 import {accountIn, isPast} from './state.js';
 import {idOf} from './submissions.js';
 import {unreachable} from './waiting.js';

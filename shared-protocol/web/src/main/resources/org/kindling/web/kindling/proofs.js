@@ -29,6 +29,9 @@ import {afterCertificate, afterExclusion, blockId, checkTrue, checkTrusted, trus
 
 /** How long validators are taken not to sign a second history after they were last seen in office. */
 export const TRUSTING_PERIOD_MILLIS = 400 * 86_400_000;
+/** What one request for a proof can name. */
+export const ACCOUNTS_MAX = 63;
+export const TRANSACTIONS_MAX = 32;
 
 /** @param {Fields<'Charter'>} charter */
 export const fingerprintOf = charter => hex(tagged('fingerprint', encode('Charter', charter)));

@@ -1,8 +1,8 @@
 // Requests and standing orders. A peer names their terms; the entry at the hash of those proves them and their state.
 import {addressOf, entries} from './addresses.js';
 import {equal, fromHex, hex, tagged} from './bytes.js';
-import {ACCOUNTS_MAX} from './client.js';
 import {decode, encode} from './codec.js';
+import {ACCOUNTS_MAX} from './proofs.js';
 import {dueAt} from './schedules.js';
 import {accountIn} from './state.js';
 

@@ -1,9 +1,9 @@
 // The calls of `Client#send`, in their order.
 import {equal} from './bytes.js';
-import {TRANSACTIONS_MAX} from './client.js';
 import {draftFor, signedAlone} from './drafts.js';
 import {KindlingError} from './errors.js';
 import {failureOf, findOutcomes, unanswered, withOutcome} from './outcomes.js';
+import {TRANSACTIONS_MAX} from './proofs.js';
 import {idOf, mustWait, offer} from './submissions.js';
 import {pause, unreachable} from './waiting.js';
 

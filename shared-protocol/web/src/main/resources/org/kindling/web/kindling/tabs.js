@@ -1,13 +1,13 @@
 // Tabs: units that a payer reserves for one payee, and hands over with cheques, also without a connection.
 import {addressOf, entries} from './addresses.js';
 import {base64, base64Url, bigEndian, concat, equal, fromBase64, fromHex, hex, tagged} from './bytes.js';
-import {ACCOUNTS_MAX, proofPath} from './client.js';
+import {proofPath} from './client.js';
 import {decode, encode} from './codec.js';
 import {KindlingError, check} from './errors.js';
 import {isSigned} from './keys.js';
 import {newSerial} from './payloads.js';
 import {pledgeAddress, tabId} from './pledges.js';
-import {verifyProof} from './proofs.js';
+import {ACCOUNTS_MAX, verifyProof} from './proofs.js';
 import {stateOf} from './state.js';
 
 /** @import {Client} from './client.js' */

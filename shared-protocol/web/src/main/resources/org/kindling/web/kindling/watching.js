@@ -1,8 +1,8 @@
 // Follows the final transactions of a network across the loss of peers.
-import {TRANSACTIONS_MAX, compareCursors} from './client.js';
 import {KindlingError, check} from './errors.js';
 import {watched} from './movements.js';
 import {isRefusal} from './peers.js';
+import {TRANSACTIONS_MAX} from './proofs.js';
 import {pause, unlessAborted} from './waiting.js';
 
 /**
@@ -26,6 +26,12 @@ import {pause, unlessAborted} from './waiting.js';
  * @property {(ids: string[]) => Promise<import('./proofs.js').ProvenTransaction[]>} allFinal fails if one is missing
  */
 /** @typedef {import('./client.js').Client} Client */
+
+/** @type {(a: string, b: string) => number} */
+export function compareCursors(a, b) {
+  const [[height, index = 1e9], [otherHeight, otherIndex = 1e9]] = [a, b].map(text => text.split('.').map(Number));
+  return height - otherHeight || index - otherIndex;
+}
 
 /**
  * What one peer streams, in order.

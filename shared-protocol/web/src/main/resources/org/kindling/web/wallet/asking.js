@@ -15,10 +15,10 @@ import {
   reviewScreen
 } from './fields.js';
 import {t} from './language.js';
-import {sendOrPassOn} from './pay.js';
 import {filePart, fileRow} from './picker.js';
 import {demand} from './refusals.js';
 import {requestsOf, serialOf, twinOf, wasAskedForDues, withUnsent} from './repeats.js';
+import {sendOrPassOn} from './signing.js';
 
 /** @import {Fields} from '../kindling/schema.js' */
 /** @typedef {import('./wallet.js').Wallet} Wallet */

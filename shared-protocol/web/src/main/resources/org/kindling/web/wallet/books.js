@@ -2,9 +2,11 @@
 import {addressOf, fromHex, hex, keysOf, listRequests, readBooks, standingOf} from '../kindling/index.js';
 import {transactionOf} from '../kindling/outbox.js';
 import {isRefusal} from '../kindling/peers.js';
-import {partnersModule} from './modules.js';
+import {onDemand} from './modules.js';
 
 /** @typedef {import('./wallet.js').Wallet} Wallet */
+
+const partnersModule = () => onDemand(import('./partners.js'));
 /**
  * @typedef {object} Control of the treasury
  * @property {import('../kindling/books.js').Standing} standing

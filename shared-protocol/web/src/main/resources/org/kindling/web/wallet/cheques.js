@@ -8,9 +8,9 @@ import {actingFor, amountPart, creditNote, memberPart, reviewScreen, today} from
 import {framesOf} from './frames.js';
 import {t, when} from './language.js';
 import {goHome} from './navigation.js';
-import {sendOrPassOn} from './pay.js';
 import {demand} from './refusals.js';
 import {qr, shared} from './sharing.js';
+import {sendOrPassOn} from './signing.js';
 
 /** @typedef {import('./wallet.js').Wallet} Wallet */
 /** @typedef {import('./dom.js').Screen} Screen */

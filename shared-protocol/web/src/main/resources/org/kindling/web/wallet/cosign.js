@@ -5,9 +5,9 @@ import {decisionScreen} from './decisions.js';
 import {details, wordsOf} from './deeds.js';
 import {VERBATIM, confirmation, facts, field, form, h, open} from './dom.js';
 import {t} from './language.js';
-import {signAndPassOn} from './pay.js';
 import {demand} from './refusals.js';
 import {scanner} from './sharing.js';
+import {signAndPassOn} from './signing.js';
 
 /** @typedef {import('./wallet.js').Wallet} Wallet */
 /** @typedef {import('./dom.js').Screen} Screen */

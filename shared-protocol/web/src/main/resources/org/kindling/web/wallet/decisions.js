@@ -18,15 +18,17 @@ import {ROLE_WORDS} from './deeds.js';
 import {button, confirmation, facts, open, p} from './dom.js';
 import {checkbox} from './fields.js';
 import {t} from './language.js';
-import {successionModule} from './modules.js';
+import {onDemand} from './modules.js';
 import {goHome} from './navigation.js';
-import {sendOrPassOn} from './pay.js';
 import {demand, sentenceOf} from './refusals.js';
 import {shared} from './sharing.js';
+import {sendOrPassOn} from './signing.js';
 
 /** @import {Fields} from '../kindling/schema.js' */
 /** @typedef {import('./wallet.js').Wallet} Wallet */
 /** @typedef {{member: Uint8Array, role: number} & Partial<Fields<'MemberChangeContent'>>} Wanted */
+
+const signersModule = () => onDemand(import('./signers.js'));
 
 const ROLE_NAMES = ['none', 'member', 'validator', 'admin', 'validator-admin'];
 
@@ -157,7 +159,7 @@ export async function decisionScreen(wallet, wanted, earlier = []) {
       warning && p(warning, 'bad'),
       warning &&
         wallet.signsForTreasury &&
-        button(t('signatures'), async () => open(await (await successionModule()).signersScreen(wallet))),
+        button(t('signatures'), async () => open(await (await signersModule()).signersScreen(wallet))),
       units > 0 && wallet.treasury && p(t('payOutFirst')),
       hasOrders && p(t('ordersStop')),
       units < 0 && p(t('debtStays'), 'quiet'),

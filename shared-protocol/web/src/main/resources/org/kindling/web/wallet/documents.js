@@ -6,9 +6,10 @@ import {details, wordsOf} from './deeds.js';
 import {VERBATIM, button, confirmation, facts, field, fill, folded, form, h, open, p} from './dom.js';
 import {filesPart} from './files.js';
 import {shownAmount, t, when} from './language.js';
-import {payBackButton, sendOrPassOn} from './pay.js';
+import {payBackButton} from './pay.js';
 import {demand} from './refusals.js';
 import {download} from './sharing.js';
+import {sendOrPassOn} from './signing.js';
 
 /** @typedef {import('./wallet.js').Wallet} Wallet */
 /** @typedef {import('./dom.js').Screen} Screen */

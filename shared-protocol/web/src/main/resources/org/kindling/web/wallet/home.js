@@ -17,7 +17,7 @@ import {button, confirmation, fill, h, open, p, part} from './dom.js';
 import {fileLinks, uploadsPart} from './files.js';
 import {isBehindGap} from './handover.js';
 import {t, when} from './language.js';
-import {chequesModule, partnersModule, tillModule} from './modules.js';
+import {onDemand} from './modules.js';
 import {moreScreen} from './more.js';
 import {payScreen} from './pay.js';
 import {receiveScreen} from './receive.js';
@@ -30,6 +30,10 @@ import {totals, totalsLines, treasuryScreen} from './treasury.js';
 /** @typedef {import('./wallet.js').Wallet} Wallet */
 /** @typedef {import('./dom.js').Child} Child */
 /** @typedef {import('./handover.js').Entry} Entry */
+
+const chequesModule = () => onDemand(import('./cheques.js'));
+const partnersModule = () => onDemand(import('./partners.js'));
+const tillModule = () => onDemand(import('./till.js'));
 
 /** While the validators run, a payment is final well within this time. */
 const CONFIRMATION_MILLIS = 10_000;

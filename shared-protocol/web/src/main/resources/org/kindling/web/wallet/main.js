@@ -6,7 +6,7 @@ import {isCode} from './handover.js';
 import {homeScreen} from './home.js';
 import {language, t} from './language.js';
 import {migrate} from './migration.js';
-import {chequesModule, tillModule} from './modules.js';
+import {onDemand} from './modules.js';
 import {setHome} from './navigation.js';
 import {lastingOrigin, originFirst} from './origin.js';
 import {payScreen} from './pay.js';
@@ -16,6 +16,9 @@ import {backUpScreen, elsewhereScreen, joinScreen, secondAccountScreen, startScr
 import * as storage from './storage.js';
 import {Wallet} from './wallet.js';
 import '../lib/qr.js';
+
+const chequesModule = () => onDemand(import('./cheques.js'));
+const tillModule = () => onDemand(import('./till.js'));
 
 /** @type {Wallet | undefined} */
 let wallet;

@@ -5,14 +5,7 @@ import {VERBATIM, button, facts, field, form, h, open, p} from './dom.js';
 import {checkbox} from './fields.js';
 import {documentsScreen} from './files.js';
 import {t} from './language.js';
-import {
-  chequesModule,
-  cosignModule,
-  partnersModule,
-  statementModule,
-  tillModule,
-  treasurerModule
-} from './modules.js';
+import {onDemand} from './modules.js';
 import {accountScreen, recoveryScreen} from './recovery.js';
 import {demand} from './refusals.js';
 import {requestsScreen} from './requests.js';
@@ -25,6 +18,13 @@ import {dropUnneeded} from './uploads.js';
 
 /** @typedef {import('./wallet.js').Wallet} Wallet */
 /** @typedef {import('./dom.js').Screen} Screen */
+
+const chequesModule = () => onDemand(import('./cheques.js'));
+const cosignModule = () => onDemand(import('./cosign.js'));
+const partnersModule = () => onDemand(import('./partners.js'));
+const statementModule = () => onDemand(import('./statement.js'));
+const tillModule = () => onDemand(import('./till.js'));
+const treasurerModule = () => onDemand(import('./treasurer.js'));
 
 /** @type {(wallet: Wallet, onSwitch: () => void) => Screen} */
 export function moreScreen(wallet, onSwitch) {

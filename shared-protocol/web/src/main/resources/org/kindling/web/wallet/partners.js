@@ -14,10 +14,10 @@ import {VERBATIM, button, facts, field, folded, form, h, open, p, part} from './
 import {creditNote, reviewScreen} from './fields.js';
 import {t, when} from './language.js';
 import {goHome} from './navigation.js';
-import {sendOrPassOn} from './pay.js';
 import {fileRow} from './picker.js';
 import {Refusal, demand, hasCode} from './refusals.js';
 import {repetition} from './repeats.js';
+import {sendOrPassOn} from './signing.js';
 import * as storage from './storage.js';
 
 /** @typedef {import('./wallet.js').Wallet} Wallet */

@@ -1,9 +1,13 @@
 // What the first screen knows of tabs, the till and other ledgers. Their code is loaded only where they are used.
 import {hex} from '../kindling/index.js';
-import {chequesModule, partnersModule, tillModule} from './modules.js';
+import {onDemand} from './modules.js';
 import {hasCode} from './refusals.js';
 
 /** @typedef {import('./wallet.js').Wallet} Wallet */
+
+const chequesModule = () => onDemand(import('./cheques.js'));
+const partnersModule = () => onDemand(import('./partners.js'));
+const tillModule = () => onDemand(import('./till.js'));
 
 /** By account, and not by network, so that a till stays one in a fork. */
 const TILL = 'kindling-wallet-till:';

@@ -4,9 +4,9 @@ import {stateOf} from '../kindling/state.js';
 import {decisionScreen} from './decisions.js';
 import {VERBATIM, button, choice, confirmation, facts, field, form, h, open, p} from './dom.js';
 import {t, when} from './language.js';
-import {sendOrPassOn, signAndPassOn} from './pay.js';
 import {demand} from './refusals.js';
 import {shared} from './sharing.js';
+import {sendOrPassOn, signAndPassOn} from './signing.js';
 import * as storage from './storage.js';
 
 /** @typedef {import('./wallet.js').Wallet} Wallet */

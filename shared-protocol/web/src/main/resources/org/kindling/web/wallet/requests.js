@@ -19,10 +19,10 @@ import {button, confirmation, facts, folded, h, open, p} from './dom.js';
 import {actingFor, creditNote, reviewScreen} from './fields.js';
 import {fileLinks, filesPart} from './files.js';
 import {day, t} from './language.js';
-import {sendOrPassOn} from './pay.js';
 import {demand} from './refusals.js';
 import {requestsOf, twinOf, withUnsent} from './repeats.js';
 import {message, page} from './sharing.js';
+import {sendOrPassOn} from './signing.js';
 
 /** @typedef {import('./wallet.js').Wallet} Wallet */
 /** @typedef {import('./dom.js').Screen} Screen */

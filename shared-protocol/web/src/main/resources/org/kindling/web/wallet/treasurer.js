@@ -17,6 +17,7 @@ import {
   storedName
 } from '../kindling/index.js';
 import {expiryOf, isPast, stateOf} from '../kindling/state.js';
+import {bookingScreen} from './booking.js';
 import {decisionScreen} from './decisions.js';
 import {ROLE_WORDS} from './deeds.js';
 import {button, choice, facts, field, fill, folded, form, h, open, p} from './dom.js';
@@ -26,7 +27,6 @@ import {isAtLocalName} from './origin.js';
 import {demand} from './refusals.js';
 import {limitScreen} from './settings.js';
 import {download, page, shared} from './sharing.js';
-import {bookingScreen} from './treasury.js';
 
 /** @typedef {import('./wallet.js').Wallet} Wallet */
 /** @typedef {import('./dom.js').Screen} Screen */

@@ -2,23 +2,22 @@
 import {present} from '../kindling/codec.js';
 import {fromHex, hex, isUnanswered, listRequests, payloads, termsOf} from '../kindling/index.js';
 import {newDuesScreen} from './asking.js';
-import {debtOf} from './decisions.js';
-import {KIND_WORDS, purposeRows} from './deeds.js';
-import {button, fill, folded, form, h, open, p} from './dom.js';
-import {actingFor, amountPart, memberPart, nameOf, purposePart, reviewScreen} from './fields.js';
-import {t, typedAmount} from './language.js';
-import {partnersModule, statementModule, successionModule, treasurerModule} from './modules.js';
-import {sendOrPassOn} from './pay.js';
-import {filePart, fileRow} from './picker.js';
-import {demand} from './refusals.js';
-import {repetition, requestsOf} from './repeats.js';
-import {isAlive, requestLine, requestsScreen, waitingButton} from './requests.js';
+import {bookingScreen} from './booking.js';
+import {button, fill, folded, h, open, p} from './dom.js';
+import {t} from './language.js';
+import {onDemand} from './modules.js';
+import {isAlive, requestLine, requestsScreen} from './requests.js';
 import {limitScreen, privacyScreen} from './settings.js';
 import {message, page} from './sharing.js';
 
 /** @typedef {import('./wallet.js').Wallet} Wallet */
 /** @typedef {import('./dom.js').Screen} Screen */
-/** @typedef {import('../kindling/members.js').Member} Member */
+
+const partnersModule = () => onDemand(import('./partners.js'));
+const signersModule = () => onDemand(import('./signers.js'));
+const statementModule = () => onDemand(import('./statement.js'));
+const successionModule = () => onDemand(import('./succession.js'));
+const treasurerModule = () => onDemand(import('./treasurer.js'));
 
 const PRIVATE_ACCESS = 2;
 
@@ -80,56 +79,11 @@ export function treasuryScreen(wallet) {
       h('h2', {}, t('settings')),
       isAdmin && to(t('creditLimit'), () => limitScreen(wallet)),
       isAdmin && isPrivate && to(t('privateDebts'), () => privacyScreen(wallet)),
-      signs && to(t('signatures'), async () => (await successionModule()).signersScreen(wallet)),
+      signs && to(t('signatures'), async () => (await signersModule()).signersScreen(wallet)),
       signs && to(t('handOver'), async () => (await successionModule()).handOverScreen(wallet))
     );
   };
   return {title: t('treasury'), onChange, content: [card, choices]};
-}
-
-/**
- * @param {Wallet} wallet
- * @param {'deposit' | 'expense' | 'write-off' | 'correction'} kind
- * @param {Member} [member] otherwise the form asks for one
- * @returns {Screen}
- */
-export function bookingScreen(wallet, kind, member) {
-  const account = present(wallet.treasury);
-  const all = wallet.stored.members.filter(each => !each.isMachine && !each.isTreasury);
-  const who = memberPart(wallet, t('member'), member ? [member] : all);
-  const debt = kind === 'write-off' && member?.debt;
-  const amount = amountPart(wallet, t('amount'), debt ? typedAmount(wallet.client.unit, debt) : '');
-  const why = purposePart(wallet, [kind]);
-  const attachment = filePart(wallet);
-  const review = async () => {
-    const payment = {to: wallet.client.parseAddress(who.read().address), amount: amount.read()};
-    const purpose = why.read();
-    const most = kind === 'write-off' ? await debtOf(wallet, fromHex(who.read().key), debt || 0) : Infinity;
-    demand(payment.amount <= most, t('owesOnly', {amount: wallet.amount(Math.min(most, payment.amount))}));
-    const requests = wallet.signersNeeded(account) > 1 ? await requestsOf(wallet, account) : [];
-    const {text, waiting} = repetition(wallet, account, {...payment, reference: purpose.reference}, requests) ?? {};
-    const file = await attachment.read();
-    open(
-      reviewScreen(wallet, {
-        account,
-        units: payment.amount,
-        rows: [[t('to'), nameOf(wallet, who.read())], ...purposeRows(purpose), fileRow(file)],
-        notes: [text && p(text, 'bad'), waiting && waitingButton(wallet, waiting)],
-        label: t('book'),
-        action: () => sendOrPassOn(wallet, payloads.booking([payment], purpose), account, {file})
-      })
-    );
-  };
-  /** @type {Record<typeof kind, import('./language.js').TextName>} */
-  const hints = {deposit: 'depositHow', expense: 'expenseHow', 'write-off': 'writeOffHow', correction: 'correctionHow'};
-  return {
-    title: KIND_WORDS[payloads.KINDS.indexOf(kind)],
-    content: [
-      actingFor(wallet, account),
-      p(t(hints[kind])),
-      form(t('review'), review, ...who.content, ...amount.content, ...why.content, ...attachment.content)
-    ]
-  };
 }
 
 /** @type {(wallet: Wallet) => Promise<Screen>} */

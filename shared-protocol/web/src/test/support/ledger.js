@@ -1,4 +1,5 @@
 // A ledger with one validator, in memory, whose proofs a real client accepts. Every block is final at once.
+import {createPrivateKey, sign} from 'node:crypto';
 import {Key, addressOf, addressText, base64, encode, hex, transactionId} from 'kindling-client';
 import {bigEndian, sha256, tagged} from '../../main/resources/org/kindling/web/kindling/bytes.js';
 import {fingerprintOf} from '../../main/resources/org/kindling/web/kindling/proofs.js';
@@ -8,8 +9,11 @@ import {blockId, trustInFounders} from '../../main/resources/org/kindling/web/ki
 
 const SLOT_MILLIS = 1_000;
 
+/** @type {Key[]} */
+const keys = [];
+
 /** @param {number} number */
-export const key = number => new Key(new Uint8Array(32).fill(number));
+export const key = number => (keys[number] ??= new Key(new Uint8Array(32).fill(number)));
 
 /** @param {Key} owner */
 export const textOf = owner => addressText('kd', addressOf(owner.publicKey));
@@ -69,9 +73,16 @@ function trie(leaves, address, depth = 0) {
 
 const historyHash = (...parts) => tagged('history-node', ...parts);
 
+const VALIDATOR = key(99);
+/** The same for Node, which signs much faster than TweetNaCl; the prefix is that of RFC 8410. */
+const VOTING_KEY = createPrivateKey({
+  key: Buffer.from(`302e020100300506032b657004220420${VALIDATOR.seed()}`, 'hex'),
+  format: 'der',
+  type: 'pkcs8'
+});
+
 export class Ledger {
-  #validator = key(99);
-  #voters = [{validator: this.#validator.publicKey, weight: 1}];
+  #voters = [{validator: VALIDATOR.publicKey, weight: 1}];
   /** @type {{header: Message, id: Uint8Array, body?: Message, leaves: Message[], finality: Message}[]} */
   #blocks = [];
   /** The final transactions, oldest first. @type {{id: string, body: Message}[]} */
@@ -140,7 +151,7 @@ export class Ledger {
     const slot = Math.floor((header.timeMillis - rules.genesisTimeMillis) / SLOT_MILLIS);
     const target = {ballot: {electorate: Buffer.from(trustInFounders(this.charter).electorate, 'hex')}};
     const content = {network, source: {slot, block: blockId(header)}, target: {slot: slot + 1, block: blockId(target)}};
-    const signatures = [this.#validator.sign(tagged('vote', encode('VoteContent', content)))];
+    const signatures = [sign(null, tagged('vote', encode('VoteContent', content)), VOTING_KEY)];
     return {target, certificate: {content, now: this.#voters, signers: Uint8Array.of(0x80), signatures}};
   }
 

@@ -43,3 +43,11 @@ test('a cycle is found, also through an import on demand', () => {
   assert.notDeepEqual(cycles({...IMPORTS, 'wallet/cosign.js': ['wallet/more.js']}), []);
   assert.deepEqual(cycles({a: ['b', 'c'], b: ['c'], c: ['d'], d: ['b']}), ['b > c > d > b']);
 });
+
+test('plans import no screen, text, storage or client', () => {
+  const used = Object.keys(IMPORTS).flatMap(file => (file.startsWith('wallet/plans/') ? IMPORTS[file] : []));
+  const allowed = /^wallet\/plans\/|^kindling\/(bytes|codec|payloads|requests|schedules)\.js$/;
+
+  assert.ok(used.length);
+  used.forEach(file => assert.match(file, allowed));
+});

@@ -1,10 +1,11 @@
 import assert from 'node:assert/strict';
 import {test} from 'node:test';
 import {addressOf, base64, encode, hex, payloads, requestId, schedules} from 'kindling-client';
+import {duesPlan, serialOf} from '../../main/resources/org/kindling/web/wallet/plans/dues.js';
 import * as repeats from '../../main/resources/org/kindling/web/wallet/repeats.js';
 import {key} from '../support/ledger.js';
 
-const {repetition, serialOf, twinOf, wasAskedForDues, withUnsent} = repeats;
+const {repetition, twinOf, withUnsent} = repeats;
 const [TREASURY, ANNA, BEN] = [1, 2, 3].map(number => key(number).publicKey);
 const monthly = (first, last) => schedules.every(1, first, last, 0);
 const DUES = {
@@ -27,32 +28,12 @@ function warning(requests, {hasVoted = true} = {}) {
   return repetition(wallet, TREASURY, {to: addressOf(ANNA), amount: 900, reference: 'Boat'}, requests);
 }
 
-test('dues count as asked whether they run, are paid or were declined', () => {
-  const later = {...DUES, amount: 700, schedule: monthly('2027-12-31', '2028-06-30')};
-
-  for (const [paid, periods] of [
-    [3, 12],
-    [12, 12],
-    [0, 0]
-  ]) {
-    assert.ok(wasAskedForDues(later, earlier(proven(DUES, paid, periods))));
-  }
-});
-
-test('dues of the next year, another category or another member are new', () => {
-  for (const change of [
-    {schedule: monthly('2028-01-01', '2028-12-31')},
-    {purpose: payloads.purpose({kind: 'dues', category: 'Sailing'})},
-    {payer: BEN}
-  ]) {
-    assert.ok(!wasAskedForDues({...DUES, ...change}, earlier(proven(DUES, 12, 12))));
-  }
-});
-
-test('the serial of dues counts the equal ones, also those in the outbox, each once', () => {
+test('the serial of dues counts the equal ones, also those in the outbox, which are not asked for again', () => {
   const ask = payloads.ask([{payer: ANNA, amount: 500}], DUES.purpose, DUES.schedule, 0);
   const outbox = [{state: 'waiting', sender: hex(TREASURY), transaction: base64(encode('Transaction', {body: ask}))}];
+  const view = {requests: withUnsent([], outbox), unlisted: new Map()};
 
+  assert.deepEqual(duesPlan(view, {dues: DUES, payers: [hex(ANNA)], again: []}).payloads, []);
   assert.equal(serialOf(DUES, earlier(proven({...DUES, amount: 1}, 0, 12))), 0);
   assert.equal(serialOf(DUES, withUnsent([], outbox)), 1);
   assert.equal(serialOf(DUES, withUnsent([proven(DUES, 0, 12)], outbox)), 1);

@@ -19,7 +19,6 @@ import org.kindling.tracker.Patience;
 
 /** A club that has upgraded keeps its books on phones. {@link YearTutorialIT} has dues, bills and the handover. */
 @Tag("ui")
-@Tag("alone")
 final class WalletBooksIT {
     private static final Locator.WaitForOptions GONE =
             new Locator.WaitForOptions().setState(WaitForSelectorState.DETACHED);
@@ -56,6 +55,7 @@ final class WalletBooksIT {
         aMemberPaysOnCreditWithPrivateDebts();
         aStandingOrderHasArrearsAndIsStopped();
         duesAreNotAskedTwice();
+        aDebtInAnUnspentTabIsNotWrittenOff();
         aPlainMemberHandsOverAndStillPays();
 
         assertThat(browser.complaints()).isEmpty();
@@ -185,22 +185,59 @@ final class WalletBooksIT {
     }
 
     private void duesAreNotAskedTwice() {
-        prepareDues();
+        int year = LocalDate.now(ZoneOffset.UTC).getYear() + 2;
+        prepareDues(year, "-06-30");
         clara.tap("Send the request");
         anna.waiting("Dues").waitFor();
-        prepareDues();
+
+        prepareDues(year, "-06-30");
+        clara.sees("No period is left to ask for");
+        clara.field("No payment after").fill(year + "-12-31");
+        clara.tap("Review");
+        clara.shows(clara.button("Send the request"));
+        assertThat(clara.text())
+                .contains("Anna, Ben, Clara", "Jul 1, " + year, "Dec 1, " + year)
+                .doesNotContain("Jan 1");
+
+        anna.openWaiting("Dues");
+        anna.tap("Decline", "Decline");
+        anna.isFinal("declined");
+        clara.page.reload();
+        prepareDues(year, "-06-30");
         clara.sees("are left out");
         clara.tick("Anna");
         clara.tap("Review");
-        clara.sees("Asked for this before: Anna.");
-        assertThat(clara.text()).contains("Left out\nBen, Clara");
+        clara.shows(clara.button("Send the request"));
+        assertThat(clara.text()).contains("5.00 EUR from\nAnna", "Left out\nBen, Clara");
         clara.page.reload();
     }
 
-    private void prepareDues() {
+    private void prepareDues(int year, String lastDay) {
         clara.tap("Treasury", "Dues", "Set up dues");
         clara.field("Amount").fill("5");
+        clara.field("First payment").fill(year + "-01-01");
+        clara.field("No payment after").fill(year + lastDay);
         clara.tap("Review");
+    }
+
+    private void aDebtInAnUnspentTabIsNotWrittenOff() throws IOException {
+        anna.tap("More", "Tabs", "New tab");
+        anna.choose("To pay at", "Ben");
+        anna.field("Amount").fill("25");
+        anna.tap("Review", "Open the tab");
+        anna.hasBalance("−8.00 EUR");
+
+        clara.page.reload();
+        clara.tap("Treasury", "Members");
+        clara.open("−8.00 EUR");
+        clara.tap("Write-off", "Review");
+        clara.sees("At most 0.00 EUR can be written off");
+        clara.inspect("books-write-off");
+        clara.tap("Back", "Remove");
+        clara.tick("Write off the 8.00 EUR");
+        clara.tap("Remove");
+        clara.sees("At most 0.00 EUR can be written off");
+        clara.page.reload();
     }
 
     private void aPlainMemberHandsOverAndStillPays() {
@@ -222,6 +259,8 @@ final class WalletBooksIT {
         ben.tap("Pay 1.00 EUR");
 
         ben.isFinal("After the handover");
+        // Anna is still a member, and nothing was written off.
+        anna.hasBalance("−7.00 EUR");
         ben.page.getByText("Being confirmed").waitFor(GONE);
         ben.page.getByText("cannot see").waitFor(GONE);
     }

@@ -21,17 +21,18 @@ public final class WalletFiles {
     private static final String WEBJARS = "/META-INF/resources/webjars/";
     private static final String OWN = PAGE + " wallet.css manifest.json icon.svg";
     private static final String WORKER = "worker.js";
-    private static final String PACKAGE =
-            "addresses books bytes client codec curve drafts errors file-records files index keys mail marks members"
-                    + " messages movements once outbox outbox-ids outcomes partners payloads peers pledges proofs"
-                    + " requests schedules schema sending state stores submissions tabs text till validators waiting"
-                    + " watching wordlist words";
-    private static final String WALLET =
-            "asking attachments booking books camera chart cheques contents cosign creation database decisions deeds"
-                    + " documents dom fields files frames handover home language main migration modules more navigation"
-                    + " origin partners pay picker pictures pledges receive recovery refusals repeats requests retry"
-                    + " settings sharing signers signing start statement storage succession tabs till treasurer"
-                    + " treasury uploads wallet texts/de texts/en texts/es texts/fr";
+    private static final String PACKAGE = """
+            addresses books bytes client codec curve drafts errors file-records files index keys mail marks members
+            messages movements once outbox outbox-ids outcomes partners payloads peers pledges proofs requests
+            schedules schema sending state stores submissions tabs text till validators waiting watching wordlist
+            words""";
+    private static final String WALLET = """
+            asking attachments booking books camera chart cheques contents cosign creation database debts decisions
+            deeds documents dom dues fields files frames handover home language main migration modules more
+            navigation origin partners pay picker pictures pledges receive recovery refusals repeats requests retry
+            settings sharing signers signing start statement storage succession tabs till treasurer treasury uploads
+            wallet plans/club plans/dues plans/handover plans/plan plans/removal plans/write-off texts/de texts/en
+            texts/es texts/fr""";
 
     /** By path; the page loads its libraries from its own host. */
     private static final Map<String, String> LIBRARIES = new TreeMap<>(Map.of(
@@ -104,7 +105,7 @@ public final class WalletFiles {
     }
 
     private static Stream<String> modules(String directory, String names) {
-        return Stream.of(names.split(" ")).map(name -> directory + "/" + name + ".js");
+        return Stream.of(names.split("\\s")).map(name -> directory + "/" + name + ".js");
     }
 
     private static Bytes read(String resource) {

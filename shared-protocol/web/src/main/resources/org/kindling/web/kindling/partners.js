@@ -177,7 +177,7 @@ export async function payPartner(client, {partner, payee, name}, amount, {refere
 
 /**
  * Payments to another ledger, newest first, by the word of a peer.
- * @type {(client: Client, partner: Partner, filter: {account?: string, transaction?: string}) =>
+ * @type {(client: Client, partner: Partner, filter: {account?: string, transaction?: string, count?: string}) =>
  *     Promise<ForeignPayment[]>}
  */
 export const foreignPayments = async (client, partner, filter) =>

@@ -171,5 +171,5 @@ export function oneForEach(payload) {
   const {ask: asked, booking: booked} = payload;
   if (asked) return asked.shares.map(share => ({ask: {...asked, shares: [share]}}));
   if (!booked || booked.once || booked.payments.length === 1) return [payload];
-  return booked.payments.map(payment => booking([payment], booked.purpose));
+  return booked.payments.map(payment => ({booking: {...booked, payments: [payment]}}));
 }

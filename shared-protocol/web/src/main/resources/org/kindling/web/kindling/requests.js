@@ -82,6 +82,22 @@ async function numbersAt(client, addresses) {
 }
 
 /**
+ * Those of some requests that the state has, whether or not a peer lists them: their periods, by id.
+ * @type {(client: Client, all: Fields<'Request'>[]) => Promise<Map<string, number>>}
+ */
+export async function storedPeriods(client, all) {
+  /** @param {Fields<'Request'>} terms */
+  const entryOf = terms => entries.request(addressOf(terms.payer), fromHex(requestId(terms)));
+  const {at, millis} = await numbersAt(client, all.map(entryOf));
+  const found = new Map();
+  for (const terms of all) {
+    const stored = at(entryOf(terms));
+    if (stored) found.set(requestId(terms), progressOf(terms.schedule, {stored, removedMillis: 0}, millis).periods);
+  }
+  return found;
+}
+
+/**
  * The final requests in which an account is payer or payee, newest first. A peer can leave one out, but cannot invent
  * one or change its terms or its state.
  * @param {Client} client

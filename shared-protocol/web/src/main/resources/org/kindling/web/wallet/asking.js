@@ -1,5 +1,5 @@
-// New requests, split bills, standing orders and dues.
-import {addressOf, fromHex, hex, listRequests, payees, payloads, schedules} from '../kindling/index.js';
+// New requests, split bills and standing orders.
+import {addressOf, fromHex, hex, payees, payloads, schedules} from '../kindling/index.js';
 import {purposeRows, scheduleText} from './deeds.js';
 import {field, form, h, open, p} from './dom.js';
 import {
@@ -8,7 +8,6 @@ import {
   creditNote,
   memberPart,
   membersPart,
-  nameOf,
   people,
   periodsPart,
   purposePart,
@@ -17,7 +16,7 @@ import {
 import {t} from './language.js';
 import {filePart, fileRow} from './picker.js';
 import {demand} from './refusals.js';
-import {requestsOf, serialOf, twinOf, wasAskedForDues, withUnsent} from './repeats.js';
+import {requestsOf, twinOf, withUnsent} from './repeats.js';
 import {sendOrPassOn} from './signing.js';
 
 /** @import {Fields} from '../kindling/schema.js' */
@@ -28,7 +27,7 @@ import {sendOrPassOn} from './signing.js';
  * What the periods that have begun add up to.
  * @type {(wallet: Wallet, schedule: Fields<'Schedule'>, amount: number) => number}
  */
-const dueNow = (wallet, schedule, amount) =>
+export const dueNow = (wallet, schedule, amount) =>
   schedule.months ? amount * schedules.dueAt(schedule, wallet.nowMillis) : 0;
 
 /** @param {import('./repeats.js').Earlier} twin */
@@ -43,21 +42,15 @@ const payers = (wallet, shares) => shares.map(share => wallet.label(addressOf(sh
  * @param {Uint8Array} account
  * @param {Omit<Fields<'Ask'>, 'serial'> & {bill?: number, file?: import('./uploads.js').Chosen}} terms
  * @param {import('./repeats.js').Earlier[]} earlier requests of the account
- * @param {string} [leftOut] names
  */
-function askReview(wallet, account, {shares, purpose, schedule, bill, file}, earlier, leftOut) {
+function askReview(wallet, account, {shares, purpose, schedule, bill, file}, earlier) {
   demand(shares.length, t('chooseSomebody'));
   const serial = payloads.newSerial();
   /** @param {Fields<'Share'>} share */
   const termsFor = share => ({...share, payee: addressOf(account), purpose, schedule, serial});
-  const serials = shares.map(share => (schedule.months ? serialOf(termsFor(share), earlier) : serial));
-  const asks = [...new Set(serials)].map(each => {
-    const some = shares.filter((_, i) => serials[i] === each);
-    return payloads.ask(some, purpose, schedule, each);
-  });
-  const again = shares.filter(share => (schedule.months ? wasAskedForDues : twinOf)(termsFor(share), earlier));
+  const ask = payloads.ask(shares, purpose, schedule, serial);
+  const again = shares.filter(share => twinOf(termsFor(share), earlier));
   const own = bill === undefined ? 0 : shares.reduce((rest, share) => rest - share.amount, bill);
-  const due = dueNow(wallet, schedule, shares[0].amount);
   /** @type {(amount: number) => [string, string]} */
   const group = amount => [
     t('eachPays', {amount: wallet.amount(amount)}),
@@ -71,20 +64,14 @@ function askReview(wallet, account, {shares, purpose, schedule, bill, file}, ear
     units: bill ?? shares[0].amount,
     rows: [
       ...[...new Set(shares.map(share => share.amount))].map(group),
-      [t('leftOut'), leftOut],
       [t('yourShare'), own > 0 && wallet.amount(own)],
       ...purposeRows(purpose),
-      [schedule.months ? t('howOften') : t('payBy'), scheduleText(schedule)],
+      [t('payBy'), scheduleText(schedule)],
       fileRow(file)
     ],
-    notes: [
-      again.length > 0 && p(t('askedBefore', {names: payers(wallet, again)}), 'bad'),
-      due > 0 && p(t('dueAtOnce', {amount: wallet.amount(due)}), 'bad')
-    ],
+    notes: [again.length > 0 && p(t('askedBefore', {names: payers(wallet, again)}), 'bad')],
     label: t('sendRequest'),
-    action: async () => {
-      for (const ask of asks) await sendOrPassOn(wallet, ask, account, {file});
-    }
+    action: () => sendOrPassOn(wallet, ask, account, {file})
   });
 }
 
@@ -111,40 +98,6 @@ export function askScreen(wallet, account, isSplit) {
   return {
     title: t(isSplit ? 'splitBill' : 'askMembers'),
     content: [actingFor(wallet, account), form(t('review'), review, ...fields, ...who.content, ...attachment.content)]
-  };
-}
-
-/** @type {(wallet: Wallet, treasury: Uint8Array) => Screen} */
-export function newDuesScreen(wallet, treasury) {
-  const [amount, periods, why] = [amountPart(wallet, t('amountEach')), periodsPart(), purposePart(wallet, ['dues'])];
-  const who = membersPart(wallet, t('whoPays'), people(wallet), () => true);
-  const review = async () => {
-    const [chosen, payee] = [who.read(), addressOf(treasury)];
-    const dues = {payee, amount: amount.read(), purpose: why.read(), schedule: periods.read(), serial: 0};
-    const {outbox} = wallet.stored;
-    // Only the whole list tells who was asked, so this needs a connection.
-    const final = await listRequests(wallet.client, wallet.client.addressText(payee));
-    const earlier = withUnsent(final, outbox);
-    const asked = chosen.filter(({key}) => wasAskedForDues({...dues, payer: fromHex(key)}, earlier));
-    /** @param {typeof chosen} leftOut */
-    const without = leftOut => {
-      const rest = chosen.filter(member => !leftOut.includes(member));
-      const shares = rest.map(({key}) => ({payer: fromHex(key), amount: dues.amount}));
-      const names = leftOut.map(member => nameOf(wallet, member)).join(', ');
-      open(askReview(wallet, treasury, {...dues, shares}, earlier, names));
-    };
-    if (!asked.length) return without([]);
-    const again = membersPart(wallet, t('askAgain'), asked, () => false, true);
-    const next = () => without(asked.filter(member => !again.read().includes(member)));
-    const content = [actingFor(wallet, treasury), p(t('duesAsked'), 'bad'), form(t('review'), next, ...again.content)];
-    return open({title: t('newDues'), content});
-  };
-  return {
-    title: t('newDues'),
-    content: [
-      actingFor(wallet, treasury),
-      form(t('review'), review, ...amount.content, ...periods.content, ...why.content, ...who.content)
-    ]
   };
 }
 

@@ -1,13 +1,12 @@
 // Deposits, expenses, write-offs and corrections, which the treasury pays to a member.
 import {present} from '../kindling/codec.js';
-import {fromHex, payloads} from '../kindling/index.js';
-import {debtOf} from './decisions.js';
+import {payloads} from '../kindling/index.js';
+import {checkWriteOffs} from './debts.js';
 import {KIND_WORDS, purposeRows} from './deeds.js';
 import {form, open, p} from './dom.js';
 import {actingFor, amountPart, memberPart, nameOf, purposePart, reviewScreen} from './fields.js';
 import {t, typedAmount} from './language.js';
 import {filePart, fileRow} from './picker.js';
-import {demand} from './refusals.js';
 import {repetition, requestsOf} from './repeats.js';
 import {waitingButton} from './requests.js';
 import {sendOrPassOn} from './signing.js';
@@ -33,8 +32,8 @@ export function bookingScreen(wallet, kind, member) {
   const review = async () => {
     const payment = {to: wallet.client.parseAddress(who.read().address), amount: amount.read()};
     const purpose = why.read();
-    const most = kind === 'write-off' ? await debtOf(wallet, fromHex(who.read().key), debt || 0) : Infinity;
-    demand(payment.amount <= most, t('owesOnly', {amount: wallet.amount(Math.min(most, payment.amount))}));
+    const payload = payloads.booking([payment], purpose);
+    await checkWriteOffs(wallet, payload, account);
     const requests = wallet.signersNeeded(account) > 1 ? await requestsOf(wallet, account) : [];
     const {text, waiting} = repetition(wallet, account, {...payment, reference: purpose.reference}, requests) ?? {};
     const file = await attachment.read();
@@ -45,7 +44,7 @@ export function bookingScreen(wallet, kind, member) {
         rows: [[t('to'), nameOf(wallet, who.read())], ...purposeRows(purpose), fileRow(file)],
         notes: [text && p(text, 'bad'), waiting && waitingButton(wallet, waiting)],
         label: t('book'),
-        action: () => sendOrPassOn(wallet, payloads.booking([payment], purpose), account, {file})
+        action: () => sendOrPassOn(wallet, payload, account, {file})
       })
     );
   };

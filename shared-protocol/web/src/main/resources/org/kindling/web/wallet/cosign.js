@@ -1,6 +1,7 @@
 // Adding a signature to a transaction of a shared account, or to a decision of the administrators.
 import {present} from '../kindling/codec.js';
 import {addressOf, hex, missingSignatures, parseRequest} from '../kindling/index.js';
+import {checkWriteOffs} from './debts.js';
 import {decisionScreen} from './decisions.js';
 import {details, wordsOf} from './deeds.js';
 import {VERBATIM, confirmation, facts, field, form, h, open} from './dom.js';
@@ -40,7 +41,10 @@ function signScreen(wallet, transaction) {
   demand(isKnown, t('cannotShow'));
   demand(isComplete || body.signers?.keys.map(hex).includes(own), t('notSigner'));
   demand(isComplete || !signers.map(hex).includes(own), t('signedAlready'));
-  const sign = () => signAndPassOn(wallet, transaction);
+  const sign = async () => {
+    await checkWriteOffs(wallet, body, body.sender);
+    await signAndPassOn(wallet, transaction);
+  };
   const names = signers.map(key => wallet.label(addressOf(key))).join(', ');
   return {
     title: t('confirm'),

@@ -7,30 +7,28 @@ import {
   decisionText,
   fromHex,
   hex,
-  keysOf,
   listRequests,
-  payloads,
   standingOf,
   termsOf,
   withApprovalAsync
 } from '../kindling/index.js';
+import {readDebtor, uncertainty} from './debts.js';
 import {ROLE_WORDS} from './deeds.js';
 import {button, confirmation, facts, open, p} from './dom.js';
 import {checkbox} from './fields.js';
 import {t} from './language.js';
-import {onDemand} from './modules.js';
 import {goHome} from './navigation.js';
+import {ROLE_NAMES} from './plans/club.js';
+import {removalPlan, signsWithLaterKey} from './plans/removal.js';
 import {demand, sentenceOf} from './refusals.js';
 import {shared} from './sharing.js';
+import {readClub, signersScreen} from './signers.js';
 import {sendOrPassOn} from './signing.js';
 
 /** @import {Fields} from '../kindling/schema.js' */
+/** @import {Club} from './plans/club.js' */
 /** @typedef {import('./wallet.js').Wallet} Wallet */
 /** @typedef {{member: Uint8Array, role: number} & Partial<Fields<'MemberChangeContent'>>} Wanted */
-
-const signersModule = () => onDemand(import('./signers.js'));
-
-const ROLE_NAMES = ['none', 'member', 'validator', 'admin', 'validator-admin'];
 
 /**
  * Approves a decision without sending it. Fails with the objection, if there is one.
@@ -61,16 +59,6 @@ export async function decision(wallet, wanted, earlier = []) {
 }
 
 /**
- * What a member owes now. Without a connection the known amount serves; the ledger refuses to write off more.
- * @type {(wallet: Wallet, member: Uint8Array, known: number) => Promise<number>}
- */
-export const debtOf = ({client}, member, known) =>
-  standingOf(client, member).then(
-    ({units}) => Math.max(0, -units),
-    () => known
-  );
-
-/**
  * What a member and the club owe each other at a removal, and whether orders stop.
  * @type {(wallet: Wallet, member: Uint8Array) => Promise<{units?: number, arrears?: number, hasOrders?: boolean}>}
  */
@@ -85,20 +73,21 @@ async function owed({client}, member) {
   };
 }
 
+/** @type {(club: Club, member: string) => string | false} */
+function signerWarning(club, member) {
+  const isLocked = removalPlan(club, member).objections.some(({reason}) => reason === 'locks-treasury');
+  return isLocked ? t('locksTreasury') : signsWithLaterKey(club, member) && t('stillSigns');
+}
+
 /**
- * The warning if the treasury needs the signature of a member who leaves, or keeps a later key of theirs.
- * @type {(wallet: Wallet, member: Uint8Array) => Promise<string | undefined>}
+ * The write-off that goes with a removal, of no more than the debt that was shown. Fails with the objection.
+ * @type {(wallet: Wallet, club: Club, member: Uint8Array, shown: number) => Promise<Partial<Fields<'Body'>>[]>}
  */
-async function signerWarning({client, treasury, stored}, member) {
-  if (!treasury) return undefined;
-  const {keys, needed} = (await keysOf(client, treasury)).signers;
-  const signers = keys.map(hex);
-  const gone = [hex(member), ...stored.members.filter(each => each.role === ROLES.none).map(each => each.key)];
-  if (signers.includes(hex(member))) {
-    return signers.filter(key => !gone.includes(key)).length < needed ? t('locksTreasury') : undefined;
-  }
-  const later = hex(member) === hex(treasury) ? [] : (await keysOf(client, member)).signers.keys.map(hex);
-  return later.length === 1 && signers.includes(later[0]) ? t('stillSigns') : undefined;
+async function plannedWriteOff(wallet, club, member, shown) {
+  const debtor = await readDebtor(wallet, addressOf(member));
+  const plan = removalPlan(club, hex(member), {...debtor, debt: Math.min(debtor.debt, shown)});
+  demand(!plan.refusal, t('nothingSigned', {reason: uncertainty(wallet, debtor)}));
+  return plan.payloads;
 }
 
 /** @type {(wallet: Wallet, wanted: Wanted, earlier?: Fields<'Approval'>[]) => Promise<import('./dom.js').Screen>} */
@@ -109,7 +98,8 @@ export async function decisionScreen(wallet, wanted, earlier = []) {
   const isRemoval = !role && !isInvitation;
   const hasBooks = isRemoval && wallet.has('books') && !wallet.isTreasury(member);
   const {units = 0, arrears = 0, hasOrders = false} = hasBooks ? await owed(wallet, member) : {};
-  const warning = isRemoval && (await signerWarning(wallet, member));
+  const club = isRemoval && wallet.treasury && (await readClub(wallet));
+  const warning = club && signerWarning(club, hex(member));
   const amount = {amount: wallet.amount(Math.abs(units))};
   const writeOff = units < 0 && missing <= 0 && wallet.signsForTreasury && checkbox(t('writeOffToo', amount), false);
   const sign = async () => {
@@ -123,13 +113,11 @@ export async function decisionScreen(wallet, wanted, earlier = []) {
         ]
       });
     } else {
-      const debt = writeOff && writeOff.box.checked ? Math.min(-units, await debtOf(wallet, member, -units)) : 0;
+      const isTicked = club && writeOff && writeOff.box.checked;
+      const bookings = isTicked ? await plannedWriteOff(wallet, club, member, -units) : [];
       // The removal goes first, so that it never waits behind a write-off that is refused.
       await wallet.send({memberChange: change}, wallet.key.publicKey);
-      if (debt) {
-        const payments = [{to: addressOf(member), amount: debt}];
-        await sendOrPassOn(wallet, payloads.booking(payments, payloads.purpose({kind: 'write-off'})), wallet.treasury);
-      }
+      for (const booking of bookings) await sendOrPassOn(wallet, booking, wallet.treasury, {isPlanned: true});
       goHome();
     }
   };
@@ -157,9 +145,7 @@ export async function decisionScreen(wallet, wanted, earlier = []) {
         [t('theirBalance'), isRemoval && units >= 0 && t('balanceStays')]
       ]),
       warning && p(warning, 'bad'),
-      warning &&
-        wallet.signsForTreasury &&
-        button(t('signatures'), async () => open(await (await signersModule()).signersScreen(wallet))),
+      warning && wallet.signsForTreasury && button(t('signatures'), async () => open(await signersScreen(wallet))),
       units > 0 && wallet.treasury && p(t('payOutFirst')),
       hasOrders && p(t('ordersStop')),
       units < 0 && p(t('debtStays'), 'quiet'),

@@ -1,5 +1,5 @@
 // The parts of the forms about a club's books, and their confirmation.
-import {addressOf, decode, fromBase64, movements, payees, payloads, schedules} from '../kindling/index.js';
+import {addressOf, decode, fromBase64, fromHex, movements, payees, payloads, schedules} from '../kindling/index.js';
 import {KIND_WORDS} from './deeds.js';
 import {button, choice, confirmation, facts, field, h, p} from './dom.js';
 import {t} from './language.js';
@@ -15,6 +15,9 @@ import {demand} from './refusals.js';
 
 /** @type {(wallet: Wallet, member: Member) => string} */
 export const nameOf = (wallet, member) => wallet.label(wallet.client.parseAddress(member.address));
+
+/** @type {(wallet: Wallet, keys: string[]) => string} */
+export const namesOf = (wallet, keys) => keys.map(key => wallet.label(addressOf(fromHex(key)))).join(', ');
 
 /** The present members that are people with a name. @param {Wallet} wallet */
 export const people = wallet => payees(wallet.members).filter(member => !member.isTreasury);

@@ -15,12 +15,16 @@ import {
   transactionOf
 } from '../kindling/index.js';
 import {t, when} from './language.js';
+import {areSameDues} from './plans/dues.js';
 
 /** @import {Fields} from '../kindling/schema.js' */
 /** @typedef {import('./wallet.js').Wallet} Wallet */
 /** @typedef {import('../kindling/requests.js').ProvenRequest} ProvenRequest */
 /** @typedef {{to: Uint8Array, amount: number, reference: string}} Order */
-/** @typedef {{terms: Fields<'Request'>, periods: number}} Earlier `periods`: how many are paid, or still can be */
+/**
+ * @typedef {{terms: Fields<'Request'>, state: string, periods: number}} Earlier `periods`: how many are paid, or still
+ *     can be
+ */
 
 /** For this long, an equal payment without a request or a reference counts as a repetition. */
 const REPETITION_MILLIS = 86_400_000;
@@ -33,7 +37,7 @@ export const requestsOf = ({client, stored}, account) =>
   listRequests(client, client.addressText(addressOf(account))).catch(() => stored.requests ?? []);
 
 /** @type {(outbox: import('../kindling/outbox.js').Entry[]) => Fields<'Body'>[]} */
-const onTheirWay = outbox =>
+export const onTheirWay = outbox =>
   outbox.filter(isOpen).map(entry => ({...transactionOf(entry).body, sender: fromHex(entry.sender)}));
 
 /**
@@ -47,18 +51,13 @@ export function withUnsent(requests, outbox) {
     const {shares, ...common} = ask;
     return shares.map(share => ({...common, ...share, payee: addressOf(body.cosign?.account ?? body.sender)}));
   });
-  const all = new Map(unsent.map(terms => [requestId(terms), {terms, periods: terms.schedule.periods}]));
-  requests.forEach(request => all.set(request.id, {terms: termsOf(request), periods: request.periods}));
+  const all = new Map(unsent.map(terms => [requestId(terms), {terms, state: 'open', periods: terms.schedule.periods}]));
+  requests.forEach(request => all.set(request.id, {...request, terms: termsOf(request)}));
   return [...all.values()];
 }
 
 /** @type {(a: Fields<'Request'>, b: Fields<'Request'>) => boolean} */
 const haveSameParties = (a, b) => hex(a.payer) === hex(b.payer) && hex(a.payee) === hex(b.payee);
-
-/** @type {(a: Fields<'Request'>, b: Fields<'Request'>) => boolean} */
-const areSameDues = (a, b) =>
-  [a, b].every(({purpose}) => payloads.KINDS[purpose.kind] === 'dues') &&
-  a.purpose.category.toLowerCase() === b.purpose.category.toLowerCase();
 
 /** Whether two orders cover a common day. @type {(terms: Fields<'Request'>, earlier: Earlier) => boolean} */
 function overlaps({schedule}, {terms: {schedule: other}, periods}) {
@@ -68,34 +67,16 @@ function overlaps({schedule}, {terms: {schedule: other}, periods}) {
 }
 
 /**
- * Whether the payer was asked for any of these periods in the same category, whatever became of that.
- * @type {(dues: Fields<'Request'>, earlier: Earlier[]) => boolean}
- */
-export const wasAskedForDues = (dues, earlier) =>
-  earlier.some(
-    ({terms}) =>
-      haveSameParties(dues, terms) &&
-      areSameDues(dues, terms) &&
-      overlaps(dues, {terms, periods: terms.schedule.periods})
-  );
-
-/**
- * Every device counts alike, so the ledger refuses the second of two that ask at the same time.
- * @type {(dues: Fields<'Request'>, earlier: Earlier[]) => number}
- */
-export const serialOf = (dues, earlier) =>
-  earlier.filter(({terms}) => requestId({...dues, serial: terms.serial}) === requestId(terms)).length;
-
-/**
  * Another request or order for the same thing that is paid, or still can be.
  * @type {(wanted: Fields<'Request'>, earlier: Earlier[]) => Earlier | undefined}
  */
 export const twinOf = (wanted, earlier) =>
-  earlier.find(({terms, periods}) => {
+  earlier.find(other => {
+    const {terms, periods} = other;
     if (!periods || !haveSameParties(wanted, terms) || requestId(terms) === requestId(wanted)) return false;
     const isEqual = terms.amount === wanted.amount && terms.purpose.reference === wanted.purpose.reference;
     if (!wanted.schedule.months) return isEqual && !terms.schedule.months;
-    return (isEqual || areSameDues(wanted, terms)) && overlaps(wanted, {terms, periods});
+    return (isEqual || areSameDues(wanted, terms)) && overlaps(wanted, other);
   });
 
 /**

@@ -1,5 +1,6 @@
 // Sends what an account has decided, or passes it on to its other signers.
 import {hex, missingSignatures, payloads, requestText, signedAsync, termsOf} from '../kindling/index.js';
+import {checkWriteOffs} from './debts.js';
 import {button, open, p} from './dom.js';
 import {t} from './language.js';
 import {goHome} from './navigation.js';
@@ -20,12 +21,15 @@ import {shared} from './sharing.js';
  * @param {object} [options]
  * @param {boolean} [options.needsText] whether the ledger takes no vote for it
  * @param {string} [options.alreadySent] tells the reader of the text what has not waited for it
+ * @param {boolean} [options.isPlanned] whether a plan has checked its write-off just now
  * @param {Chosen} [options.file] to attach; a text takes none along
  */
-export async function sendOrPassOn(wallet, payload, account = wallet.account, {needsText, alreadySent, file} = {}) {
+export async function sendOrPassOn(wallet, payload, account = wallet.account, options = {}) {
+  const {needsText, alreadySent, file, isPlanned} = options;
   /** @type {(part: Partial<Fields<'Body'>>, sender: Uint8Array) => Promise<void>} */
   const send = (part, sender) => (file ? wallet.uploads.sendWith(part, sender, file) : wallet.send(part, sender));
   const {client, stored} = wallet;
+  if (!isPlanned) await checkWriteOffs(wallet, payload, account);
   const mayBeShared = stored.proven?.hasSigners || !wallet.isOwn(account);
   const draft = () => client.draft(payload, account);
   const body = mayBeShared && (await draft().catch(() => undefined));

@@ -1,9 +1,9 @@
 // The club's account: what it owes, bookings and dues.
 import {present} from '../kindling/codec.js';
 import {fromHex, hex, isUnanswered, listRequests, payloads, termsOf} from '../kindling/index.js';
-import {newDuesScreen} from './asking.js';
 import {bookingScreen} from './booking.js';
 import {button, fill, folded, h, open, p} from './dom.js';
+import {newDuesScreen} from './dues.js';
 import {t} from './language.js';
 import {onDemand} from './modules.js';
 import {isAlive, requestLine, requestsScreen} from './requests.js';

@@ -495,8 +495,14 @@ export default {
   newDues: 'Beiträge einrichten',
   duesHow: 'Jedes Mitglied stimmt einmal in seiner Wallet zu. Dann werden die Beiträge von selbst gezahlt.',
   duesAsked:
-    'Diese Mitglieder wurden für einen Teil dieser Zeit in dieser Kategorie schon angefragt und bleiben außen vor. ' +
-    'Wen du anhakst, zahlt vielleicht doppelt.',
+    'Beiträge dieser Mitglieder wurden für einen Teil dieser Zeit abgelehnt, erlassen oder beendet. Er bleibt außen ' +
+    'vor.',
+  duesComplete: 'Es ist kein Zeitraum mehr anzufragen.',
+  duesDiffer:
+    'Ausgelassen, weil Beiträge mit anderen Bedingungen laufen. Um sie zu ändern, beende sie zuerst unter „Beiträge“ ' +
+    'oder ziehe sie zurück.',
+  duesGap: 'Von {first} bis {last} fallen keine Beiträge an.',
+  duesBeginOn: 'Ausgelassen, weil von {first} bis {last} keine Beiträge anfielen. Wähle {first} für die erste Zahlung.',
   askAgain: 'Trotzdem noch einmal anfragen',
   leftOut: 'Ausgelassen',
   notPaid: 'Nicht zugestimmt oder nicht gezahlt: {count} von {all}',
@@ -508,6 +514,10 @@ export default {
   debtStays: 'Die Schuld bleibt in der Mitgliederliste, bis sie bezahlt oder erlassen ist.',
   writeOffToo: 'Die {amount} erlassen',
   owesOnly: 'Dieses Mitglied schuldet nur {amount}.',
+  debtUncertain:
+    'Dieses Mitglied kann noch Geld aus einem Deckel oder von einem anderen Verein zurückbekommen; das wäre dann ' +
+    'geschenkt. Höchstens {amount} können erlassen werden, bis der Deckel geschlossen ist oder diese Zahlungen ' +
+    'abgerechnet sind.',
   payOutFirst:
     'Zahle das Guthaben vor dem Entfernen aus: Frage es unter „Kasse“, „Anfragen“ als „Auszahlung“ beim Mitglied an ' +
     'und warte auf die Antwort.',

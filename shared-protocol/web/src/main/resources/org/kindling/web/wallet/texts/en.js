@@ -473,9 +473,12 @@ export default {
   correctionHow: 'This raises a member’s balance. To lower one, ask for the money under “Requests”.',
   newDues: 'Set up dues',
   duesHow: 'Each member agrees once, in their wallet. The dues are then paid by themselves.',
-  duesAsked:
-    'These members were asked for some of these periods in this category before, and are left out. Whoever you tick ' +
-    'may pay twice.',
+  duesAsked: 'Dues of these members were declined, waived or ended for some of these periods, which are left out.',
+  duesComplete: 'No period is left to ask for.',
+  duesDiffer:
+    'Left out, because their dues run with other terms. To change those, stop or withdraw them under “Dues” first.',
+  duesGap: 'No dues cover {first} to {last}.',
+  duesBeginOn: 'Left out, because no dues would cover {first} to {last}. Choose {first} for their first payment.',
   askAgain: 'Ask again anyway',
   leftOut: 'Left out',
   notPaid: 'Not agreed or not paid: {count} of {all}',
@@ -487,6 +490,9 @@ export default {
   debtStays: 'The debt stays in the list of members until it is paid or written off.',
   writeOffToo: 'Write off the {amount}',
   owesOnly: 'This member owes only {amount}.',
+  debtUncertain:
+    'Money can still come back to this member from a tab or another club, and would then be a gift. At most {amount} ' +
+    'can be written off until the tab is closed or those payments are settled.',
   payOutFirst:
     'Pay the balance out before the removal: under “Treasury”, “Requests”, ask the member for it as “Cash paid ' +
     'out”, and wait for the answer.',

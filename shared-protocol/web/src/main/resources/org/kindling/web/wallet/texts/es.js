@@ -482,8 +482,14 @@ export default {
   newDues: 'Crear cuotas',
   duesHow: 'Cada miembro acepta una vez, en su monedero. Después las cuotas se pagan solas.',
   duesAsked:
-    'A estos miembros ya se les pidió parte de estos periodos en esta categoría, y quedan fuera. Quien marques ' +
-    'puede pagar dos veces.',
+    'Las cuotas de estos miembros se rechazaron, condonaron o detuvieron en algunos de estos periodos, que quedan ' +
+    'fuera.',
+  duesComplete: 'No queda ningún periodo por pedir.',
+  duesDiffer:
+    'Quedan fuera porque sus cuotas tienen otras condiciones. Para cambiarlas, detenlas o retíralas antes en ' +
+    '«Cuotas».',
+  duesGap: 'No hay cuotas del {first} al {last}.',
+  duesBeginOn: 'Quedan fuera porque no habría cuotas del {first} al {last}. Elige el {first} para su primer pago.',
   askAgain: 'Pedir de nuevo de todos modos',
   leftOut: 'Quedan fuera',
   notPaid: 'Sin aceptar o sin pagar: {count} de {all}',
@@ -495,6 +501,9 @@ export default {
   debtStays: 'La deuda sigue en la lista de miembros hasta que se pague o se condone.',
   writeOffToo: 'Condonar los {amount}',
   owesOnly: 'Este miembro solo debe {amount}.',
+  debtUncertain:
+    'A este miembro aún puede volverle dinero de un bono o de otro club, y sería un regalo. Se pueden condonar como ' +
+    'máximo {amount} hasta que se cierre el bono o se liquiden esos pagos.',
   payOutFirst:
     'Paga el saldo antes de la baja: en «Caja», «Solicitudes», pídeselo al miembro como «Retirada» y espera su ' +
     'respuesta.',

@@ -493,8 +493,16 @@ export default {
   newDues: 'Créer des cotisations',
   duesHow: 'Chaque membre accepte une fois, dans son portefeuille. Les cotisations se paient ensuite seules.',
   duesAsked:
-    'Ces membres ont déjà été sollicités pour une partie de cette période dans cette catégorie, et sont laissés de ' +
-    'côté. Ceux que vous cochez risquent de payer deux fois.',
+    'Les cotisations de ces membres ont été refusées, remises ou arrêtées pour certaines de ces périodes, qui sont ' +
+    'laissées de côté.',
+  duesComplete: 'Il ne reste aucune période à demander.',
+  duesDiffer:
+    'Laissés de côté, car leurs cotisations courent à d’autres conditions. Pour les changer, arrêtez-les ou ' +
+    'retirez-les d’abord sous « Cotisations ».',
+  duesGap: 'Aucune cotisation du {first} au {last}.',
+  duesBeginOn:
+    'Laissés de côté, car il n’y aurait aucune cotisation du {first} au {last}. Choisissez le {first} pour leur ' +
+    'premier paiement.',
   askAgain: 'Redemander quand même',
   leftOut: 'Laissés de côté',
   notPaid: 'Pas accepté ou pas payé : {count} sur {all}',
@@ -506,6 +514,9 @@ export default {
   debtStays: 'La dette reste dans la liste des membres jusqu’à son paiement ou sa remise.',
   writeOffToo: 'Remettre la dette de {amount}',
   owesOnly: 'Ce membre ne doit que {amount}.',
+  debtUncertain:
+    'De l’argent peut encore revenir à ce membre d’une ardoise ou d’un autre club, et serait alors un cadeau. La ' +
+    'remise est limitée à {amount} jusqu’à la fermeture de l’ardoise ou au règlement de ces paiements.',
   payOutFirst:
     'Versez le solde avant de retirer le membre : sous « Caisse », « Demandes », demandez-le-lui comme « Retrait », ' +
     'et attendez sa réponse.',

@@ -1,0 +1,67 @@
+// Reads a debt and what can still repay it, and explains why it cannot be written off.
+import {entries, hex, movements, payloads} from '../kindling/index.js';
+import {stateOf} from '../kindling/state.js';
+import {t} from './language.js';
+import {onDemand} from './modules.js';
+import {certainDebt, writeOffPlan} from './plans/write-off.js';
+import {demand} from './refusals.js';
+import {onTheirWay} from './repeats.js';
+
+/** @import {Fields} from '../kindling/schema.js' */
+/** @import {Debtor} from './plans/write-off.js' */
+/** @typedef {import('./wallet.js').Wallet} Wallet */
+
+/** The most that a peer lists. */
+const PAYMENTS_MAX = 500;
+
+/** @param {Fields<'Body'>} body */
+const writeOffsIn = body => movements(body).filter(({purpose}) => payloads.KINDS[purpose.kind] === 'write-off');
+
+/** @type {(moved: {to: Uint8Array, amount: number}[], address: Uint8Array) => number} */
+const sumTo = (moved, address) => moved.reduce((sum, {to, amount}) => sum + (hex(to) === hex(address) ? amount : 0), 0);
+
+/** @type {(wallet: Wallet, account: string) => Promise<Pick<Debtor, 'tabs' | 'ledgers'>>} */
+async function pledgesOf({client}, account) {
+  const {listTabs} = await onDemand(import('../kindling/tabs.js'));
+  const {foreignPayments, listPartners} = await onDemand(import('../kindling/partners.js'));
+  const ledgers = [];
+  for (const other of await listPartners(client)) {
+    ledgers.push({...other, sent: await foreignPayments(client, other, {account, count: String(PAYMENTS_MAX)})});
+  }
+  // A peer takes a tab for closed before that is final, and so before the proven debt has fallen.
+  const tabs = await listTabs(client, account, {alive: false});
+  return {tabs: tabs.filter(tab => !tab.isClosed), ledgers};
+}
+
+/**
+ * Needs a connection. Write-offs in the outbox count as made.
+ * @type {(wallet: Wallet, address: Uint8Array) => Promise<Debtor>}
+ */
+export async function readDebtor(wallet, address) {
+  const {client, stored} = wallet;
+  const text = client.addressText(address);
+  const prove = async () => stateOf(await client.prove([entries.debt(address), entries.pledges()]));
+  const before = await prove();
+  const pledges = before.pledges() ? await pledgesOf(wallet, text) : {tabs: [], ledgers: []};
+  // A tab may have been opened or closed meanwhile.
+  const debt = Math.min(before.debt(address), (await prove()).debt(address));
+  const unsent = sumTo(onTheirWay(stored.outbox).flatMap(writeOffsIn), address);
+  return {address, text, debt: Math.max(0, debt - unsent), ...pledges};
+}
+
+/** @type {(wallet: Wallet, debtor: Debtor) => string} */
+export const uncertainty = (wallet, debtor) => t('debtUncertain', {amount: wallet.amount(certainDebt(debtor))});
+
+/**
+ * Fails with the objection if a payload of the treasury writes off more than is certain.
+ * @type {(wallet: Wallet, payload: Partial<Fields<'Body'>>, sender: Uint8Array) => Promise<void>}
+ */
+export async function checkWriteOffs(wallet, payload, sender) {
+  const all = wallet.isTreasury(sender) ? writeOffsIn(/** @type {Fields<'Body'>} */ ({...payload, sender})) : [];
+  for (const {to, purpose} of all) {
+    const debtor = await readDebtor(wallet, to);
+    const {refusal} = writeOffPlan(debtor, {amount: sumTo(all, to), purpose});
+    demand(refusal?.reason !== 'no-such-debt', t('owesOnly', {amount: wallet.amount(debtor.debt)}));
+    demand(!refusal, uncertainty(wallet, debtor));
+  }
+}

@@ -1,0 +1,36 @@
+// Gives up a debt, as far as it is certain. Units that come back from a tab or another ledger repay the debt; once
+// that is written off, they are a gift.
+import {booking} from '../../kindling/payloads.js';
+import {plan} from './plan.js';
+
+/** @import {Fields} from '../../kindling/schema.js' */
+/**
+ * @typedef {object} Debtor
+ * @property {Uint8Array} address
+ * @property {string} text the same, as tabs name their payer
+ * @property {number} debt
+ * @property {{payer: string, amount: number, paid: number}[]} tabs those that are not closed
+ * @property {{relation: string, state: string, sent: {state: string, amount: number}[]}[]} ledgers with its payments
+ */
+/** @typedef {{reason: 'no-such-debt' | 'debt-uncertain', refuses: boolean}} Objection */
+
+/** The part of a debt that remains if everything comes back. @param {Debtor} debtor */
+export function certainDebt({text, debt, tabs, ledgers}) {
+  const running = ledgers.filter(({state}) => state !== 'ended');
+  // This ledger does not know the balances of a child.
+  if (running.some(({relation, sent}) => relation === 'child' && sent.length)) return 0;
+  const unspent = tabs.filter(({payer}) => payer === text).map(({amount, paid}) => amount - paid);
+  const underWay = running.flatMap(({sent}) => sent.filter(({state}) => state === 'under-way'));
+  return [...unspent, ...underWay.map(({amount}) => amount)].reduce((rest, units) => Math.max(0, rest - units), debt);
+}
+
+/**
+ * @param {Debtor} debtor
+ * @param {{amount?: number, purpose: Fields<'Purpose'>}} wish
+ * @returns {import('./plan.js').Plan<Objection>}
+ */
+export function writeOffPlan(debtor, {amount = debtor.debt, purpose}) {
+  if (!debtor.debt || amount > debtor.debt) return plan([], [{reason: 'no-such-debt', refuses: true}]);
+  if (amount > certainDebt(debtor)) return plan([], [{reason: 'debt-uncertain', refuses: true}]);
+  return plan([booking([{to: debtor.address, amount}], purpose)], []);
+}

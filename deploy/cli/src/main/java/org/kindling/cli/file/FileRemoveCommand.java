@@ -4,13 +4,13 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.kindling.api.file.FileAnswer;
-import org.kindling.cli.key.Terminal;
 import org.kindling.cli.option.file.FileWords;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.Count;
 import org.kindling.cli.support.ExitCode;
 import org.kindling.cli.support.Printer;
 import org.kindling.cli.support.ShellWord;
+import org.kindling.cli.transaction.Sending;
 import org.kindling.client.file.FileQuery;
 import org.kindling.client.file.FileSigner;
 import org.kindling.client.file.SharedFiles;
@@ -106,8 +106,8 @@ final class FileRemoveCommand implements Runnable {
     }
 
     private void confirm() {
-        if (isErasing && !isConfirmed && !Terminal.agrees("Erase " + FileWords.names(chosen) + " for good?")) {
-            throw new CommandFailed(ExitCode.REFUSED, "nothing was signed").because("not-confirmed");
+        if (isErasing && !isConfirmed) {
+            Sending.confirm("Erase " + FileWords.names(chosen) + " for good?");
         }
         isConfirmed = true;
     }

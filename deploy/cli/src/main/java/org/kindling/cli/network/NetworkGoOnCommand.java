@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -14,8 +15,6 @@ import org.kindling.cli.key.PassphraseOption;
 import org.kindling.cli.key.Terminal;
 import org.kindling.cli.option.AccountArgument;
 import org.kindling.cli.option.LedgerWords;
-import org.kindling.cli.option.PeerOption;
-import org.kindling.cli.option.WaitTargetOption;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.Count;
 import org.kindling.cli.support.Durations;
@@ -24,8 +23,9 @@ import org.kindling.cli.support.NewFile;
 import org.kindling.cli.support.Printer;
 import org.kindling.cli.support.ShellWord;
 import org.kindling.cli.transaction.Club;
-import org.kindling.cli.transaction.FeeOption;
-import org.kindling.cli.transaction.journal.Continuation;
+import org.kindling.cli.transaction.Dispatch;
+import org.kindling.cli.transaction.Sender;
+import org.kindling.client.wallet.Wallet;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.KeyPair;
 import org.kindling.protocol.crypto.PublicKey;
@@ -73,9 +73,6 @@ final class NetworkGoOnCommand implements Runnable {
     @Spec
     private CommandSpec spec;
 
-    @Mixin
-    private Printer printer;
-
     @Parameters(
             paramLabel = "FILE",
             arity = "0..1",
@@ -116,24 +113,16 @@ final class NetworkGoOnCommand implements Runnable {
     private PassphraseOption passphrase;
 
     @Mixin
-    private FeeOption price;
-
-    @Mixin
-    private Continuation continuation;
-
-    @Mixin
-    private PeerOption peer;
-
-    @Mixin
-    private WaitTargetOption waiting;
+    private Dispatch dispatch;
 
     @Override
     public void run() {
+        Printer printer = dispatch.printer();
         if (save != null) {
             NewFile.requireAbsent(save);
         }
         List<PublicKey> lost = without.stream()
-                .map(text -> LedgerWords.of(peer).accounts().validator(text))
+                .map(text -> LedgerWords.of(dispatch.peer()).accounts().validator(text))
                 .toList();
         // A key in the settings must not turn a look into a signature.
         Optional<KeyPair> administrator = Optional.ofNullable(admin)
@@ -143,7 +132,7 @@ final class NetworkGoOnCommand implements Runnable {
             throw new CommandFailed(
                     ExitCode.USAGE, "--operator and --admin-key both name who signs; leave one of them out");
         }
-        Optional<Transaction> sent = continuation.earlier().stream().findFirst();
+        Optional<Transaction> sent = dispatch.continuation().earlier().stream().findFirst();
         if (sent.isPresent()) {
             Recovery made = Payloads.exclusion(sent.get()).orElseThrow();
             finish(
@@ -152,7 +141,7 @@ final class NetworkGoOnCommand implements Runnable {
                     printer);
             return;
         }
-        StuckNetwork stuck = StuckNetwork.seenBy(peer, administrator.map(KeyPair::publicKey));
+        StuckNetwork stuck = StuckNetwork.seenBy(dispatch.peer(), administrator.map(KeyPair::publicKey));
         RecoveryStatement recoveryStatement =
                 file == null ? new RecoveryStatement(stuck.without(lost), List.of()) : RecoveryStatement.read(file);
         stuck.requireObserved(recoveryStatement, lost);
@@ -193,7 +182,8 @@ final class NetworkGoOnCommand implements Runnable {
             }
             if (!isForced) {
                 // One may have returned while the question was open.
-                StuckNetwork.seenBy(peer, Optional.of(key.publicKey()).filter(any -> stuck.isByAdministrators()))
+                StuckNetwork.seenBy(
+                                dispatch.peer(), Optional.of(key.publicKey()).filter(any -> stuck.isByAdministrators()))
                         .requireNoneRuns(absent);
             }
         }
@@ -210,27 +200,26 @@ final class NetworkGoOnCommand implements Runnable {
                             + " FILE --data DIR");
             return;
         }
-        finish(
-                signed,
-                price.send(key, new Payload.GoOn(signed.recovery()), peer).id(),
-                printer);
+        Sender sender = dispatch.sender(Objects.requireNonNull(operator == null ? admin : operator), Wallet.of(key));
+        finish(signed, sender.send(new Payload.GoOn(signed.recovery())).id(), printer);
     }
 
     private void finish(RecoveryStatement signed, Hash id, Printer printer) {
         printer.message("logged by the peer; blocks become final again soon after this transaction is in a block");
         printer.message("then replace the backups of the remaining validators: an earlier one lacks this exclusion");
         printer.result(new Result(signed.document(), 0, Optional.of(id)), id.hex());
-        waiting.untilAfterStall(id, peer, printer);
+        dispatch.waiting().untilAfterStall(id, dispatch.peer(), printer);
     }
 
     /** Rationale: the ledger would ignore the exclusion. */
     private void requireStallOver() {
-        long chosenMillis =
-                Club.ifAny(peer).map(club -> club.totals().stallMillis()).orElse(0L);
+        long chosenMillis = Club.ifAny(dispatch.peer())
+                .map(club -> club.totals().stallMillis())
+                .orElse(0L);
         if (chosenMillis == 0) {
             return;
         }
-        StatusAnswer status = peer.read(PeerRoutes.STATUS);
+        StatusAnswer status = dispatch.peer().read(PeerRoutes.STATUS);
         Duration left = Duration.between(
                 Instant.now(), status.finality().finalised().time().plusMillis(chosenMillis));
         if (!left.isNegative()) {

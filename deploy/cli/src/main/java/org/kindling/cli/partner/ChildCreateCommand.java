@@ -27,7 +27,7 @@ import org.kindling.cli.support.NetworkFiles;
 import org.kindling.cli.support.ShellWord;
 import org.kindling.cli.transaction.Actor;
 import org.kindling.cli.transaction.Club;
-import org.kindling.cli.transaction.journal.Continuation;
+import org.kindling.cli.wallet.send.CosignOption;
 import org.kindling.client.KindlingClient;
 import org.kindling.client.partner.Partners;
 import org.kindling.client.wallet.Wallet;
@@ -46,7 +46,6 @@ import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.identity.NetworkId;
 import org.kindling.protocol.internal.EntryKind;
 import org.kindling.protocol.ledger.NetworkSpec;
-import org.kindling.protocol.ledger.PartlySigned;
 import org.kindling.protocol.ledger.Partnership;
 import org.kindling.protocol.ledger.Payload;
 import org.kindling.protocol.ledger.PayloadV2;
@@ -85,7 +84,7 @@ final class ChildCreateCommand implements Runnable {
     private CommandSpec spec;
 
     @Mixin
-    private Signing signing;
+    private PartnerArguments given;
 
     @Option(
             names = "--out",
@@ -111,14 +110,14 @@ final class ChildCreateCommand implements Runnable {
     private TermsOption terms;
 
     @Mixin
-    private SaveOption save;
+    private CosignOption cosign;
 
     /** @param members how many this run has admitted */
     private record Output(Hash id, String name, NetworkId network, Path keys, Path data, int members) {}
 
     @Override
     public void run() {
-        String name = signing.newName();
+        String name = given.newName();
         Duration notice = terms.notice();
         long silenceMillis = Durations.positive("--silence", silence).toMillis();
         if (silenceMillis > Partnership.CLAIM_MILLIS) {
@@ -126,15 +125,15 @@ final class ChildCreateCommand implements Runnable {
         }
         if (silenceMillis / SIGNS * Partnership.IDLE_CLAIMS_MAX
                 < Duration.ofDays(1).toMillis()) {
-            signing.printer()
+            given.printer()
                     .message("warning: this ledger enters at most " + Partnership.IDLE_CLAIMS_MAX
                             + " signs of life a day, so with --silence " + silence
                             + " any member can soon end a healthy child; prefer at least 1d");
         }
-        Club club = signing.dispatch().club("a child");
+        Club club = given.dispatch().club("a child");
         TermsOption.requireFit(club);
-        Actor treasury = signing.treasury(club);
-        Side parent = Side.of(signing.dispatch().peer());
+        Actor treasury = given.treasury(club);
+        Side parent = Side.of(given.dispatch().peer());
         found(name, Duration.ofMillis(silenceMillis / SIGNS), club, parent);
         KeyPair founder = WalletFile.read(out.resolve(FOUNDER_FILE));
         Path data = out.resolve(DATA);
@@ -153,15 +152,13 @@ final class ChildCreateCommand implements Runnable {
             Side child = peer.side();
             PledgeAct.Open open = openChild(parent, child, founder, notice, silenceMillis);
             Hash id = open.pledge().id();
-            Continuation.of(signing.dispatch().peer()).writesOutside();
+            given.dispatch().continuation().writesOutside();
             int members = admit(child, founder, club);
             club.awaitBlock(treasury.account());
             if (parent.others().stream().noneMatch(other -> other.id().equals(id))) {
                 parent.requireFree(name, id);
-                Optional<PartlySigned> begun = signing.send(treasury, Payload.Pledging.of(open), club);
-                if (begun.isPresent()) {
-                    save.passOn(begun.get(), signing.printer());
-                    signing.printer().message("afterwards repeat this command, which then completes the child");
+                if (!cosign.send(treasury, Payload.Pledging.of(open), club, given.dispatch())) {
+                    given.printer().message("afterwards repeat this command, which then completes the child");
                     return;
                 }
                 club.awaitBlock(treasury.account());
@@ -169,7 +166,7 @@ final class ChildCreateCommand implements Runnable {
             connect(parent, child, id);
             output = new Output(id, name, child.network().id(), out, data, members);
         }
-        signing.printer().result(output, String.join(System.lineSeparator(), steps(output, parentName(parent))));
+        given.printer().result(output, String.join(System.lineSeparator(), steps(output, parentName(parent))));
     }
 
     private void found(String name, Duration restMax, Club club, Side parent) {
@@ -238,7 +235,7 @@ final class ChildCreateCommand implements Runnable {
         long silent = earlier.map(StoredPartner::silenceMillis).orElse(silenceMillis);
         // Secret, and the same in each run.
         Hash password = Pledge.Tag.INTRODUCTION.of(founder.seed().toArray());
-        Introduction ofParent = terms.introduce(parent, units, time, password, signing.printer());
+        Introduction ofParent = terms.introduce(parent, units, time, password, given.printer());
         Introduction ofChild = child.query(
                 client -> Partners.of(client).introduce(units, time, password, new PledgeAct.Contact(List.of())));
         PledgeAct.Open own = ofParent.accept(ofChild.charter(), parentName(parent), Partnership.Role.CHILD, silent);
@@ -247,7 +244,7 @@ final class ChildCreateCommand implements Runnable {
         } else if (!earlier.get().pledge().equals(own.pledge())) {
             throw otherNetwork();
         }
-        return ofChild.accept(ofParent.charter(), signing.name(), Partnership.Role.PARENT, silent);
+        return ofChild.accept(ofParent.charter(), given.name(), Partnership.Role.PARENT, silent);
     }
 
     private static String parentName(Side parent) {
@@ -264,9 +261,9 @@ final class ChildCreateCommand implements Runnable {
                     new PayloadV2.Rename(founder.publicKey(), child.network().name()));
         }
         int admitted = 0;
-        for (PublicKey key : hasMembers ? club.everyone(signing.printer()) : List.<PublicKey>of()) {
+        for (PublicKey key : hasMembers ? club.everyone(given.printer()) : List.<PublicKey>of()) {
             if (club.account(key).keys().isPresent() && !club.signers(key).equals(Signers.of(key))) {
-                signing.printer()
+                given.printer()
                         .message("left out: " + club.name(key)
                                 + ", whose keys have changed; invite this member to the child");
                 continue;
@@ -315,7 +312,7 @@ final class ChildCreateCommand implements Runnable {
     }
 
     private Duration timeout() {
-        return signing.dispatch().waiting().timeout();
+        return given.dispatch().waiting().timeout();
     }
 
     private List<String> steps(Output child, String parent) {

@@ -22,17 +22,17 @@ import picocli.CommandLine.Option;
 /** What {@code partner end} and {@code child end} share. */
 final class Ending {
     @Mixin
-    private Signing signing;
+    private PartnerArguments given;
 
     @Option(names = "--dry-run", description = "Show what is owed and what would happen; sign nothing.")
     private boolean isDryRun;
 
     private void run(boolean isOfPartner) {
-        Dispatch dispatch = signing.dispatch();
+        Dispatch dispatch = given.dispatch();
         Club club = dispatch.club("another ledger");
-        Actor member = signing.member();
+        Actor member = given.member();
         club.awaitBlock(member.account());
-        PartnerAnswer other = Side.of(dispatch.peer()).other(signing.name());
+        PartnerAnswer other = Side.of(dispatch.peer()).other(given.name());
         if ((other.relation() == PartnerAnswer.Relation.PARTNER) != isOfPartner) {
             throw new CommandFailed(
                     ExitCode.USAGE,
@@ -40,8 +40,8 @@ final class Ending {
                             + (isOfPartner ? "child" : "partner") + " end'");
         }
         if (LedgerLists.hasEnded(other)) {
-            LedgerLists.describe(other, club.words().unit()).forEach(signing.printer()::message);
-            signing.printer().message("it was ended before; nothing was signed");
+            LedgerLists.describe(other, club.words().unit()).forEach(given.printer()::message);
+            given.printer().message("it was ended before; nothing was signed");
         } else {
             end(other, member, club, dispatch, isDryRun);
         }

@@ -13,13 +13,13 @@ import org.kindling.cli.transaction.Actor;
 import org.kindling.cli.transaction.Club;
 import org.kindling.cli.transaction.Dispatch;
 import org.kindling.cli.transaction.Sending;
+import org.kindling.cli.wallet.send.CosignOption;
 import org.kindling.client.partner.Partners;
 import org.kindling.protocol.Fault;
 import org.kindling.protocol.MailedText;
 import org.kindling.protocol.MalformedException;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.ledger.NetworkSpec;
-import org.kindling.protocol.ledger.PartlySigned;
 import org.kindling.protocol.ledger.Partnership;
 import org.kindling.protocol.ledger.Payload;
 import org.kindling.protocol.ledger.PledgeAct;
@@ -45,7 +45,7 @@ final class PartnerAddCommand implements Runnable {
     private static final long DAY_MILLIS = 86_400_000;
 
     @Mixin
-    private Signing signing;
+    private PartnerArguments given;
 
     @Parameters(
             index = "2",
@@ -65,7 +65,7 @@ final class PartnerAddCommand implements Runnable {
     private TermsOption terms;
 
     @Mixin
-    private SaveOption save;
+    private CosignOption cosign;
 
     /** @param transaction absent if an earlier run has added the partner */
     private record Output(Hash id, String name, Optional<Hash> transaction, String reply) {}
@@ -86,10 +86,10 @@ final class PartnerAddCommand implements Runnable {
 
     @Override
     public void run() {
-        String name = signing.newName();
+        String name = given.newName();
         Introduction theirs = read();
-        Dispatch dispatch = signing.dispatch();
-        Printer printer = signing.printer();
+        Dispatch dispatch = given.dispatch();
+        Printer printer = given.printer();
         Club club = dispatch.club("a partner");
         TermsOption.requireFit(club);
         Side own = Side.of(dispatch.peer());
@@ -98,7 +98,7 @@ final class PartnerAddCommand implements Runnable {
         terms.warnIfShort(club, printer);
         PledgeAct.Open open = Sending.checked(() -> theirs.accept(charter, name));
         Hash id = open.pledge().id();
-        Actor treasury = signing.treasury(club);
+        Actor treasury = given.treasury(club);
         club.awaitBlock(treasury.account());
         Introduction reply = terms.introduce(own, theirs.limit().units(), terms.notice(), theirs.password(), printer);
         Optional<PartnerAnswer> earlier =
@@ -113,16 +113,14 @@ final class PartnerAddCommand implements Runnable {
                     + club.text(theirs.limit().units())
                     + "\nits fingerprint, to compare by phone: "
                     + theirs.charter().fingerprint().hex());
-            Optional<PartlySigned> begun = signing.send(treasury, Payload.Pledging.of(open), club);
-            if (begun.isPresent()) {
-                save.passOn(begun.get(), printer);
+            if (!cosign.send(treasury, Payload.Pledging.of(open), club, dispatch)) {
                 printer.message("afterwards repeat this command, which then prints the reply for the other treasurer");
                 return;
             }
         }
         Optional<Hash> sent = dispatch.transactions().stream().findFirst();
         try {
-            sent.ifPresent(transaction -> dispatch.waiting().untilReported(transaction, dispatch.peer(), printer));
+            sent.ifPresent(dispatch::await);
         } finally {
             printer.message("If the other treasurer has made the offer, send this reply back; it runs: " + line(reply)
                     + "\nMembers can pay with --to NAME@" + name

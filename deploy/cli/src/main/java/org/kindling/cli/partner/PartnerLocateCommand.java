@@ -26,7 +26,7 @@ import picocli.CommandLine.Parameters;
         footer = "  kindling partner locate rowing club/founder.wallet https://rowing.example --data me")
 final class PartnerLocateCommand implements Runnable {
     @Mixin
-    private Signing signing;
+    private PartnerArguments given;
 
     @Parameters(
             index = "2..*",
@@ -37,10 +37,10 @@ final class PartnerLocateCommand implements Runnable {
     @Override
     public void run() {
         PledgeAct.Contact contact = TermsOption.contact(urls);
-        Dispatch dispatch = signing.dispatch();
+        Dispatch dispatch = given.dispatch();
         Club club = dispatch.club("another ledger");
-        PartnerAnswer other = Side.of(dispatch.peer()).other(signing.name());
-        Actor admin = signing.member();
+        PartnerAnswer other = Side.of(dispatch.peer()).other(given.name());
+        Actor admin = given.member();
         if (!club.isAdmin(admin.account())) {
             throw new CommandFailed(
                             ExitCode.REFUSED,
@@ -48,7 +48,7 @@ final class PartnerLocateCommand implements Runnable {
                                     + "' is not the key of an administrator; nothing was signed; 'kindling member list' shows them")
                     .because(Fault.PLEDGE_OF_OTHERS.slug());
         }
-        signing.printer()
+        given.printer()
                 .message(
                         urls.isEmpty()
                                 ? "peers will no longer call '" + other.name() + "'"

@@ -8,6 +8,8 @@ import org.kindling.cli.support.ExitCode;
 import org.kindling.cli.transaction.Actor;
 import org.kindling.cli.transaction.Club;
 import org.kindling.cli.transaction.Dispatch;
+import org.kindling.cli.transaction.Sending;
+import org.kindling.cli.wallet.send.CosignOption;
 import org.kindling.client.partner.Partners;
 import org.kindling.protocol.ledger.Payload;
 import picocli.CommandLine.Command;
@@ -26,7 +28,7 @@ import picocli.CommandLine.Parameters;
         footer = "  kindling partner settle rowing club/founder.wallet 120 --data me")
 final class PartnerSettleCommand implements Runnable {
     @Mixin
-    private Signing signing;
+    private PartnerArguments given;
 
     @Parameters(
             index = "2",
@@ -36,27 +38,22 @@ final class PartnerSettleCommand implements Runnable {
     private @Nullable String amount;
 
     @Mixin
-    private SaveOption save;
+    private CosignOption cosign;
 
     @Override
     public void run() {
-        Dispatch dispatch = signing.dispatch();
+        Dispatch dispatch = given.dispatch();
         Club club = dispatch.club("a partner");
-        Actor treasury = signing.treasury(club);
+        Actor treasury = given.treasury(club);
         Payload payload = dispatch.continuation().plan(Payload.class, () -> settlement(treasury, club, dispatch));
-        if (dispatch.continuation().continues()) {
-            // Never a second transaction for others to sign, even if the treasury has got further signers.
-            dispatch.send(treasury, payload, club);
+        if (cosign.send(treasury, payload, club, dispatch)) {
             dispatch.finish();
-        } else {
-            signing.send(treasury, payload, club)
-                    .ifPresentOrElse(begun -> save.passOn(begun, signing.printer()), dispatch::finish);
         }
     }
 
     private Payload settlement(Actor treasury, Club club, Dispatch dispatch) {
         club.awaitBlock(treasury.account());
-        PartnerAnswer other = Side.of(dispatch.peer()).other(signing.name());
+        PartnerAnswer other = Side.of(dispatch.peer()).other(given.name());
         String debt = LedgerWords.debt(other, club.words().unit());
         if (other.relation() != PartnerAnswer.Relation.PARTNER) {
             throw refusal(
@@ -80,10 +77,10 @@ final class PartnerSettleCommand implements Runnable {
                     debt + (other.underWay() > 0 ? ", and " + club.text(other.underWay()) + " is under way to it" : ""),
                     open == 0 ? "nothing is left to settle" : "at most " + club.text(open) + " can be settled");
         }
-        signing.printer()
+        given.printer()
                 .message("this books that '" + other.name() + "' has paid " + club.text(units)
                         + " by bank; it then owes " + club.text(open - units));
-        dispatch.goesOn(/* isDryRun= */ false, "Has the money arrived?");
+        Sending.confirm("Has the money arrived?");
         return dispatch.peer()
                 .query(client -> Partners.of(client).settle(other.id().hex(), units, "Settled by bank"));
     }

@@ -18,10 +18,10 @@ import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.ExitCode;
 import org.kindling.cli.support.Printer;
 import org.kindling.cli.transaction.FeeOption;
+import org.kindling.cli.transaction.Sender;
 import org.kindling.cli.transaction.journal.Continuation;
 import org.kindling.client.PeerClient;
-import org.kindling.client.wallet.NodeKey;
-import org.kindling.client.wallet.WalletFile;
+import org.kindling.client.wallet.Wallet;
 import org.kindling.protocol.Bytes;
 import org.kindling.protocol.MalformedException;
 import org.kindling.protocol.crypto.KeyPair;
@@ -77,12 +77,13 @@ final class PeersPublishCommand implements Runnable {
     @Override
     public void run() {
         KeyPair key = passphrase.readAny(wallet);
-        SubmitAnswer answer = WalletFile.exclusively(NodeKey.file(wallet), () -> {
+        Sender sender = price.sender(wallet, Wallet.of(key), peer);
+        SubmitAnswer answer = sender.exclusively(() -> {
             Payload payload = continuation.plan(
                     Payload.class,
                     () -> new Payload.Inscription(
                             AnchoredRecord.content(peer.query(client -> unpublishedRecord(client, key)))));
-            return price.send(key, payload, peer);
+            return sender.send(payload).transaction();
         });
         printer.result(answer, answer.id().hex());
     }

@@ -7,9 +7,7 @@ import org.kindling.cli.option.PeerOption;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.ExitCode;
 import org.kindling.client.Books;
-import org.kindling.client.wallet.NodeKey;
 import org.kindling.client.wallet.Wallet;
-import org.kindling.client.wallet.WalletFile;
 import org.kindling.protocol.Fault;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.KeyPair;
@@ -140,16 +138,15 @@ public record Actor(Path file, KeyPair key, PublicKey account, Signers signers) 
         return isShared() ? new Payload.Cosign(account, act) : act;
     }
 
-    /** Signs and submits one of the {@link #payloads}, while no other command signs with this wallet. */
+    /** The key, as it signs for the account. */
+    public Wallet wallet() {
+        return Wallet.of(key).signingFor(Address.of(account));
+    }
+
+    /** Signs and submits one of the {@link #payloads}; a free one is an act of the key itself. */
     public Sent send(Payload payload, FeeOption price, PeerOption peer) {
-        Wallet wallet = payload.isFree() ? Wallet.of(key) : Wallet.of(key).signingFor(Address.of(account));
-        return WalletFile.exclusively(NodeKey.file(file), () -> {
-            try {
-                return Sent.of(price.send(wallet, payload, peer).id(), account, payload);
-            } catch (CommandFailed e) {
-                throw Sending.withFunds(e, account, peer);
-            }
-        });
+        Sender sender = price.sender(file, payload.isFree() ? Wallet.of(key) : wallet(), peer);
+        return Sent.of(sender.send(payload).id(), account, payload);
     }
 
     /** A submitted transaction, with the requests that it opens or answers. */

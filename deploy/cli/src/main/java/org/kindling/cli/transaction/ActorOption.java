@@ -1,7 +1,6 @@
 package org.kindling.cli.transaction;
 
 import java.util.List;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.kindling.cli.option.AccountArgument;
 import org.kindling.cli.option.LedgerWords;
@@ -10,7 +9,6 @@ import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.ExitCode;
 import org.kindling.client.wallet.Wallet;
 import org.kindling.protocol.crypto.PublicKey;
-import org.kindling.protocol.ledger.Address;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
@@ -26,6 +24,8 @@ public final class ActorOption {
                     + " (default: the wallet's own).")
     private @Nullable String account;
 
+    private @Nullable Wallet named;
+
     public WalletParameter wallet() {
         return wallet;
     }
@@ -34,15 +34,20 @@ public final class ActorOption {
         return account != null;
     }
 
+    /** The wallet for the account that {@code --account} names, or else for its own. */
+    public Wallet asNamed(PeerOption peer) {
+        if (named == null) {
+            Wallet own = Wallet.of(wallet.key());
+            named = account == null
+                    ? own
+                    : own.signingFor(LedgerWords.of(peer).accounts().address(account));
+        }
+        return named;
+    }
+
     /** As {@link #actor}, also under rules without books, where only {@code --account} names another account. */
     public Wallet signer(PeerOption peer) {
-        Wallet own = Wallet.of(wallet.key());
-        return Club.ifAny(peer)
-                .map(club -> Address.of(actor(club).account()))
-                .or(() -> Optional.ofNullable(account)
-                        .map(text -> LedgerWords.of(peer).accounts().address(text)))
-                .map(own::signingFor)
-                .orElse(own);
+        return Club.ifAny(peer).map(club -> actor(club).wallet()).orElseGet(() -> asNamed(peer));
     }
 
     /** A key that is no member's first one acts for the only account for which it signs. */

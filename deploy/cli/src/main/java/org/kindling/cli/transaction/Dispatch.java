@@ -1,20 +1,21 @@
 package org.kindling.cli.transaction;
 
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.kindling.api.books.RequestAnswer;
-import org.kindling.cli.key.Terminal;
 import org.kindling.cli.option.PeerOption;
 import org.kindling.cli.option.WaitTargetOption;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.Count;
-import org.kindling.cli.support.ExitCode;
+import org.kindling.cli.support.Mixins;
 import org.kindling.cli.support.Printer;
 import org.kindling.cli.transaction.journal.Continuation;
 import org.kindling.client.Books;
+import org.kindling.client.wallet.Wallet;
 import org.kindling.protocol.Slug;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.PublicKey;
@@ -23,7 +24,7 @@ import org.kindling.protocol.ledger.Payload;
 import org.kindling.protocol.ledger.Request;
 import picocli.CommandLine.Mixin;
 
-/** The options of a command that sends any number of transactions about the books, and its result. */
+/** The options of a command that sends transactions, its waiting and its result. A {@link Sender} signs each. */
 public final class Dispatch {
     @Mixin
     private Printer printer;
@@ -52,15 +53,19 @@ public final class Dispatch {
     private record Output(
             List<Hash> transactions, List<Hash> requests, int missingApprovals, Optional<Boolean> continues) {}
 
-    /** For a command that has these options itself. */
-    public static Dispatch of(Printer printer, PeerOption peer, FeeOption price, WaitTargetOption waiting) {
+    /** For a command that has only some of these options, and declares them itself. */
+    public static Dispatch of(PeerOption peer) {
         Dispatch dispatch = new Dispatch();
-        dispatch.printer = printer;
+        dispatch.printer = Mixins.find(peer.command(), Printer.class).orElseThrow();
         dispatch.peer = peer;
-        dispatch.price = price;
+        dispatch.price = Mixins.find(peer.command(), FeeOption.class).orElseGet(FeeOption::new);
         dispatch.continuation = Continuation.of(peer);
-        dispatch.waiting = waiting;
+        dispatch.waiting = Mixins.find(peer.command(), WaitTargetOption.class).orElseGet(WaitTargetOption::new);
         return dispatch;
+    }
+
+    public static Dispatch of(Printer printer, PeerOption peer, FeeOption price, WaitTargetOption waiting) {
+        return of(peer);
     }
 
     public Printer printer() {
@@ -81,6 +86,16 @@ public final class Dispatch {
 
     public WaitTargetOption waiting() {
         return waiting;
+    }
+
+    /** Refuses a {@code --wait} that cannot end; called before anything is signed. */
+    public void requireReachable() {
+        waiting.requireReachable(peer);
+    }
+
+    /** As {@link FeeOption#sender}. */
+    public Sender sender(Path file, Wallet wallet) {
+        return price.sender(file, wallet, peer);
     }
 
     /** As {@link Club#of}; also refuses a {@code --wait} that cannot end. */
@@ -241,8 +256,8 @@ public final class Dispatch {
     public boolean goesOn(boolean isDryRun, String question) {
         if (isDryRun) {
             printer.message("nothing was signed, because of --dry-run");
-        } else if (!Terminal.agrees(question)) {
-            throw new CommandFailed(ExitCode.REFUSED, "nothing was signed").because("not-confirmed");
+        } else {
+            Sending.confirm(question);
         }
         return !isDryRun;
     }
@@ -250,6 +265,23 @@ public final class Dispatch {
     /** As lists show the id of a request. */
     public static String shortId(Hash request) {
         return request.hex().substring(0, 8);
+    }
+
+    /** Waits as {@code --wait} demands, and says which state the transaction has reached. */
+    public void await(Hash transaction) {
+        waiting.untilReported(transaction, peer, printer);
+    }
+
+    /**
+     * Ends a command that has one transaction and a result of its own, which is printed also if waiting fails.
+     * Rationale: a user who does not see that the transaction was submitted may send it twice.
+     */
+    public void finish(Hash transaction, Record result) {
+        try {
+            await(transaction);
+        } finally {
+            printer.result(result, transaction.hex());
+        }
     }
 
     /** Waits if asked to, and prints the ids of the transactions, also if waiting fails. */
@@ -267,7 +299,7 @@ public final class Dispatch {
                 waiting.until(sent.get(i).id(), peer, printer);
             }
             if (!sent.isEmpty()) {
-                waiting.untilReported(sent.get(sent.size() - 1).id(), peer, printer);
+                await(sent.get(sent.size() - 1).id());
             }
         } finally {
             print();

@@ -1,9 +1,8 @@
 package org.kindling.cli.transaction;
 
-import java.io.IOException;
+import java.nio.file.Path;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
-import org.kindling.api.chain.NetworkAnswer;
 import org.kindling.api.ledger.SubmitAnswer;
 import org.kindling.cli.option.LedgerArguments;
 import org.kindling.cli.option.PeerOption;
@@ -11,15 +10,12 @@ import org.kindling.cli.support.Count;
 import org.kindling.cli.support.Durations;
 import org.kindling.cli.transaction.journal.Continuation;
 import org.kindling.client.KindlingClient;
-import org.kindling.client.PeerClient;
 import org.kindling.client.Receipt;
 import org.kindling.client.SignedPayload;
 import org.kindling.client.SigningTerms;
-import org.kindling.client.TransactionSigner;
 import org.kindling.client.wallet.Wallet;
 import org.kindling.protocol.crypto.KeyPair;
 import org.kindling.protocol.ledger.Payload;
-import org.slf4j.LoggerFactory;
 import picocli.CommandLine.Option;
 
 /** {@code --max-fee}, a limit for the fee, which the peer determines, and {@code --valid-for}. */
@@ -52,20 +48,19 @@ public final class FeeOption {
                         wallet.publicKey(),
                         payload,
                         client -> new SignedPayload(
-                                terms().sign(next(client, client.network(), wallet), payload), Optional.empty()));
+                                terms().sign(terms().next(client, client.network(), wallet), payload),
+                                Optional.empty()),
+                        false);
     }
 
-    /** The next transaction of the account that a wallet signs for, not signed yet. */
-    public TransactionSigner next(PeerClient client, NetworkAnswer network, Wallet wallet) throws IOException {
-        SigningTerms terms = terms();
-        if (network.blockIntervalMillis().isEmpty()) {
-            LoggerFactory.getLogger(FeeOption.class)
-                    .warn(
-                            "this peer is too old to tell its block interval, so the transaction expires after {} blocks"
-                                    + " and --valid-for has no effect",
-                            TransactionSigner.LIFETIME_BLOCKS_UNKNOWN);
-        }
-        return terms.next(client, network, wallet);
+    /** @param file of the wallet, or the data directory of a peer */
+    public Sender sender(Path file, Wallet wallet, PeerOption peer) {
+        return sender(file, wallet, null, peer);
+    }
+
+    /** @param fee as for {@link #terms(Long)} */
+    public Sender sender(Path file, Wallet wallet, @Nullable Long fee, PeerOption peer) {
+        return new Sender(file, wallet, terms(fee), peer);
     }
 
     /** With the lowest fee that the peer accepts. */

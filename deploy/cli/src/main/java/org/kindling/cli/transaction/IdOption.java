@@ -22,7 +22,6 @@ import org.kindling.client.payment.IdReusedException;
 import org.kindling.client.payment.Outcome;
 import org.kindling.client.payment.Paid;
 import org.kindling.client.payment.PaymentUnknownException;
-import org.kindling.client.wallet.Wallet;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.internal.MarkUse;
 import org.kindling.protocol.ledger.Address;
@@ -121,8 +120,7 @@ public final class IdOption {
                 .withTerms(signing)
                 .withRetryTimeout(dispatch.waiting().timeout());
         try {
-            paid = client.sendOnce(
-                    Wallet.of(actor.key()).signingFor(Address.of(actor.account())), id().text(), booking);
+            paid = client.sendOnce(actor.wallet(), id().text(), booking);
         } catch (IOException e) {
             throw failure(e, actor, club, peer);
         }

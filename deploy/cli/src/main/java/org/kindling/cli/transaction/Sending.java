@@ -96,7 +96,14 @@ public final class Sending {
                 .distinct()
                 .toList();
         warnings.forEach(printer::message);
-        if (!warnings.isEmpty() && !Terminal.agrees("Pay nevertheless?")) {
+        if (!warnings.isEmpty()) {
+            confirm("Pay nevertheless?");
+        }
+    }
+
+    /** On a terminal asks, and fails unless the user agrees. */
+    public static void confirm(String question) {
+        if (!Terminal.agrees(question)) {
             throw new CommandFailed(ExitCode.REFUSED, "nothing was signed").because("not-confirmed");
         }
     }

@@ -285,12 +285,16 @@ public final class Continuation {
         }
     }
 
-    /** Submits a payload with the next nonce, unless an earlier run has. It replaces no waiting transaction. */
-    public Receipt send(PublicKey signer, Payload payload, PeerOption.Query<SignedPayload> signing) {
-        return send(signer, payload, signing, /* hasOwnNonce= */ false);
+    /** Whether an earlier run has signed this payload, so that {@link #send} continues that step. */
+    public boolean hasSigned(PublicKey signer, Payload payload) {
+        return stored.stream().map(Journal.Step::key).anyMatch(Journal.key(signer, payload)::equals);
     }
 
-    /** @param hasOwnNonce whether the user has chosen the nonce, and with it any replacement */
+    /**
+     * Submits a payload, unless an earlier run has.
+     *
+     * @param hasOwnNonce whether the user has chosen the nonce; otherwise it replaces no waiting transaction
+     */
     public Receipt send(
             PublicKey signer, Payload payload, PeerOption.Query<SignedPayload> signing, boolean hasOwnNonce) {
         if (run().isOn("--keep-running")) {

@@ -2,7 +2,6 @@ package org.kindling.cli.wallet.send;
 
 import java.io.IOException;
 import java.net.HttpURLConnection;
-import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -11,11 +10,11 @@ import org.kindling.api.chain.NetworkAnswer;
 import org.kindling.api.pledge.ForeignPaymentsAnswer;
 import org.kindling.api.pledge.PartnerAnswer;
 import org.kindling.cli.option.LedgerWords;
-import org.kindling.cli.option.PeerOption;
 import org.kindling.cli.option.WaitOption;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.ExitCode;
 import org.kindling.cli.support.Printer;
+import org.kindling.cli.transaction.Dispatch;
 import org.kindling.client.PeerClient;
 import org.kindling.client.http.ProblemException;
 import org.kindling.client.partner.Partners;
@@ -168,21 +167,23 @@ final class ForeignPayments {
     }
 
     /** Returns once this ledger has the proof that a payment is final in the other. */
-    static void awaitArrival(Part part, Hash transaction, PeerOption peer, Duration timeout, Printer printer) {
+    static void awaitArrival(Part part, Hash transaction, Dispatch dispatch) {
         String id = part.ledger().id().hex();
-        WaitOption.untilNothingMissing("the payment to arrive", timeout, () -> {
-            Optional<ForeignPaymentsAnswer.State> state = peer.query(
-                            client -> Partners.of(client).payment(id, transaction))
-                    .map(ForeignPaymentsAnswer.Sent::state);
-            if (state.equals(Optional.of(ForeignPaymentsAnswer.State.RETURNED))) {
-                throw new CommandFailed(
-                                ExitCode.FAILED, part.text() + " has come back, because the partnership has ended")
-                        .because("returned");
-            }
-            return Optional.of("it was submitted, so do not pay again; see: kindling partner payments "
-                            + part.ledger().name())
-                    .filter(any -> !state.equals(Optional.of(ForeignPaymentsAnswer.State.ARRIVED)));
-        });
-        printer.message("arrived: " + part.text());
+        WaitOption.untilNothingMissing(
+                "the payment to arrive", dispatch.waiting().timeout(), () -> {
+                    Optional<ForeignPaymentsAnswer.State> state = dispatch.peer()
+                            .query(client -> Partners.of(client).payment(id, transaction))
+                            .map(ForeignPaymentsAnswer.Sent::state);
+                    if (state.equals(Optional.of(ForeignPaymentsAnswer.State.RETURNED))) {
+                        throw new CommandFailed(
+                                        ExitCode.FAILED,
+                                        part.text() + " has come back, because the partnership has ended")
+                                .because("returned");
+                    }
+                    return Optional.of("it was submitted, so do not pay again; see: kindling partner payments "
+                                    + part.ledger().name())
+                            .filter(any -> !state.equals(Optional.of(ForeignPaymentsAnswer.State.ARRIVED)));
+                });
+        dispatch.printer().message("arrived: " + part.text());
     }
 }

@@ -1,51 +1,36 @@
 package org.kindling.cli.wallet.send;
 
-import java.nio.file.Path;
-import java.util.Optional;
 import org.kindling.api.chain.NetworkAnswer;
 import org.kindling.api.ledger.AccountAnswer;
-import org.kindling.cli.key.PassphraseOption;
 import org.kindling.cli.option.PeerOption;
 import org.kindling.cli.support.KeysText;
 import org.kindling.cli.support.Printer;
-import org.kindling.cli.transaction.FeeOption;
+import org.kindling.cli.transaction.ActorOption;
+import org.kindling.cli.transaction.Club;
+import org.kindling.cli.transaction.Dispatch;
+import org.kindling.cli.transaction.Sender;
 import org.kindling.cli.transaction.Sending;
 import org.kindling.cli.transaction.journal.Continuation;
 import org.kindling.client.PeerClient;
 import org.kindling.client.Receipt;
-import org.kindling.client.TransactionSigner;
-import org.kindling.client.wallet.NodeKey;
 import org.kindling.client.wallet.Wallet;
-import org.kindling.client.wallet.WalletFile;
 import org.kindling.protocol.crypto.KeyPair;
 import org.kindling.protocol.internal.Feature;
 import org.kindling.protocol.ledger.AccountKeys;
 import org.kindling.protocol.ledger.PayloadV2;
 import org.kindling.protocol.ledger.Signers;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Parameters;
 
 /** Signs a change of the keys of an account; submits it, or passes it on where several must sign. */
 final class KeyChange {
     @Mixin
-    private Printer printer;
-
-    @Parameters(
-            paramLabel = "FILE|DIR",
-            description = "Wallet that signs for the account at present, or the data directory of a peer.")
-    private Path wallet;
+    private ActorOption actor;
 
     @Mixin
-    private AccountOption account;
+    private CosignOption cosign;
 
     @Mixin
-    private PassphraseOption passphrase;
-
-    @Mixin
-    private FeeOption price;
-
-    @Mixin
-    private Submission submission;
+    private Dispatch dispatch;
 
     /** Chooses the new keys. */
     @FunctionalInterface
@@ -54,17 +39,18 @@ final class KeyChange {
     }
 
     <T> T query(PeerOption.Query<T> query) {
-        return submission.query(query);
+        return dispatch.peer().query(query);
     }
 
     void run(Choice choice) {
-        KeyPair key = passphrase.readAny(wallet);
-        NetworkAnswer network = submission.query(PeerClient::network);
+        Printer printer = dispatch.printer();
+        KeyPair key = actor.wallet().key();
+        NetworkAnswer network = dispatch.peer().query(PeerClient::network);
         Sending.require(Feature.KEY_CHANGES, network, "a change of keys");
-        Wallet signer = submission.query(client -> account.wallet(key, client, network));
-        Continuation continuation = submission.continuation();
+        Wallet signer = actor.asNamed(dispatch.peer());
+        Continuation continuation = dispatch.continuation();
         boolean isMade = continuation.isInBlocks();
-        AccountAnswer answer = submission.query(client -> client.account(signer.address()));
+        AccountAnswer answer = dispatch.peer().query(client -> client.account(signer.address()));
         AccountKeys present = answer.keys()
                 .map(keys -> keys.present().keys())
                 .orElseGet(() -> new AccountKeys(Signers.of(key.publicKey()), 0));
@@ -76,31 +62,20 @@ final class KeyChange {
         PayloadV2.SetKeys payload = continuation.plan(
                 PayloadV2.SetKeys.class, () -> new PayloadV2.SetKeys(choice.of(present, answer, network)));
         AccountKeys chosen = payload.keys();
-        submission.prepare(printer);
-        submission
-                .club()
+        ReceiptReport.prepare(dispatch);
+        Club.ifAny(dispatch.peer())
                 .flatMap(club -> club.leftInTreasury(answer.address(), present.signers(), chosen.signers()))
                 .ifPresent(printer::message);
-        Optional<Receipt> receipt = WalletFile.exclusively(NodeKey.file(wallet), () -> {
-            PeerOption.Query<TransactionSigner> next = client -> price.next(client, network, signer);
-            if (!continuation.continues() && submission.query(next).needsOthers()) {
-                account.passOn(submission.query(client -> price.terms().begin(next.run(client), payload)), printer);
-                return Optional.empty();
-            }
-            return Optional.of(submission.submit(
-                    key.publicKey(),
-                    payload,
-                    client -> price.terms().sign(next.run(client), payload, Optional.empty()),
-                    /* hasOwnNonce= */ false));
-        });
-        if (receipt.isPresent()) {
+        Sender sender = dispatch.sender(actor.wallet().file(), signer);
+        if (!cosign.passesOn(sender, payload, printer)) {
+            Receipt receipt = sender.send(payload);
             printer.message(
                     "from the next block on, " + answer.address() + " belongs to " + KeysText.of(chosen.signers()));
             if (!chosen.signers().equals(Signers.of(key.publicKey()))) {
                 printer.message("they pay from it with: kindling wallet send WALLET --account " + answer.address()
                         + " --to ADDRESS=25");
             }
-            submission.finish(new Submission.Result(receipt.get()), printer, payment -> "");
+            new ReceiptReport(receipt).finish(dispatch);
         }
     }
 }

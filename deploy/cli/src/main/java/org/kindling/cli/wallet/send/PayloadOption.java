@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -14,11 +13,11 @@ import org.kindling.cli.option.LedgerWords;
 import org.kindling.cli.option.file.TransactionArgument;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.ExitCode;
+import org.kindling.cli.transaction.Sending;
 import org.kindling.files.FileFailure;
 import org.kindling.protocol.Bytes;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.ledger.Payload;
-import org.kindling.protocol.ledger.Payment;
 import org.kindling.protocol.ledger.PaymentReference;
 import picocli.CommandLine.Option;
 
@@ -108,15 +107,9 @@ final class PayloadOption {
 
     /** Pays some of the {@link #payments}, which are all in this ledger. */
     static Payload transfer(List<String> texts, LedgerWords words) {
-        try {
-            List<Payment> transfers = new ArrayList<>();
-            for (String text : texts) {
-                transfers.add(words.payment(text, words.accounts()::recipient));
-            }
-            return new Payload.Transfer(transfers);
-        } catch (IllegalArgumentException | ArithmeticException e) {
-            throw new CommandFailed(ExitCode.USAGE, "invalid transaction: " + e.getMessage(), e);
-        }
+        return Sending.checked(() -> new Payload.Transfer(texts.stream()
+                .map(text -> words.payment(text, words.accounts()::recipient))
+                .toList()));
     }
 
     private static byte[] read(Path file) {

@@ -1,6 +1,5 @@
 package org.kindling.cli.wallet.send;
 
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -10,7 +9,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 import org.kindling.cli.option.LedgerArguments;
 import org.kindling.cli.option.LedgerWords;
 import org.kindling.cli.option.file.FileWords;
@@ -18,10 +16,7 @@ import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.Count;
 import org.kindling.cli.support.ExitCode;
 import org.kindling.cli.support.KeysText;
-import org.kindling.cli.support.NewFile;
-import org.kindling.cli.support.Printer;
 import org.kindling.cli.support.SecretFile;
-import org.kindling.cli.support.ShellWord;
 import org.kindling.cli.transaction.PurposeOption;
 import org.kindling.protocol.Bytes;
 import org.kindling.protocol.MailedText;
@@ -29,7 +24,6 @@ import org.kindling.protocol.MalformedException;
 import org.kindling.protocol.Printable;
 import org.kindling.protocol.Slug;
 import org.kindling.protocol.crypto.Hash;
-import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.crypto.SignatureRule;
 import org.kindling.protocol.file.FileRecord;
 import org.kindling.protocol.internal.PayloadKind;
@@ -39,7 +33,6 @@ import org.kindling.protocol.ledger.Movement;
 import org.kindling.protocol.ledger.PartlySigned;
 import org.kindling.protocol.ledger.Payload;
 import org.kindling.protocol.ledger.PayloadV2;
-import org.kindling.protocol.ledger.Recovery;
 import org.kindling.protocol.ledger.Request;
 import org.kindling.protocol.ledger.Schedule;
 import org.kindling.protocol.ledger.TransactionBody;
@@ -51,27 +44,8 @@ public final class SignatureRequest {
 
     private SignatureRequest() {}
 
-    /** The output of {@code --json}. */
-    private record Output(Hash id, String request, int missingSignatures, List<PublicKey> signedBy) {}
-
-    /** Writes the transaction to the file, or else prints it, and says what the next signer must do. */
-    public static void passOn(PartlySigned signed, @Nullable Path file, Printer printer) {
-        String text = SCHEME + Base64.getUrlEncoder().withoutPadding().encodeToString(signed.encoded());
-        if (file != null) {
-            NewFile.write(file, (text + "\n").getBytes(StandardCharsets.US_ASCII), NewFile.PRIVATE);
-        }
-        String named = file == null ? "TEXT" : ShellWord.of(file);
-        printer.message(
-                signed.missing() == 0
-                        ? "it has all signatures; submit it with: kindling wallet cosign WALLET " + named
-                        : "nothing was sent yet: " + Count.of(signed.missing(), "more signer")
-                                + " must run: kindling wallet cosign WALLET " + named
-                                + "\nit is void if the account sends another transaction first");
-        if (file == null || printer.isJson()) {
-            List<PublicKey> signers =
-                    signed.approvals().stream().map(Recovery.Approval::operator).toList();
-            printer.result(new Output(signed.body().id(), text, signed.missing(), signers), text);
-        }
+    static String text(PartlySigned signed) {
+        return SCHEME + Base64.getUrlEncoder().withoutPadding().encodeToString(signed.encoded());
     }
 
     /** @param argument the text, a mail that contains it, a file with either, or - for standard input */

@@ -1,29 +1,24 @@
 package org.kindling.cli.wallet.send;
 
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
-import org.kindling.api.chain.NetworkAnswer;
 import org.kindling.api.ledger.TransactionAnswer;
 import org.kindling.api.ledger.TransactionSummary;
-import org.kindling.cli.key.PassphraseOption;
 import org.kindling.cli.option.LedgerArguments;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.Count;
 import org.kindling.cli.support.ExitCode;
-import org.kindling.cli.support.Printer;
-import org.kindling.cli.transaction.FeeOption;
+import org.kindling.cli.transaction.ActorOption;
+import org.kindling.cli.transaction.Dispatch;
+import org.kindling.cli.transaction.Sender;
 import org.kindling.cli.transaction.Sending;
 import org.kindling.client.PeerClient;
 import org.kindling.client.Receipt;
 import org.kindling.client.TransactionSigner;
-import org.kindling.client.wallet.NodeKey;
 import org.kindling.client.wallet.Wallet;
-import org.kindling.client.wallet.WalletFile;
 import org.kindling.protocol.Fault;
 import org.kindling.protocol.crypto.Hash;
-import org.kindling.protocol.crypto.KeyPair;
 import org.kindling.protocol.ledger.Payload;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -51,13 +46,7 @@ import picocli.CommandLine.Parameters;
         })
 public final class WalletCancelCommand implements Runnable {
     @Mixin
-    private Printer printer;
-
-    @Parameters(
-            index = "0",
-            paramLabel = "FILE|DIR",
-            description = "Wallet that signed the transaction, or the data directory of a peer whose node key did.")
-    private Path wallet;
+    private ActorOption actor;
 
     @Parameters(index = "1", arity = "0..1", paramLabel = "ID", description = "Transaction id (64 hex digits).")
     private @Nullable String id;
@@ -70,16 +59,10 @@ public final class WalletCancelCommand implements Runnable {
     private @Nullable Long nonce;
 
     @Mixin
-    private AccountOption account;
+    private CosignOption cosign;
 
     @Mixin
-    private PassphraseOption passphrase;
-
-    @Mixin
-    private FeeOption price;
-
-    @Mixin
-    private Submission submission;
+    private Dispatch dispatch;
 
     @Override
     public void run() {
@@ -88,37 +71,26 @@ public final class WalletCancelCommand implements Runnable {
                     ExitCode.USAGE, "name either the id of a transaction or, with --nonce, a missing nonce");
         }
         Hash cancelled = id == null ? Hash.ZERO : LedgerArguments.transactionId(id);
-        KeyPair key = passphrase.readAny(wallet);
-        submission.prepare(printer);
-        NetworkAnswer network = submission.query(PeerClient::network);
-        Wallet signer = submission.query(client -> account.wallet(key, client, network));
-        if (network.canChangeKeys()
-                && submission
-                        .query(client -> price.next(client, network, signer))
-                        .needsOthers()) {
-            Payload payload = new Payload.Notarisation(cancelled);
-            account.passOn(
-                    submission.query(client -> price.terms().begin(replacement(client, signer, cancelled), payload)),
-                    printer);
+        Wallet signer = actor.asNamed(dispatch.peer());
+        ReceiptReport.prepare(dispatch);
+        Sender sender = dispatch.sender(actor.wallet().file(), signer)
+                .numberedBy(next -> nonce == null ? replacement(next, signer, cancelled) : next.withNonce(nonce));
+        Payload payload = dispatch.continuation().plan(Payload.class, () -> new Payload.Notarisation(cancelled));
+        if (cosign.passesOn(sender, payload, dispatch.printer())) {
             return;
         }
-        Receipt receipt = WalletFile.exclusively(NodeKey.file(wallet), () -> submit(signer, cancelled));
+        Receipt receipt = submit(sender, payload, cancelled);
         if (id != null) {
 
-            printer.message("transaction " + cancelled.hex() + " is cancelled once this one is final");
+            dispatch.printer().message("transaction " + cancelled.hex() + " is cancelled once this one is final");
         }
         Optional<Hash> cancels = id == null ? Optional.empty() : Optional.of(cancelled);
-        submission.finish(new Submission.Result(receipt, Optional.empty(), cancels), printer, payment -> "");
+        new ReceiptReport(receipt, Optional.empty(), cancels).finish(dispatch);
     }
 
-    private Receipt submit(Wallet signer, Hash cancelled) {
+    private Receipt submit(Sender sender, Payload payload, Hash cancelled) {
         try {
-            Payload payload = submission.continuation().plan(Payload.class, () -> new Payload.Notarisation(cancelled));
-            return submission.submit(
-                    signer.publicKey(),
-                    payload,
-                    client -> price.terms().sign(replacement(client, signer, cancelled), payload, Optional.empty()),
-                    /* hasOwnNonce= */ true);
+            return sender.send(payload);
         } catch (CommandFailed e) {
             // Peers that can replace a transaction without a fee also describe it in this refusal.
             if (id != null
@@ -137,19 +109,16 @@ public final class WalletCancelCommand implements Runnable {
                 .because("peer-too-old");
     }
 
-    private TransactionSigner replacement(PeerClient client, Wallet signer, Hash cancelled) throws IOException {
-        NetworkAnswer network = client.network();
-        TransactionSigner next = price.next(client, network, signer);
-        if (nonce != null) {
-            return next.withNonce(nonce);
-        }
+    private TransactionSigner replacement(TransactionSigner next, Wallet signer, Hash cancelled) throws IOException {
+        PeerClient client = dispatch.peer().client();
         TransactionSummary waiting = waiting(client, cancelled);
-        if (!waiting.sender().equals(signer.address().text(network.addressPrefix()))) {
+        if (!waiting.sender().equals(signer.address().text(client.network().addressPrefix()))) {
             throw refusal(cancelled, "was signed by " + waiting.sender() + "; only that wallet can cancel it");
         }
         if (waiting.booking().isPresent()) {
-            printer.message(
-                    "warning: if this payment has an id, that stays unused; stop each job that would call with it again");
+            dispatch.printer()
+                    .message(
+                            "warning: if this payment has an id, that stays unused; stop each job that would call with it again");
         }
         return next.withNonce(waiting.nonce()).replacing(waiting.fee(), waiting.expiry());
     }

@@ -4,17 +4,20 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
-import org.kindling.cli.key.PassphraseOption;
 import org.kindling.cli.option.LedgerArguments;
 import org.kindling.cli.option.LedgerWords;
+import org.kindling.cli.option.PeerOption;
+import org.kindling.cli.option.WaitTargetOption;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.ExitCode;
-import org.kindling.cli.support.IgnoredOption;
 import org.kindling.cli.support.KeysText;
 import org.kindling.cli.support.NetworkFiles;
 import org.kindling.cli.support.Printer;
+import org.kindling.cli.transaction.Dispatch;
+import org.kindling.cli.transaction.Sender;
+import org.kindling.cli.transaction.WalletParameter;
+import org.kindling.cli.transaction.journal.Continuation;
 import org.kindling.client.PeerClient;
-import org.kindling.client.Receipt;
 import org.kindling.client.SignedPayload;
 import org.kindling.protocol.Fault;
 import org.kindling.protocol.crypto.PublicKey;
@@ -41,15 +44,12 @@ import picocli.CommandLine.Parameters;
             "  kindling wallet cosign bob.wallet kindling-transaction:… --data me --wait final",
             "  kindling wallet cosign bob.wallet rent.tx --network club --save rent-2.tx      without a peer"
         })
-public final class WalletCosignCommand implements Runnable, IgnoredOption.Source {
+public final class WalletCosignCommand implements Runnable {
     @Mixin
     private Printer printer;
 
-    @Parameters(
-            index = "0",
-            paramLabel = "FILE|DIR",
-            description = "Wallet that signs, or the data directory of a peer.")
-    private Path wallet;
+    @Mixin
+    private WalletParameter wallet;
 
     @Parameters(
             index = "1",
@@ -64,72 +64,62 @@ public final class WalletCosignCommand implements Runnable, IgnoredOption.Source
                     "Sign without a peer, and submit nothing: directory of the network, or its file 'network.spec'.")
     private @Nullable Path network;
 
-    @Option(
-            names = "--save",
-            paramLabel = "FILE",
-            description = "New file for the next signer (default: standard output).")
-    private @Nullable Path out;
+    @Mixin
+    private CosignOption cosign;
 
     @Option(names = "--dry-run", description = "State what the transaction does; sign nothing.")
     private boolean isDryRun;
 
     @Mixin
-    private PassphraseOption passphrase;
+    private PeerOption peer;
 
     @Mixin
-    private Submission submission;
+    private WaitTargetOption waiting;
 
-    private boolean isSubmitted;
-
-    @Override
-    public Optional<IgnoredOption> ignored() {
-        return isSubmitted
-                ? Optional.of(new IgnoredOption("--save", "no other key must sign: the transaction was submitted"))
-                : Optional.empty();
-    }
+    @Mixin
+    private Continuation continuation;
 
     @Override
     public void run() {
         PartlySigned received = SignatureRequest.read(request);
-        submission.continuation().concerns(List.of(received.body().id()));
+        continuation.concerns(List.of(received.body().id()));
         SignatureRequest.describe(received, words(received.body())).forEach(printer::message);
         if (isDryRun) {
             printer.message("nothing was signed, because of --dry-run");
             return;
         }
-        PublicKey own = LedgerArguments.publicKey(wallet);
+        PublicKey own = LedgerArguments.publicKey(wallet.file());
         if (received.missing() > 0
                 && (received.isSignedBy(own) || !received.signers().keys().contains(own))) {
             throw new CommandFailed(
                             ExitCode.REFUSED,
-                            "'" + wallet
+                            "'" + wallet.file()
                                     + (received.isSignedBy(own)
                                             ? "' has signed it already"
                                             : "' does not sign for this account")
                                     + "; it needs " + KeysText.of(received.signers()))
                     .because(Fault.WRONG_SIGNERS.slug());
         }
-        PartlySigned signed = received.missing() == 0 ? received : received.signedBy(passphrase.readAny(wallet));
+        PartlySigned signed = received.missing() == 0 ? received : received.signedBy(wallet.key());
         if (signed.missing() > 0 || network != null) {
-            SignatureRequest.passOn(signed, out, printer);
+            cosign.passOn(signed, printer);
             return;
         }
-        submission.prepare(printer);
-        isSubmitted = true;
-        Receipt receipt = submission.submit(new SignedPayload(signed.complete(), Optional.empty()));
-        submission.finish(new Submission.Result(receipt), printer, payment -> "");
+        Dispatch dispatch = Dispatch.of(peer);
+        ReceiptReport.prepare(dispatch);
+        new ReceiptReport(Sender.submit(new SignedPayload(signed.complete(), Optional.empty()), peer)).finish(dispatch);
     }
 
     /** Of the network, which must be that of the transaction. */
     private LedgerWords words(TransactionBody body) {
         Optional<NetworkSpec> spec = Optional.ofNullable(network).map(NetworkFiles::read);
         NetworkId id = spec.map(NetworkSpec::id)
-                .orElseGet(() -> submission.query(PeerClient::network).id());
+                .orElseGet(() -> peer.query(PeerClient::network).id());
         if (!id.equals(body.network())) {
             throw new CommandFailed(ExitCode.REFUSED, "this transaction is for another network; nothing was signed")
                     .because(Fault.TRANSACTION_OF_ANOTHER_NETWORK.slug());
         }
         return spec.map(rules -> LedgerWords.offline(rules.addressPrefix(), rules.unit()))
-                .orElseGet(() -> submission.query(client -> LedgerWords.of(client, client.network())));
+                .orElseGet(() -> LedgerWords.of(peer));
     }
 }

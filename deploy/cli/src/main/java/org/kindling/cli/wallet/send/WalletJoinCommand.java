@@ -1,17 +1,13 @@
 package org.kindling.cli.wallet.send;
 
-import java.nio.file.Path;
-import org.kindling.cli.key.PassphraseOption;
 import org.kindling.cli.member.Appointment;
 import org.kindling.cli.option.CapsuleArgument;
-import org.kindling.cli.option.PeerOption;
-import org.kindling.cli.option.WaitTargetOption;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.ExitCode;
-import org.kindling.cli.support.Printer;
-import org.kindling.cli.transaction.FeeOption;
-import org.kindling.cli.transaction.journal.Continuation;
+import org.kindling.cli.transaction.Dispatch;
+import org.kindling.cli.transaction.WalletParameter;
 import org.kindling.client.PeerClient;
+import org.kindling.client.wallet.Wallet;
 import org.kindling.protocol.Fault;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.KeyPair;
@@ -35,31 +31,13 @@ import picocli.CommandLine.Parameters;
         footer = "  kindling wallet join my.wallet kindling:… --data me --wait final")
 public final class WalletJoinCommand implements Runnable {
     @Mixin
-    private Printer printer;
-
-    @Parameters(
-            index = "0",
-            paramLabel = "FILE|DIR",
-            description = "Wallet that joins, or the data directory of a peer.")
-    private Path wallet;
+    private WalletParameter wallet;
 
     @Parameters(index = "1", paramLabel = "CAPSULE|FILE", description = "The invitation, or a file that contains it.")
     private String invitation;
 
     @Mixin
-    private PassphraseOption passphrase;
-
-    @Mixin
-    private FeeOption price;
-
-    @Mixin
-    private Continuation continuation;
-
-    @Mixin
-    private PeerOption peer;
-
-    @Mixin
-    private WaitTargetOption waiting;
+    private Dispatch dispatch;
 
     @Option(
             names = "--force",
@@ -71,31 +49,27 @@ public final class WalletJoinCommand implements Runnable {
 
     @Override
     public void run() {
-        waiting.requireReachable(peer);
-        KeyPair key = passphrase.readAny(wallet);
+        dispatch.requireReachable();
+        KeyPair key = wallet.key();
         Credential credential = CapsuleArgument.invitationIn(invitation).credentialOf(key.publicKey());
         if (!credential
                 .grant()
                 .content()
                 .network()
-                .equals(peer.query(PeerClient::network).id())) {
+                .equals(dispatch.peer().query(PeerClient::network).id())) {
             throw new CommandFailed(
                             ExitCode.REFUSED,
                             "this invitation is for another network, or from before a fork; nothing was signed; ask an administrator of this one for a new one")
                     .because(Fault.NOT_A_MEMBER.slug());
         }
-        Payload join = continuation.plan(Payload.class, () -> {
+        Payload join = dispatch.continuation().plan(Payload.class, () -> {
             if (credential.grant().content().role().includes(MemberRole.VALIDATOR)) {
-                Appointment.check(key.publicKey(), peer, printer, isForced);
+                Appointment.check(key.publicKey(), dispatch.peer(), dispatch.printer(), isForced);
             }
             return new Payload.Join(credential);
         });
-        Hash id = price.send(key, join, peer).id();
-        printer.message("logged by the peer; the wallet may write once this is in a block");
-        try {
-            waiting.untilReported(id, peer, printer);
-        } finally {
-            printer.result(new Result(id), id.hex());
-        }
+        Hash id = dispatch.sender(wallet.file(), Wallet.of(key)).send(join).id();
+        dispatch.printer().message("logged by the peer; the wallet may write once this is in a block");
+        dispatch.finish(id, new Result(id));
     }
 }

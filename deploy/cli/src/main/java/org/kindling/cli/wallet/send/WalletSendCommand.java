@@ -1,7 +1,6 @@
 package org.kindling.cli.wallet.send;
 
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -15,31 +14,27 @@ import org.kindling.api.ledger.SubmitAnswer;
 import org.kindling.api.ledger.TransactionAnswer;
 import org.kindling.api.ledger.TransactionSummary;
 import org.kindling.api.problem.ProblemDetails;
-import org.kindling.cli.key.PassphraseOption;
 import org.kindling.cli.option.LedgerText;
 import org.kindling.cli.option.LedgerWords;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.Count;
 import org.kindling.cli.support.ExitCode;
 import org.kindling.cli.support.IgnoredOption;
-import org.kindling.cli.support.Printer;
 import org.kindling.cli.support.ShellWord;
 import org.kindling.cli.support.WriteReport;
 import org.kindling.cli.transaction.Actor;
+import org.kindling.cli.transaction.ActorOption;
 import org.kindling.cli.transaction.Club;
 import org.kindling.cli.transaction.Dispatch;
-import org.kindling.cli.transaction.FeeOption;
 import org.kindling.cli.transaction.IdOption;
 import org.kindling.cli.transaction.PurposeOption;
+import org.kindling.cli.transaction.Sender;
 import org.kindling.cli.transaction.Sending;
 import org.kindling.client.PeerClient;
 import org.kindling.client.Receipt;
-import org.kindling.client.SignedPayload;
 import org.kindling.client.TransactionSigner;
 import org.kindling.client.http.ProblemException;
-import org.kindling.client.wallet.NodeKey;
 import org.kindling.client.wallet.Wallet;
-import org.kindling.client.wallet.WalletFile;
 import org.kindling.peer.core.chain.entry.StateView;
 import org.kindling.protocol.Fault;
 import org.kindling.protocol.crypto.Hash;
@@ -49,7 +44,6 @@ import org.kindling.protocol.internal.Feature;
 import org.kindling.protocol.internal.Payloads;
 import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Amount;
-import org.kindling.protocol.ledger.PartlySigned;
 import org.kindling.protocol.ledger.Payload;
 import org.kindling.protocol.ledger.Payment;
 import org.kindling.protocol.ledger.PaymentReference;
@@ -58,7 +52,6 @@ import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Parameters;
 
 /**
  * {@code kindling wallet send}: signs a transaction in this process, so that the key never leaves it, and submits it to
@@ -84,12 +77,7 @@ import picocli.CommandLine.Parameters;
         })
 public final class WalletSendCommand implements Runnable, IgnoredOption.Source {
     @Mixin
-    private Printer printer;
-
-    @Parameters(
-            paramLabel = "FILE|DIR",
-            description = "Wallet that pays, or the data directory of a peer, whose node key then signs.")
-    private Path wallet;
+    private ActorOption actor;
 
     @ArgGroup(multiplicity = "1")
     private PayloadOption content;
@@ -131,16 +119,10 @@ public final class WalletSendCommand implements Runnable, IgnoredOption.Source {
     private boolean isUntilArrived;
 
     @Mixin
-    private AccountOption account;
+    private CosignOption cosign;
 
     @Mixin
-    private PassphraseOption passphrase;
-
-    @Mixin
-    private FeeOption price;
-
-    @Mixin
-    private Submission submission;
+    private Dispatch dispatch;
 
     @Mixin
     private IdOption id;
@@ -157,37 +139,49 @@ public final class WalletSendCommand implements Runnable, IgnoredOption.Source {
                     .with(WriteReport.NOT_MADE);
         }
         content.readFile(reference.text());
-        KeyPair key = passphrase.readAny(wallet);
+        KeyPair key = actor.wallet().key();
         if (id.isGiven()) {
             payOnce(key);
             return;
         }
-        List<Payload> plan = submission.prepare(printer, client -> plan(client, key));
+        dispatch.requireReachable();
+        List<Payload> plan = dispatch.continuation().plans(() -> dispatch.peer().query(this::plan));
+        ReceiptReport.prepare(dispatch);
         if (plan.size() > 1) {
-            sendApart(plan, key);
+            sendApart(plan);
             return;
         }
         // A large file or a pipe may have another content than in the first run.
         Payload payload = content.fromFile().orElse(plan.get(0));
-        Optional<PartlySigned> begun = submission.continuation().continues()
-                ? Optional.empty()
-                : submission.query(client -> begin(client, key, payload));
-        if (begun.isPresent()) {
-            account.passOn(begun.get(), printer);
-        } else {
-            send(payload, key);
+        if (!cosign.passesOn(sender(UnaryOperator.identity()), payload, dispatch.printer())) {
+            send(payload);
         }
     }
 
+    private Wallet payer() {
+        return actor.asNamed(dispatch.peer());
+    }
+
+    /** @param change for a transaction with {@code --nonce} */
+    private Sender sender(UnaryOperator<TransactionSigner> change) {
+        Sender sender = dispatch.price()
+                .sender(actor.wallet().file(), payer(), fee, dispatch.peer())
+                .withReference(reference.text());
+        Long own = nonce;
+        // A script that numbers its transactions counts on a reference to take a nonce.
+        return own == null
+                ? sender
+                : sender.numberedBy(next -> change.apply(next.withNonce(own).withSeparateReferences()));
+    }
+
     private void payOnce(KeyPair key) {
-        Dispatch dispatch = submission.dispatch(printer, price);
+
         Club club = dispatch.club("--id");
         LedgerWords words = club.words();
         if (content.payments().stream().anyMatch(text -> ForeignPayments.isForeign(text, words))) {
             throw IdOption.unsupported("a payment to another ledger cannot have an --id");
         }
-        Address payer = submission.query(
-                client -> account.wallet(key, client, club.network()).address());
+        Address payer = payer().address();
         PublicKey firstKey = payer.equals(Address.of(key.publicKey()))
                 ? key.publicKey()
                 : club.firstKey(payer.text(words.prefix()))
@@ -196,35 +190,40 @@ public final class WalletSendCommand implements Runnable, IgnoredOption.Source {
                                         "this wallet does not sign for " + payer.text(words.prefix())
                                                 + "; nothing was signed")
                                 .because(Fault.WRONG_SIGNERS.slug()));
-        id.pay(Actor.of(club, wallet, key, firstKey), club, dispatch, price.terms(fee), first -> {
-            List<Payment> payments = Sending.checked(() -> content.payments().stream()
-                    .map(text ->
-                            words.payment(text, first.isPresent() ? club::anyRecipient : words.accounts()::recipient))
-                    .toList());
-            words.doubt().ifPresent(printer::message);
-            if (first.isEmpty()) {
-                Sending.confirmRecipients(payments, words, printer);
-            }
-            return Sending.checked(() -> booking(payments));
-        });
+        id.pay(
+                Actor.of(club, actor.wallet().file(), key, firstKey),
+                club,
+                dispatch,
+                dispatch.price().terms(fee),
+                first -> {
+                    List<Payment> payments = Sending.checked(() -> content.payments().stream()
+                            .map(text -> words.payment(
+                                    text, first.isPresent() ? club::anyRecipient : words.accounts()::recipient))
+                            .toList());
+                    words.doubt().ifPresent(dispatch.printer()::message);
+                    if (first.isEmpty()) {
+                        Sending.confirmRecipients(payments, words, dispatch.printer());
+                    }
+                    return Sending.checked(() -> booking(payments));
+                });
     }
 
-    private void sendApart(List<Payload> plan, KeyPair key) {
-        Club club = submission.club().orElseThrow();
-        Dispatch dispatch = submission.dispatch(printer, price);
+    private void sendApart(List<Payload> plan) {
+        Club club = Club.ifAny(dispatch.peer()).orElseThrow();
+
         Map<Hash, ForeignPayments.Part> foreign = new LinkedHashMap<>();
         for (Payload payload : plan) {
-            Hash sent = submitLocked(payload, key).receipt().id();
+            Hash sent = submit(payload).receipt().id();
             dispatch.add(sent);
             Payloads.transfer(payload)
                     .map(Payload.Transfer::payments)
                     .or(() -> Payloads.booking(payload).map(Payload.Booking::payments))
                     .orElse(List.of())
-                    .forEach(payment -> printer.message(
-                            "sent: " + club.text(payment.amount().units()) + " to "
+                    .forEach(payment -> dispatch.printer()
+                            .message("sent: " + club.text(payment.amount().units()) + " to "
                                     + club.name(payment.to().text(club.network().addressPrefix()))));
             ForeignPayments.Part.of(payload, club.words()).ifPresent(part -> {
-                printer.message("sent: " + part.text());
+                dispatch.printer().message("sent: " + part.text());
                 foreign.put(sent, part);
             });
         }
@@ -232,9 +231,8 @@ public final class WalletSendCommand implements Runnable, IgnoredOption.Source {
         foreign.forEach(this::awaitArrival);
     }
 
-    private void requireFunds(List<Payload> plan, KeyPair key, Club club) {
-        Address payer = submission.query(
-                client -> account.wallet(key, client, client.network()).address());
+    private void requireFunds(List<Payload> plan, Club club) {
+        Address payer = payer().address();
         StateView state = club.state();
         long funds = club.firstKey(payer.text(club.network().addressPrefix()))
                 .map(state::funds)
@@ -249,40 +247,41 @@ public final class WalletSendCommand implements Runnable, IgnoredOption.Source {
         }
     }
 
-    private void send(Payload payload, KeyPair key) {
+    private void send(Payload payload) {
+        if (dispatch.continuation().earlier().isEmpty()) {
+            content.earlierPayment().ifPresent(this::requireWithoutReference);
+        }
         Optional<ForeignPayments.Part> foreign = Payloads.pledgeAct(payload)
                 .flatMap(any -> ForeignPayments.Part.of(
-                        payload, submission.club().orElseThrow().words()));
-        Submission.Result result = submitLocked(payload, key);
-        foreign.ifPresent(part -> printer.message("sent: " + part.text()));
-        boolean lacksReference = submission.continuation().continues()
+                        payload, Club.ifAny(dispatch.peer()).orElseThrow().words()));
+        ReceiptReport result = submit(payload);
+        foreign.ifPresent(part -> dispatch.printer().message("sent: " + part.text()));
+        boolean lacksReference = dispatch.continuation().continues()
                 && result.receipt().referenceFailure().isPresent();
-        finish(lacksReference ? withNewReference(result.receipt(), key) : result);
+        ReceiptReport report = lacksReference ? withNewReference(result.receipt()) : result;
+        report.finish(dispatch);
+        report.requireReference(
+                "kindling wallet send " + ShellWord.of(actor.wallet().file()), dispatch.peer());
         foreign.ifPresent(part -> awaitArrival(result.receipt().id(), part));
     }
 
     /** For a payment of an earlier run whose separate reference the peer does not take. */
-    private Submission.Result withNewReference(Receipt payment, KeyPair key) {
-        boolean hasOne = submission
+    private ReceiptReport withNewReference(Receipt payment) {
+        boolean hasOne = dispatch.peer()
                 .query(client -> client.transaction(payment.id()))
                 .flatMap(TransactionAnswer::transaction)
                 .flatMap(TransactionSummary::reference)
                 .isPresent();
         Payload stored = new PaymentReference(payment.id(), reference.text().orElseThrow()).inscription();
-        Wallet signer = submission.query(client -> account.wallet(key, client, client.network()));
-        Optional<SubmitAnswer> added = hasOne
-                ? Optional.empty()
-                : Optional.of(price.send(signer, stored, submission.peer()).transaction());
-        return new Submission.Result(new Receipt(payment.transaction(), added, Optional.empty()));
-    }
-
-    private Submission.Result submitLocked(Payload payload, KeyPair key) {
-        return WalletFile.exclusively(NodeKey.file(wallet), () -> submit(payload, key));
+        Sender sender = dispatch.sender(actor.wallet().file(), payer());
+        Optional<SubmitAnswer> added =
+                hasOne ? Optional.empty() : Optional.of(sender.send(stored).transaction());
+        return new ReceiptReport(new Receipt(payment.transaction(), added, Optional.empty()));
     }
 
     private void awaitArrival(Hash transaction, ForeignPayments.Part part) {
         if (isUntilArrived) {
-            submission.awaitArrival(part, transaction, printer);
+            ForeignPayments.awaitArrival(part, transaction, dispatch);
             hasAwaited = true;
         }
     }
@@ -294,76 +293,27 @@ public final class WalletSendCommand implements Runnable, IgnoredOption.Source {
                 : Optional.of(new IgnoredOption("--until-arrived", "no payment to another ledger was submitted"));
     }
 
-    private void finish(Submission.Result result) {
-        submission.finish(
-                result,
-                printer,
-                payment ->
-                        "kindling wallet send " + ShellWord.of(wallet) + " --payment " + payment + " --reference TEXT");
-    }
-
-    /** Empty unless several keys must sign. */
-    private Optional<PartlySigned> begin(PeerClient client, KeyPair key, Payload planned) throws IOException {
-        NetworkAnswer network = client.network();
-        if (!network.canChangeKeys()) {
-            return Optional.empty();
-        }
-        TransactionSigner next = price.next(client, network, account.wallet(key, client, network));
-        Payload payload = SignedPayload.containing(planned, separateReference(planned));
-        return next.needsOthers()
-                ? Optional.of(price.terms(fee).begin(nonce == null ? next : next.withNonce(nonce), payload))
-                : Optional.empty();
-    }
-
     /** With {@code --nonce}, signs again to replace a waiting transaction that pays no fee. */
-    private Submission.Result submit(Payload payload, KeyPair key) {
+    private ReceiptReport submit(Payload payload) {
         try {
-            return new Submission.Result(submit(payload, key, UnaryOperator.identity()));
+            return new ReceiptReport(sender(UnaryOperator.identity()).send(payload));
         } catch (CommandFailed e) {
             ProblemDetails conflict = Sending.refusal(e)
                     .map(ProblemException::problem)
                     .filter(problem -> nonce != null && problem.rivalFee().equals(Optional.of(0L)))
                     .orElseThrow(() -> e);
             long rivalExpiry = conflict.rivalExpiry().orElse(0L);
-            Receipt receipt = submit(payload, key, own -> own.replacing(0, rivalExpiry));
-            conflict.rival().ifPresent(rival -> printer.message("it replaces transaction " + rival.hex()));
-            return new Submission.Result(receipt, conflict.rival(), Optional.empty());
+            Receipt receipt = sender(own -> own.replacing(0, rivalExpiry)).send(payload);
+            conflict.rival().ifPresent(rival -> dispatch.printer().message("it replaces transaction " + rival.hex()));
+            return new ReceiptReport(receipt, conflict.rival(), Optional.empty());
         }
-    }
-
-    private Receipt submit(Payload payload, KeyPair key, UnaryOperator<TransactionSigner> change) {
-        return submission.submit(
-                key.publicKey(),
-                payload,
-                client -> sign(client, payload, key, change),
-                /* hasOwnNonce= */ nonce != null);
-    }
-
-    private SignedPayload sign(PeerClient client, Payload payload, KeyPair key, UnaryOperator<TransactionSigner> change)
-            throws IOException {
-        NetworkAnswer network = client.network();
-
-        if (content.earlierPayment().isPresent()) {
-            requireWithoutReference(
-                    client,
-                    content.earlierPayment().get(),
-                    account.wallet(key, client, network).address().text(network.addressPrefix()));
-        }
-        TransactionSigner next = price.next(client, network, account.wallet(key, client, network));
-        // A script that numbers its transactions counts on a reference to take a nonce.
-        TransactionSigner numbered =
-                nonce == null ? next : next.withNonce(nonce).withSeparateReferences();
-        return SignedPayload.of(
-                payload,
-                separateReference(payload),
-                change.apply(numbered),
-                numbered.follower(next),
-                price.terms(fee)::sign);
     }
 
     /** Rationale: only the first reference by the sender of a payment counts; another one would cost a fee in vain. */
-    private static void requireWithoutReference(PeerClient client, Hash id, String sender) throws IOException {
-        TransactionAnswer found = client.transaction(id)
+    private void requireWithoutReference(Hash id) {
+        String sender = payer().address().text(LedgerWords.of(dispatch.peer()).prefix());
+        TransactionAnswer found = dispatch.peer()
+                .query(client -> client.transaction(id))
                 .orElseThrow(() -> new CommandFailed(
                         ExitCode.REFUSED, "the peer does not know transaction " + id.hex() + "; nothing was sent"));
         TransactionSummary payment = found.transaction()
@@ -380,17 +330,14 @@ public final class WalletSendCommand implements Runnable, IgnoredOption.Source {
     }
 
     /** The payload of each transaction. */
-    private List<Payload> plan(PeerClient client, KeyPair key) throws IOException {
+    private List<Payload> plan(PeerClient client) throws IOException {
         NetworkAnswer network = client.network();
         LedgerWords words = LedgerWords.of(client, network);
-        ForeignPayments others = new ForeignPayments(client, network, words, printer);
+        ForeignPayments others = new ForeignPayments(client, network, words, dispatch.printer());
         List<Payload> foreign = new ArrayList<>();
         List<String> local = new ArrayList<>();
         for (String text : content.payments()) {
-            others.find(
-                            text,
-                            account.wallet(key, client, network).address(),
-                            reference.text().orElse(""))
+            others.find(text, payer().address(), reference.text().orElse(""))
                     .ifPresentOrElse(foreign::add, () -> local.add(text));
         }
         if (isBooking() && !foreign.isEmpty()) {
@@ -400,43 +347,39 @@ public final class WalletSendCommand implements Runnable, IgnoredOption.Source {
         Payload whole = foreign.isEmpty()
                 ? content.payload(words, reference.text())
                 : local.isEmpty() ? foreign.get(0) : PayloadOption.transfer(local, words);
-        words.doubt().ifPresent(printer::message);
+        words.doubt().ifPresent(dispatch.printer()::message);
         if (!content.isPayment()) {
             return List.of(whole);
         }
         List<Payment> payments =
                 Payloads.transfer(whole).map(Payload.Transfer::payments).orElse(List.of());
-        Sending.confirmRecipients(payments, words, printer);
+        Sending.confirmRecipients(payments, words, dispatch.printer());
         if (isBooking()) {
             Sending.require(Feature.BOOKS, network, "a kind or a category");
         }
-        boolean arePrivate = payments.size() > 1 && submission.areDebtsPrivate();
+        boolean arePrivate = payments.size() > 1
+                && Club.ifAny(dispatch.peer())
+                        .filter(club -> club.totals().privateDebts())
+                        .isPresent();
         Stream<List<Payment>> groups =
                 arePrivate || payments.isEmpty() ? payments.stream().map(List::of) : Stream.of(payments);
         List<Payload> plan =
                 Stream.concat(groups.map(this::paying), foreign.stream()).toList();
         if (plan.size() > 1) {
             String each = arePrivate ? "debts are private here, so each recipient" : "each recipient in another ledger";
-            if (nonce != null || begin(client, key, plan.get(0)).isPresent()) {
+            if (nonce != null || sender(UnaryOperator.identity()).needsOthers()) {
                 throw new CommandFailed(
                         ExitCode.REFUSED,
                         each + " needs a transaction of its own; nothing was signed; name one recipient at a time");
             }
-            requireFunds(plan, key, submission.club().orElseThrow());
-            printer.message(each + " gets a transaction of its own");
+            requireFunds(plan, Club.ifAny(dispatch.peer()).orElseThrow());
+            dispatch.printer().message(each + " gets a transaction of its own");
         }
         return plan;
     }
 
     private boolean isBooking() {
         return kind != null || category != null;
-    }
-
-    /** A booking and a payment to another ledger contain their reference. */
-    private Optional<String> separateReference(Payload payload) {
-        return reference
-                .text()
-                .filter(text -> !isBooking() && Payloads.pledgeAct(payload).isEmpty());
     }
 
     private Payload paying(List<Payment> part) {

@@ -11,7 +11,6 @@ import java.util.Optional;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 import org.kindling.api.json.JsonInline;
-import org.kindling.cli.key.PassphraseOption;
 import org.kindling.cli.option.LedgerWords;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.Count;
@@ -20,6 +19,7 @@ import org.kindling.cli.support.NewFile;
 import org.kindling.cli.support.Printer;
 import org.kindling.cli.support.ShellWord;
 import org.kindling.cli.transaction.FeeOption;
+import org.kindling.cli.transaction.WalletParameter;
 import org.kindling.client.RefusedException;
 import org.kindling.client.SignedPayload;
 import org.kindling.client.TransactionSigner;
@@ -34,7 +34,6 @@ import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Parameters;
 
 /** {@code kindling wallet sign}: signs a transaction without a peer, for keys on a machine without a network. */
 @Command(
@@ -51,8 +50,8 @@ public final class WalletSignCommand implements Runnable {
     @Mixin
     private Printer printer;
 
-    @Parameters(paramLabel = "FILE|DIR", description = "Wallet that pays, or the data directory of a peer.")
-    private Path wallet;
+    @Mixin
+    private WalletParameter wallet;
 
     @ArgGroup(multiplicity = "1")
     private PayloadOption content;
@@ -92,9 +91,6 @@ public final class WalletSignCommand implements Runnable {
     private @Nullable Long fee;
 
     @Mixin
-    private PassphraseOption passphrase;
-
-    @Mixin
     private FeeOption price;
 
     @Option(
@@ -124,7 +120,7 @@ public final class WalletSignCommand implements Runnable {
     public void run() {
         content.readFile(reference.text());
         NetworkSpec rules = NetworkFiles.read(network);
-        KeyPair key = passphrase.readAny(wallet);
+        KeyPair key = wallet.key();
         Payload payload = content.payload(LedgerWords.offline(rules.addressPrefix(), rules.unit()), reference.text());
         long now = height == null ? estimatedHeight(rules) : height;
         boolean isByTime = height == null && Feature.EXPIRY_BY_TIME.isIn(rules.firstRules());

@@ -5,11 +5,16 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Set;
 import org.kindling.api.chain.Confirmation;
+import org.kindling.cli.option.PeerOption;
+import org.kindling.cli.option.WaitTargetOption;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.ExitCode;
 import org.kindling.cli.support.Printer;
 import org.kindling.cli.support.SecretFile;
+import org.kindling.cli.transaction.Dispatch;
+import org.kindling.cli.transaction.Sender;
 import org.kindling.cli.transaction.Sending;
+import org.kindling.cli.transaction.journal.Continuation;
 import org.kindling.client.PeerClient;
 import org.kindling.client.Receipt;
 import org.kindling.client.SignedPayload;
@@ -39,26 +44,30 @@ public final class WalletSubmitCommand implements Runnable {
     private Path file;
 
     @Mixin
-    private Submission submission;
+    private PeerOption peer;
+
+    @Mixin
+    private WaitTargetOption waiting;
+
+    @Mixin
+    private Continuation continuation;
 
     @Override
     public void run() {
         SignedFile signed = withAlternatives(read(file));
-        submission
-                .continuation()
-                .concerns(signed.alternatives().stream()
-                        .map(each -> each.transaction().id())
-                        .toList());
-        submission.prepare(printer);
-        submission.finish(
-                new Submission.Result(submit(signed)),
-                printer,
-                payment -> "kindling wallet sign WALLET --payment " + payment + " --reference TEXT");
+        continuation.concerns(signed.alternatives().stream()
+                .map(each -> each.transaction().id())
+                .toList());
+        Dispatch dispatch = Dispatch.of(peer);
+        ReceiptReport.prepare(dispatch);
+        ReceiptReport report = new ReceiptReport(submit(signed));
+        report.finish(dispatch);
+        report.requireReference("kindling wallet sign WALLET", peer);
     }
 
     private Receipt submit(SignedFile signed) {
         try {
-            return submission.submit(submission.query(client -> choose(signed, client)));
+            return Sender.submit(peer.query(client -> choose(signed, client)), peer);
         } catch (CommandFailed e) {
             if (Sending.refusal(e)
                     .filter(refused -> WRONG_EXPIRY.contains(refused.fault()))
@@ -66,7 +75,7 @@ public final class WalletSubmitCommand implements Runnable {
                 throw new CommandFailed(
                         e.exitCode(),
                         e.getMessage() + "; sign it again with the present height of the chain: kindling wallet sign …"
-                                + " --height " + submission.height(),
+                                + " --height " + peer.query(PeerClient::head).height(),
                         e);
             }
             throw e;

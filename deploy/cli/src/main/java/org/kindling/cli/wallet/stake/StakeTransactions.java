@@ -8,36 +8,27 @@ import org.kindling.api.ApiRoute.Target;
 import org.kindling.api.PeerRoutes;
 import org.kindling.api.chain.NetworkAnswer;
 import org.kindling.api.ledger.StakeAnswer;
-import org.kindling.cli.key.PassphraseOption;
 import org.kindling.cli.option.LedgerWords;
-import org.kindling.cli.option.PeerOption;
 import org.kindling.cli.option.SoFar;
-import org.kindling.cli.option.WaitTargetOption;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.ExitCode;
 import org.kindling.cli.support.Memberships;
-import org.kindling.cli.support.Printer;
-import org.kindling.cli.transaction.FeeOption;
-import org.kindling.cli.transaction.journal.Continuation;
+import org.kindling.cli.transaction.Dispatch;
+import org.kindling.cli.transaction.WalletParameter;
 import org.kindling.client.PeerClient;
 import org.kindling.client.wallet.NodeKey;
-import org.kindling.client.wallet.WalletFile;
+import org.kindling.client.wallet.Wallet;
 import org.kindling.protocol.crypto.Hash;
-import org.kindling.protocol.crypto.KeyPair;
 import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Payload;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Parameters;
 
 /** Options and steps shared by the commands that stake, unstake and withdraw units. */
 final class StakeTransactions {
-    @Parameters(
-            index = "0",
-            paramLabel = "FILE|DIR",
-            description = "Wallet that owns the units, or the data directory of a peer.")
-    private Path wallet;
+    @Mixin
+    private WalletParameter wallet;
 
     @Option(
             names = "--on",
@@ -46,39 +37,18 @@ final class StakeTransactions {
     private @Nullable String validator;
 
     @Mixin
-    private PassphraseOption passphrase;
+    private Dispatch dispatch;
 
-    @Mixin
-    private FeeOption price;
-
-    @Mixin
-    private Continuation continuation;
-
-    @Mixin
-    private PeerOption peer;
-
-    @Mixin
-    private WaitTargetOption waiting;
-
-    private @Nullable KeyPair key;
-
-    Continuation continuation() {
-        return continuation;
+    Dispatch dispatch() {
+        return dispatch;
     }
 
     Path wallet() {
-        return wallet;
-    }
-
-    private KeyPair key() {
-        if (key == null) {
-            key = passphrase.readAny(wallet);
-        }
-        return key;
+        return wallet.file();
     }
 
     PublicKey validator() {
-        if (validator == null && NodeKey.isMeant(wallet)) {
+        if (validator == null && NodeKey.isMeant(wallet.file())) {
             throw new CommandFailed(ExitCode.USAGE, "the key of a peer cannot vote; name a validator with --on");
         }
         if (validator != null && NodeKey.isMeant(Path.of(validator))) {
@@ -86,8 +56,8 @@ final class StakeTransactions {
                     ExitCode.USAGE, "the key of a peer cannot vote; name the wallet of its --validator");
         }
         return validator == null
-                ? key().publicKey()
-                : LedgerWords.of(peer).accounts().key(validator);
+                ? wallet.key().publicKey()
+                : LedgerWords.of(dispatch.peer()).accounts().key(validator);
     }
 
     /** The option {@code --on} as it was given, for commands suggested in messages. */
@@ -97,23 +67,23 @@ final class StakeTransactions {
 
     /** The wallet's stake on the validator; after a snapshot it may lack units that are leaving. */
     StakeAnswer holding() {
-        return peer.query(client -> SoFar.read(client, stake())).value();
+        return dispatch.peer().query(client -> SoFar.read(client, stake())).value();
     }
 
     /** The units that were unstaked, and not withdrawn yet. */
     List<StakeAnswer.Leaving> leaving() {
-        return peer.answer(stake()).value().leaving();
+        return dispatch.peer().answer(stake()).value().leaving();
     }
 
     /** Fails in a network that has no staking. */
     private Target<Void, StakeAnswer> stake() {
-        NetworkAnswer network = peer.query(PeerClient::network);
+        NetworkAnswer network = dispatch.peer().query(PeerClient::network);
         if (Memberships.hasMembers(network)) {
             throw new CommandFailed(
                     ExitCode.REFUSED,
                     "this network has no staking; its administrators appoint and remove validators: kindling member promote, kindling member revoke");
         }
-        String address = Address.of(key().publicKey()).text(network.addressPrefix());
+        String address = Address.of(wallet.key().publicKey()).text(network.addressPrefix());
         return PeerRoutes.STAKE.at(address, validator().hex());
     }
 
@@ -123,15 +93,10 @@ final class StakeTransactions {
      * @return its id; the transaction is on the peer's disk
      */
     Hash submit(Payload payload) {
-        waiting.requireReachable(peer);
-        KeyPair signer = key();
-        return WalletFile.exclusively(
-                NodeKey.file(wallet), () -> price.send(signer, payload, peer).id());
-    }
-
-    /** Waits as {@code --wait} demands, and prints the state reached. */
-    void await(Hash transaction, Printer printer) {
-        waiting.untilReported(transaction, peer, printer);
+        dispatch.requireReachable();
+        return dispatch.sender(wallet.file(), Wallet.of(wallet.key()))
+                .send(payload)
+                .id();
     }
 
     /**
@@ -139,7 +104,7 @@ final class StakeTransactions {
      *
      * @param least minimum time to wait, even if {@code --timeout} is less
      */
-    void awaitExit(Duration least, Printer printer) {
-        waiting.untilExited(least, () -> holding().exit(), printer);
+    void awaitExit(Duration least) {
+        dispatch.waiting().untilExited(least, () -> holding().exit(), dispatch.printer());
     }
 }

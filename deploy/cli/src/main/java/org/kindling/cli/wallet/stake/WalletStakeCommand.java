@@ -5,6 +5,7 @@ import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.Count;
 import org.kindling.cli.support.ExitCode;
 import org.kindling.cli.support.Printer;
+import org.kindling.cli.transaction.Dispatch;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.ledger.Payload;
@@ -30,9 +31,6 @@ import picocli.CommandLine.Parameters;
         })
 public final class WalletStakeCommand implements Runnable {
     @Mixin
-    private Printer printer;
-
-    @Mixin
     private StakeTransactions order;
 
     @Parameters(index = "1", paramLabel = "UNITS", converter = Count.Units.class, description = "Number of units.")
@@ -42,15 +40,17 @@ public final class WalletStakeCommand implements Runnable {
 
     @Override
     public void run() {
+        Dispatch dispatch = order.dispatch();
+        Printer printer = dispatch.printer();
         long least = order.holding().leastStake();
         if (units < least) {
             throw new CommandFailed(
                     ExitCode.REFUSED, "the least stake in this network is " + least + " units; nothing was sent");
         }
-        Hash id = order.submit(order.continuation()
+        Hash id = order.submit(dispatch.continuation()
                 .plan(Payload.class, () -> new Payload.Stake(order.validator(), LedgerArguments.amount(units))));
         printer.message("logged by the peer; " + units + " units count as stake once this is final");
         printer.result(new Result(id, order.validator(), units), id.hex());
-        order.await(id, printer);
+        dispatch.await(id);
     }
 }

@@ -10,6 +10,7 @@ import org.kindling.cli.support.Durations;
 import org.kindling.cli.support.ExitCode;
 import org.kindling.cli.support.Printer;
 import org.kindling.cli.support.ShellWord;
+import org.kindling.cli.transaction.Dispatch;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.ledger.Payload;
@@ -42,9 +43,6 @@ public final class WalletUnstakeCommand implements Runnable {
     private CommandSpec spec;
 
     @Mixin
-    private Printer printer;
-
-    @Mixin
     private StakeTransactions order;
 
     @Parameters(
@@ -66,10 +64,12 @@ public final class WalletUnstakeCommand implements Runnable {
 
     @Override
     public void run() {
-        boolean isMade = order.continuation().isInBlocks();
+        Dispatch dispatch = order.dispatch();
+        Printer printer = dispatch.printer();
+        boolean isMade = dispatch.continuation().isInBlocks();
         StakeAnswer holding = order.holding();
         long staked = holding.staked();
-        Payload.Unstake planned = order.continuation().plan(Payload.Unstake.class, () -> {
+        Payload.Unstake planned = dispatch.continuation().plan(Payload.Unstake.class, () -> {
             long wanted = units == ALL ? staked : units;
             requirePossible(wanted, staked, holding.leastStake());
             return new Payload.Unstake(order.validator(), LedgerArguments.amount(wanted));
@@ -90,9 +90,9 @@ public final class WalletUnstakeCommand implements Runnable {
                     + " may stop");
         }
         printer.result(new Result(id, order.validator(), amount), id.hex());
-        order.await(id, printer);
+        dispatch.await(id);
         if (isExit) {
-            order.awaitExit(exitTimeout(exitSeconds), printer);
+            order.awaitExit(exitTimeout(exitSeconds));
         }
     }
 

@@ -10,6 +10,7 @@ import org.kindling.cli.support.Durations;
 import org.kindling.cli.support.ExitCode;
 import org.kindling.cli.support.Printer;
 import org.kindling.cli.support.ShellWord;
+import org.kindling.cli.transaction.Dispatch;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.ledger.Height;
 import org.kindling.protocol.ledger.Payload;
@@ -28,9 +29,6 @@ import picocli.CommandLine.Mixin;
         })
 public final class WalletWithdrawCommand implements Runnable {
     @Mixin
-    private Printer printer;
-
-    @Mixin
     private StakeTransactions order;
 
     private record Result(List<Sent> transactions) {}
@@ -39,7 +37,9 @@ public final class WalletWithdrawCommand implements Runnable {
 
     @Override
     public void run() {
-        List<Payload> free = order.continuation().plans(this::withdrawals);
+        Dispatch dispatch = order.dispatch();
+        Printer printer = dispatch.printer();
+        List<Payload> free = dispatch.continuation().plans(this::withdrawals);
         List<Sent> transactions = new ArrayList<>();
         try {
             free.forEach(part -> transactions.add(withdraw((Payload.Withdrawal) part)));
@@ -51,7 +51,7 @@ public final class WalletWithdrawCommand implements Runnable {
                 transactions.forEach(sent -> printer.line(sent.id().hex()));
             }
         }
-        transactions.forEach(sent -> order.await(sent.id(), printer));
+        transactions.forEach(sent -> dispatch.await(sent.id()));
     }
 
     private List<Payload> withdrawals() {
@@ -66,8 +66,12 @@ public final class WalletWithdrawCommand implements Runnable {
 
         free.stream()
                 .filter(part -> part.due() != part.units())
-                .forEach(part -> printer.message(part.due() + " units of " + part.units()
-                        + " are left (the rest was lost, because the validator was proven to have voted twice)"));
+                .forEach(
+                        part -> order.dispatch()
+                                .printer()
+                                .message(
+                                        part.due() + " units of " + part.units()
+                                                + " are left (the rest was lost, because the validator was proven to have voted twice)"));
         return free.stream()
                 .<Payload>map(part -> new Payload.Withdrawal(
                         order.validator(), Height.of(part.unstakedAt()), LedgerArguments.amount(part.due())))
@@ -77,7 +81,7 @@ public final class WalletWithdrawCommand implements Runnable {
     private Sent withdraw(Payload.Withdrawal part) {
         long due = part.amount().units();
         Hash id = order.submit(part);
-        printer.message("logged by the peer: " + due + " units return to the wallet");
+        order.dispatch().printer().message("logged by the peer: " + due + " units return to the wallet");
         return new Sent(id, due);
     }
 

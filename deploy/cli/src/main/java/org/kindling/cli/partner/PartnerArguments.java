@@ -1,7 +1,6 @@
 package org.kindling.cli.partner;
 
 import java.nio.file.Path;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.kindling.cli.key.PassphraseOption;
 import org.kindling.cli.support.CommandFailed;
@@ -10,18 +9,13 @@ import org.kindling.cli.support.Printer;
 import org.kindling.cli.transaction.Actor;
 import org.kindling.cli.transaction.Club;
 import org.kindling.cli.transaction.Dispatch;
-import org.kindling.cli.transaction.FeeOption;
-import org.kindling.client.wallet.Wallet;
 import org.kindling.protocol.crypto.KeyPair;
-import org.kindling.protocol.ledger.Address;
-import org.kindling.protocol.ledger.PartlySigned;
 import org.kindling.protocol.ledger.Partnership;
-import org.kindling.protocol.ledger.Payload;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /** {@code NAME WALLET}, for the commands that sign an act of a partnership. */
-final class Signing {
+final class PartnerArguments {
     @Parameters(index = "0", paramLabel = "NAME", description = "Name of the other ledger, as in Ben@rowing.")
     private String name;
 
@@ -74,17 +68,5 @@ final class Signing {
     /** The key by itself, for what its role allows. */
     Actor member() {
         return Actor.ofKey(wallet, key());
-    }
-
-    /** Signs for the treasury, and returns the transaction if further signers must sign it; otherwise submits it. */
-    Optional<PartlySigned> send(Actor treasury, Payload payload, Club club) {
-        if (!treasury.isShared()) {
-            dispatch.send(treasury, payload, club);
-            return Optional.empty();
-        }
-        Wallet signer = Wallet.of(treasury.key()).signingFor(Address.of(treasury.account()));
-        FeeOption price = dispatch.price();
-        return Optional.of(dispatch.peer()
-                .query(client -> price.terms().begin(price.next(client, club.network(), signer), payload)));
     }
 }

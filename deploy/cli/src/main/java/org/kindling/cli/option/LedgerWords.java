@@ -23,6 +23,7 @@ import org.kindling.protocol.Unit;
 import org.kindling.protocol.internal.Feature;
 import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Amount;
+import org.kindling.protocol.ledger.NetworkSpec;
 import org.kindling.protocol.ledger.Payment;
 
 /** The words of people for what the ledger counts: the names of members, and amounts in the network's unit. */
@@ -67,6 +68,10 @@ public final class LedgerWords {
     /** Without a peer there are no names. */
     public static LedgerWords offline(String prefix, Unit unit) {
         return new LedgerWords(prefix, unit, List::of, () -> NO_MEMBERS);
+    }
+
+    public static LedgerWords offline(NetworkSpec spec) {
+        return offline(spec.addressPrefix(), spec.unit());
     }
 
     /** A peer of an earlier release lacks the route. */

@@ -19,7 +19,7 @@ import org.kindling.cli.option.file.TransactionArgument;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.ExitCode;
 import org.kindling.cli.support.Printer;
-import org.kindling.cli.wallet.send.SignatureRequest;
+import org.kindling.cli.transaction.TransactionWords;
 import org.kindling.files.FileFailure;
 import org.kindling.protocol.MalformedException;
 import org.kindling.protocol.Slug;
@@ -164,11 +164,7 @@ public final class VerifyCommand implements Runnable {
         } else {
             printer.line("verified " + (proven.isFinal() ? "final" : "below the given block") + " in the network "
                     + charter.rules().name());
-            SignatureRequest.effect(
-                            first.body(),
-                            LedgerWords.offline(
-                                    charter.rules().addressPrefix(),
-                                    charter.rules().unit()))
+            TransactionWords.of(first.body(), LedgerWords.offline(charter.rules()))
                     .forEach(printer::line);
             files.stream()
                     .filter(AddedFile::isDocument)
@@ -217,36 +213,11 @@ public final class VerifyCommand implements Runnable {
     /** The name that a transaction gives a key. */
     private static Optional<String> name(PublicKey key, TransactionBody naming) {
         Payload payload = naming.payload();
-        Optional<String> stored = switch (PayloadKind.of(payload)) {
-            case JOIN ->
-                Payloads.credential(payload)
+        Optional<String> stored = payload instanceof PayloadV2.Rename rename
+                ? Optional.of(rename.name()).filter(any -> rename.member().equals(key))
+                : Payloads.credential(payload)
                         .filter(any -> naming.sender().equals(key))
                         .map(credential -> credential.grant().content().name());
-            case RENAME ->
-                Optional.of((PayloadV2.Rename) payload)
-                        .filter(rename -> rename.member().equals(key))
-                        .map(PayloadV2.Rename::name);
-            case TRANSFER,
-                    INSCRIPTION,
-                    NOTARISATION,
-                    STAKE,
-                    UNSTAKE,
-                    WITHDRAWAL,
-                    EXCLUSION,
-                    CHANGE_MEMBER,
-                    SET_KEYS,
-                    RECOVER_KEYS,
-                    READY,
-                    RENEW_SECRET,
-                    INHERIT,
-                    BOOKING,
-                    ASK,
-                    ANSWER,
-                    COLLECT,
-                    CONFIGURE,
-                    COSIGN,
-                    PLEDGING -> Optional.empty();
-        };
         return stored.filter(name -> !name.isEmpty()).map(MemberName::shown);
     }
 
@@ -260,10 +231,7 @@ public final class VerifyCommand implements Runnable {
 
     @SuppressWarnings("OptionalUsedAsFieldOrParameterType")
     private static List<AddedFile> addedFiles(TransactionBody body, Optional<Hash> given) {
-        if (PayloadKind.of(body.payload()) == PayloadKind.INSCRIPTION
-                && FileRecord.decode(((Payload.Inscription) body.payload()).content())
-                                .orElse(null)
-                        instanceof FileRecord.Add add) {
+        if (FileRecord.in(body).orElse(null) instanceof FileRecord.Add add) {
             return add.files().stream()
                     .map(entry -> new AddedFile(
                             add.id(body.sender(), entry),

@@ -6,18 +6,17 @@ import java.util.List;
 import org.kindling.cli.option.PeerOption;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.ExitCode;
+import org.kindling.cli.transaction.journal.BareTransaction;
 import org.kindling.client.Books;
 import org.kindling.client.wallet.Wallet;
 import org.kindling.protocol.Fault;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.KeyPair;
 import org.kindling.protocol.crypto.PublicKey;
-import org.kindling.protocol.identity.NetworkId;
 import org.kindling.protocol.internal.PayloadKind;
 import org.kindling.protocol.internal.Payloads;
 import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Amount;
-import org.kindling.protocol.ledger.Height;
 import org.kindling.protocol.ledger.Payload;
 import org.kindling.protocol.ledger.Payment;
 import org.kindling.protocol.ledger.Request;
@@ -152,8 +151,7 @@ public record Actor(Path file, KeyPair key, PublicKey account, Signers signers) 
     /** A submitted transaction, with the requests that it opens or answers. */
     public record Sent(Hash id, List<Hash> requests) {
         static Sent of(Hash id, PublicKey sender, Payload payload) {
-            TransactionBody body =
-                    new TransactionBody(new NetworkId(Hash.ZERO), 0, sender, 0, Amount.ZERO, Height.of(0), payload);
+            TransactionBody body = BareTransaction.of(sender, payload).body();
             return new Sent(
                     id, Payloads.requests(body).stream().map(Request::id).toList());
         }

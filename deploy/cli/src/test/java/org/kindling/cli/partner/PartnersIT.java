@@ -153,7 +153,7 @@ class PartnersIT {
                     err: cut or changed
                     me$ partner add rowing ~/anna.wallet %s --limit 50 --save ~/add.tx
                     me$ wallet cosign ~/cleo.wallet ~/add.tx --wait final
-                    err: adds     the partner 'rowing' … reserves 50.00 EUR … 14 days
+                    err: reserves 50.00 EUR … adds     the partner 'rowing' … 14 days
                     me$ partner add rowing ~/anna.wallet %s --limit 50
                     err: was added before
                     out: kindling-partner:

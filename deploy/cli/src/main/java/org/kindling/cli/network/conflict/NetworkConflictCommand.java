@@ -106,7 +106,7 @@ public final class NetworkConflictCommand implements Runnable {
         if (isResending && ledgers.isConflict()) {
             PeerClient peer = PeerClient.of(data);
             DateCheck.require(peer);
-            TransactionWords words = new TransactionWords(
+            SideNames names = new SideNames(
                     ledgers.spec(), ledgers.there().names(), ledgers.here().names());
             for (Transaction open : ledgers.there().openOn(ledgers.here())) {
                 try {
@@ -115,7 +115,7 @@ public final class NetworkConflictCommand implements Runnable {
                     String payer = open.sender().text(ledgers.spec().addressPrefix());
                     long next = peer.account(payer).nextNonce();
                     if (next < open.body().nonce()) {
-                        printer.message("warning: a transfer of " + words.label(open.sender())
+                        printer.message("warning: a transfer of " + names.label(open.sender())
                                 + " waits behind a transaction that only the other side has; its payer releases it with: kindling wallet cancel WALLET --account "
                                 + payer + " --nonce "
                                 + next + " --data " + ShellWord.of(data)
@@ -125,8 +125,7 @@ public final class NetworkConflictCommand implements Runnable {
                     refused.add(new Refusal(
                             open.id(),
                             e.fault(),
-                            words.label(open.sender()) + " "
-                                    + open.body().payload().fold(words) + ": " + e.getMessage()));
+                            names.sentence(open.body().sender(), open.body().payload()) + ": " + e.getMessage()));
                 } catch (IOException e) {
                     throw CommandFailed.ofRequest(e);
                 }

@@ -15,6 +15,7 @@ import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.BlockHeader;
 import org.kindling.protocol.ledger.Height;
 import org.kindling.protocol.ledger.NetworkSpec;
+import org.kindling.protocol.ledger.Payload;
 import org.kindling.protocol.ledger.Payment;
 import org.kindling.protocol.ledger.PaymentReference;
 import org.kindling.protocol.ledger.Transaction;
@@ -47,35 +48,35 @@ record SideReport(Height finalHeight, Instant finalTime, List<Line> transactions
             ConflictSide.Fate fate) {}
 
     static SideReport of(NetworkSpec spec, ConflictSide side, ConflictSide other) {
-        TransactionWords words = new TransactionWords(spec, side.names(), other.names());
+        SideNames names = new SideNames(spec, side.names(), other.names());
         return new SideReport(
                 side.lastFinal().height(),
                 time(side.lastFinal()),
-                side.missingOn(other).stream().map(entry -> line(entry, words)).toList(),
+                side.missingOn(other).stream().map(entry -> line(entry, names)).toList(),
                 side.missingOn(other).stream()
                         .flatMap(entry ->
                                 Payloads.pledgeAct(entry.transaction().body().payload()).stream())
                         .anyMatch(act -> act.tabConcerned().isEmpty()));
     }
 
-    private static Line line(ConflictSide.Entry entry, TransactionWords words) {
+    private static Line line(ConflictSide.Entry entry, SideNames names) {
         Transaction transaction = entry.transaction();
         Optional<Address> to = entry.payment().map(Payment::to);
+        Payload payload = entry.payment()
+                .<Payload>map(one -> new Payload.Transfer(List.of(one)))
+                .orElse(transaction.body().payload());
         return new Line(
                 transaction.id(),
                 entry.block().map(SideReport::time),
-                words.address(transaction.sender()),
-                words.name(transaction.sender()),
+                names.address(transaction.sender()),
+                names.name(transaction.sender()),
                 transaction.body().nonce(),
-                to.map(words::address),
-                to.map(words::name),
+                to.map(names::address),
+                to.map(names::name),
                 entry.payment().map(payment -> payment.amount().units()),
                 PaymentReference.within(transaction)
                         .or(() -> PaymentReference.in(transaction).map(PaymentReference::text)),
-                words.label(transaction.sender()) + " "
-                        + entry.payment()
-                                .map(words::payment)
-                                .orElseGet(() -> transaction.body().payload().fold(words)),
+                names.sentence(transaction.body().sender(), payload),
                 entry.fate());
     }
 

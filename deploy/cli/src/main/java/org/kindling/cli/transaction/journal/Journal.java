@@ -12,14 +12,9 @@ import org.kindling.client.SignedPayload;
 import org.kindling.protocol.MalformedException;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.PublicKey;
-import org.kindling.protocol.crypto.Signature;
-import org.kindling.protocol.identity.NetworkId;
-import org.kindling.protocol.ledger.Amount;
-import org.kindling.protocol.ledger.Height;
 import org.kindling.protocol.ledger.LedgerReader;
 import org.kindling.protocol.ledger.Payload;
 import org.kindling.protocol.ledger.Transaction;
-import org.kindling.protocol.ledger.TransactionBody;
 
 /**
  * What the runs of one command have planned and signed, and its lines in a {@link JournalFile}.
@@ -92,13 +87,7 @@ final class Journal {
     }
 
     static Hash key(PublicKey signer, Payload payload) {
-        return carrier(signer, payload).id();
-    }
-
-    private static Transaction carrier(PublicKey sender, Payload payload) {
-        return new Transaction(
-                new TransactionBody(new NetworkId(Hash.ZERO), 0, sender, 0, Amount.ZERO, Height.of(0), payload),
-                Signature.of(new byte[Signature.SIZE]));
+        return BareTransaction.of(signer, payload).id();
     }
 
     List<List<Payload>> plans() {
@@ -127,7 +116,9 @@ final class Journal {
         plans.add(payloads);
         note(
                 "plan",
-                payloads.stream().map(payload -> carrier(NO_SENDER, payload)).toList());
+                payloads.stream()
+                        .map(payload -> BareTransaction.of(NO_SENDER, payload))
+                        .toList());
     }
 
     /** It joins the journal with its first version. */

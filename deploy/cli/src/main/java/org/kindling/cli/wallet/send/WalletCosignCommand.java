@@ -119,7 +119,6 @@ public final class WalletCosignCommand implements Runnable {
             throw new CommandFailed(ExitCode.REFUSED, "this transaction is for another network; nothing was signed")
                     .because(Fault.TRANSACTION_OF_ANOTHER_NETWORK.slug());
         }
-        return spec.map(rules -> LedgerWords.offline(rules.addressPrefix(), rules.unit()))
-                .orElseGet(() -> LedgerWords.of(peer));
+        return spec.map(LedgerWords::offline).orElseGet(() -> LedgerWords.of(peer));
     }
 }

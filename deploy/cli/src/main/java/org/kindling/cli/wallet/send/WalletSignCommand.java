@@ -121,7 +121,7 @@ public final class WalletSignCommand implements Runnable {
         content.readFile(reference.text());
         NetworkSpec rules = NetworkFiles.read(network);
         KeyPair key = wallet.key();
-        Payload payload = content.payload(LedgerWords.offline(rules.addressPrefix(), rules.unit()), reference.text());
+        Payload payload = content.payload(LedgerWords.offline(rules), reference.text());
         long now = height == null ? estimatedHeight(rules) : height;
         boolean isByTime = height == null && Feature.EXPIRY_BY_TIME.isIn(rules.firstRules());
         Duration validFor = price.terms().validFor();

@@ -28,12 +28,12 @@ import org.kindling.localnet.process.Await;
 import org.kindling.localnet.process.RunningPeer;
 import org.kindling.localnet.process.StartFailed;
 import org.kindling.localnet.spec.StakeNetwork;
+import org.kindling.peer.club.partners.PostDriver;
 import org.kindling.peer.shell.Facilities;
 import org.kindling.peer.shell.NatOptions;
 import org.kindling.peer.shell.PeerOptions;
 import org.kindling.peer.shell.Production;
 import org.kindling.peer.shell.disk.store.PeerBackup;
-import org.kindling.peer.shell.pledge.PostOffice;
 import org.kindling.protocol.crypto.KeyPair;
 import org.slf4j.LoggerFactory;
 
@@ -74,10 +74,10 @@ final class ChildPeer implements AutoCloseable {
                 byte[] seed = KeyPair.generate(new SecureRandom()).seed().toArray();
                 PrivateFiles.rewrite(
                         NodeKeyFile.in(peer.data).path(), ChecksummedFile.encoded(ChecksummedFile.VERSION, seed));
-                if (Files.exists(data.resolve(PostOffice.CHOICES_FILE))) {
+                if (Files.exists(data.resolve(PostDriver.CHOICES_FILE))) {
                     Files.copy(
-                            data.resolve(PostOffice.CHOICES_FILE),
-                            peer.data.resolve(PostOffice.CHOICES_FILE),
+                            data.resolve(PostDriver.CHOICES_FILE),
+                            peer.data.resolve(PostDriver.CHOICES_FILE),
                             StandardCopyOption.REPLACE_EXISTING);
                 }
             } catch (IOException e) {

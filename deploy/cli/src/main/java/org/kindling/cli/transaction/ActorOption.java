@@ -50,16 +50,16 @@ public final class ActorOption {
         return Club.ifAny(peer).map(club -> actor(club).wallet()).orElseGet(() -> asNamed(peer));
     }
 
-    /** A key that is no member's first one acts for the only account for which it signs. */
     public Actor actor(Club club) {
-        PublicKey own = wallet.key().publicKey();
+        return Actor.of(
+                club, wallet.file(), wallet.key(), firstKey(club, wallet.key().publicKey(), account));
+    }
+
+    /** Without {@code --account}, a key that is no member's first one acts for the only account for which it signs. */
+    public static PublicKey firstKey(Club club, PublicKey own, @Nullable String account) {
         if (account != null) {
-            PublicKey first = club.firstKey(club.words().address(account)).orElse(null);
-            return Actor.of(
-                    club,
-                    wallet.file(),
-                    wallet.key(),
-                    first == null ? club.words().accounts().key(account) : first);
+            return club.firstKey(club.words().address(account))
+                    .orElseGet(() -> club.words().accounts().key(account));
         }
         List<PublicKey> others = club.member(own).isPresent() ? List.of() : club.signedBy(own);
         if (others.size() > 1) {
@@ -67,6 +67,6 @@ public final class ActorOption {
                     ExitCode.USAGE,
                     "this wallet signs for " + club.names(others) + "; name one of them with --account");
         }
-        return Actor.of(club, wallet.file(), wallet.key(), others.isEmpty() ? own : others.get(0));
+        return others.isEmpty() ? own : others.get(0);
     }
 }

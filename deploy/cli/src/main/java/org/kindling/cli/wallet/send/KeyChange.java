@@ -62,7 +62,8 @@ final class KeyChange {
         PayloadV2.SetKeys payload = continuation.plan(
                 PayloadV2.SetKeys.class, () -> new PayloadV2.SetKeys(choice.of(present, answer, network)));
         AccountKeys chosen = payload.keys();
-        ReceiptReport.prepare(dispatch);
+        dispatch.requireReachable();
+        ReceiptReport.warnWithoutLinks(dispatch.peer(), dispatch.printer());
         Club.ifAny(dispatch.peer())
                 .flatMap(club -> club.leftInTreasury(answer.address(), present.signers(), chosen.signers()))
                 .ifPresent(printer::message);

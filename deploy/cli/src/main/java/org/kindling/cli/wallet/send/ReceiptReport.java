@@ -40,13 +40,11 @@ record ReceiptReport(Receipt receipt, Optional<Hash> replaces, Optional<Hash> ca
     /** @param isShown false if the peer is too old to show it; else absent */
     private record Reference(@JsonInline SubmitAnswer answer, Optional<Boolean> isShown) {}
 
-    /** Called before anything is signed: refuses a {@code --wait} that cannot end, and warns if there is no link. */
-    static void prepare(Dispatch dispatch) {
-        dispatch.requireReachable();
-        if (dispatch.peer().query(PeerClient::status).links() == 0) {
-            dispatch.printer()
-                    .message(
-                            "warning: this peer has no links, so other peers receive the transaction only once it has one");
+    /** Called before anything is signed. */
+    static void warnWithoutLinks(PeerOption peer, Printer printer) {
+        if (peer.query(PeerClient::status).links() == 0) {
+            printer.message(
+                    "warning: this peer has no links, so other peers receive the transaction only once it has one");
         }
     }
 

@@ -105,9 +105,10 @@ public final class WalletCosignCommand implements Runnable {
             cosign.passOn(signed, printer);
             return;
         }
-        Dispatch dispatch = Dispatch.of(peer);
-        ReceiptReport.prepare(dispatch);
-        new ReceiptReport(Sender.submit(new SignedPayload(signed.complete(), Optional.empty()), peer)).finish(dispatch);
+        waiting.requireReachable(peer);
+        ReceiptReport.warnWithoutLinks(peer, printer);
+        new ReceiptReport(Sender.submit(new SignedPayload(signed.complete(), Optional.empty()), peer))
+                .finish(Dispatch.of(peer));
     }
 
     /** Of the network, which must be that of the transaction. */

@@ -58,10 +58,10 @@ public final class WalletSubmitCommand implements Runnable {
         continuation.concerns(signed.alternatives().stream()
                 .map(each -> each.transaction().id())
                 .toList());
-        Dispatch dispatch = Dispatch.of(peer);
-        ReceiptReport.prepare(dispatch);
+        waiting.requireReachable(peer);
+        ReceiptReport.warnWithoutLinks(peer, printer);
         ReceiptReport report = new ReceiptReport(submit(signed));
-        report.finish(dispatch);
+        report.finish(Dispatch.of(peer));
         report.requireReference("kindling wallet sign WALLET", peer);
     }
 

@@ -41,6 +41,13 @@
       <artifactId>hazelcast</artifactId>
       <scope>runtime</scope>
     </dependency>
+    <!-- First on the class path, because only this jar of the provider is unsigned and fits into a class archive. -->
+    <dependency>
+      <groupId>software.amazon.cryptools</groupId>
+      <artifactId>AmazonCorrettoCryptoProvider</artifactId>
+      <classifier>linux-x86_64</classifier>
+      <scope>runtime</scope>
+    </dependency>
     <!-- Native code for further systems. The class CorrettoLibrary chooses among the jars of the provider. -->
     <dependency>
       <groupId>software.amazon.cryptools</groupId>

@@ -11,9 +11,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import org.kindling.cli.settings.Settings;
+import org.kindling.protocol.crypto.NativeTls;
 
 /** Output and exit code of a command that ran in this process without environment variables and settings file. */
 public record CommandOutput(int exitCode, String out, String err) {
+    static {
+        // As in the process of a service.
+        NativeTls.install();
+    }
+
     /** Expects that the command has succeeded. */
     public CommandOutput ok() {
         assertThat(exitCode).as(err).isZero();

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -65,12 +66,12 @@ public final class Kindling implements AutoCloseable {
     /** Starts another program of these tests in the same way. */
     static Kindling startOther(List<String> through, Path directoryPath, Class<?> program, String... arguments)
             throws IOException {
-        return start(
-                through,
-                directoryPath,
-                Map.of(),
-                List.of("-cp", System.getProperty("java.class.path"), program.getName()),
-                arguments);
+        List<String> words = new ArrayList<>(ClassArchive.options());
+        words.addAll(List.of(
+                "-cp",
+                ClassArchive.JAR + File.pathSeparator + System.getProperty("java.class.path"),
+                program.getName()));
+        return start(through, directoryPath, Map.of(), words, arguments);
     }
 
     /** Starts a command that writes an archive of its loaded classes when it ends. */
@@ -101,6 +102,10 @@ public final class Kindling implements AutoCloseable {
                 "-XX:+UseSerialGC",
                 "-XX:TieredStopAtLevel=1",
                 "-Xshare:auto",
+                "-XX:Tier3InvocationThreshold=1000",
+                "-XX:Tier3MinInvocationThreshold=500",
+                "-XX:+UnlockDiagnosticVMOptions",
+                "-XX:ArchiveRelocationMode=0",
                 "--add-opens=java.base/java.nio=ALL-UNNAMED",
                 "--add-opens=java.base/sun.nio.ch=ALL-UNNAMED"));
         command.addAll(program);

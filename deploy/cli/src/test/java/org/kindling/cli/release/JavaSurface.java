@@ -24,6 +24,7 @@ import org.kindling.client.KindlingClient;
 import org.kindling.localnet.LocalNetwork;
 import org.kindling.localnet.LocalNetworkBuilder;
 import org.kindling.localnet.LocalPeer;
+import org.kindling.peer.boundary.Attendance;
 import org.kindling.peer.shell.Facilities;
 import org.kindling.peer.shell.PeerNode;
 import org.kindling.peer.shell.PeerOptions;
@@ -43,7 +44,8 @@ final class JavaSurface {
             ApiClient.class,
             LocalNetwork.class,
             LocalNetworkBuilder.class,
-            LocalPeer.class);
+            LocalPeer.class,
+            Attendance.class);
 
     /** One class of each package that is promised with its subpackages. */
     private static final List<Class<?>> PACKAGES = List.of(Fault.class, PeerRoutes.class, KindlingClient.class);
@@ -87,6 +89,17 @@ final class JavaSurface {
             }
         }
         return java.surface;
+    }
+
+    /** The types that only a signature would make stable, and that no release has promised. */
+    static List<String> accidental(Surface present, Set<String> released) {
+        return present.subjects().stream()
+                .filter(name -> !released.contains(name))
+                .map(name -> name.replaceFirst("\\$.*", ""))
+                .filter(name -> !released.contains(name))
+                .filter(name -> ROOTS.stream().noneMatch(root -> root.getName().equals(name)))
+                .filter(name -> PACKAGES.stream().noneMatch(sample -> name.startsWith(sample.getPackageName() + ".")))
+                .toList();
     }
 
     /** The abstract methods that a class of a user, written for this release, does not implement. */

@@ -3,9 +3,12 @@ package org.kindling.cli.release;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.kindling.cli.Main;
+import org.kindling.peer.shell.disk.Index;
 
 /** This build has everything that an earlier release had (docs/compatibility.md). */
 final class ReleasedSurfacesIT {
@@ -15,6 +18,18 @@ final class ReleasedSurfacesIT {
                 "java",
                 JavaSurface.describe(Releases.promised("java").subjects()),
                 "A record keeps its earlier constructors.");
+    }
+
+    @Test
+    void noFurtherInternalTypeEntersAPromisedSignature() throws Exception {
+        Set<String> released = new HashSet<>(Releases.promised("java").subjects());
+        Surface present = JavaSurface.describe(released);
+
+        assertThat(JavaSurface.accidental(present, released))
+                .as("internal types in promised signatures")
+                .isEmpty();
+        released.remove(Index.class.getName());
+        assertThat(JavaSurface.accidental(present, released)).contains(Index.class.getName());
     }
 
     @Test

@@ -5,13 +5,13 @@ import io.vertx.core.Promise;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import org.kindling.peer.boundary.PeerView;
+import org.kindling.peer.club.books.statement.Bookkeeper;
+import org.kindling.peer.club.books.statement.IndexedBooks;
+import org.kindling.peer.club.books.statement.Selection;
 import org.kindling.peer.shell.PeerAccess;
 import org.kindling.peer.shell.api.answer.IndexAnswer;
 import org.kindling.peer.shell.api.request.ApiError;
 import org.kindling.peer.shell.disk.Index;
-import org.kindling.peer.shell.statement.Bookkeeper;
-import org.kindling.peer.shell.statement.IndexedBooks;
-import org.kindling.peer.shell.statement.Selection;
 import org.kindling.protocol.ledger.BlockHeader;
 import org.kindling.protocol.ledger.Height;
 

@@ -1,4 +1,4 @@
-package org.kindling.peer.shell.statement;
+package org.kindling.peer.club.books.statement;
 
 /** A statement or its proof would exceed a limit; the message says what to do instead. */
 public final class TooLarge extends RuntimeException {

@@ -1,4 +1,4 @@
-package org.kindling.peer.shell.statement;
+package org.kindling.peer.club.books.statement;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -23,8 +23,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.kindling.api.books.StatementAnswer;
-import org.kindling.peer.shell.statement.format.StatementFile;
-import org.kindling.peer.shell.statement.format.StatementWords;
+import org.kindling.peer.club.books.statement.format.StatementFile;
+import org.kindling.peer.club.books.statement.format.StatementWords;
 import org.kindling.protocol.Bytes;
 import org.kindling.protocol.MalformedException;
 import org.kindling.protocol.crypto.Hash;

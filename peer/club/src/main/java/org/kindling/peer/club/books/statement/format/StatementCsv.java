@@ -1,4 +1,4 @@
-package org.kindling.peer.shell.statement.format;
+package org.kindling.peer.club.books.statement.format;
 
 import java.util.ArrayList;
 import java.util.List;

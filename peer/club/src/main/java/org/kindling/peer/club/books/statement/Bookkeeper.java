@@ -1,4 +1,4 @@
-package org.kindling.peer.shell.statement;
+package org.kindling.peer.club.books.statement;
 
 import java.time.LocalDate;
 import java.util.ArrayList;

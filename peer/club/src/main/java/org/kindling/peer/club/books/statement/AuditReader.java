@@ -1,4 +1,4 @@
-package org.kindling.peer.shell.statement;
+package org.kindling.peer.club.books.statement;
 
 import java.io.BufferedInputStream;
 import java.io.DataInputStream;

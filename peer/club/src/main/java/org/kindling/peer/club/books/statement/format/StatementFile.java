@@ -1,4 +1,4 @@
-package org.kindling.peer.shell.statement.format;
+package org.kindling.peer.club.books.statement.format;
 
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;

@@ -11,14 +11,15 @@ import org.kindling.api.ApiRoute;
 import org.kindling.api.PeerRoutes;
 import org.kindling.api.books.BooksAnswer;
 import org.kindling.api.books.RequestAnswer;
-import org.kindling.api.books.RequestsAnswer;
 import org.kindling.api.books.SettingAnswer;
 import org.kindling.api.books.StatementAnswer;
 import org.kindling.api.books.StatementQuery;
 import org.kindling.api.json.Answer;
 import org.kindling.api.ledger.AccountAnswer;
+import org.kindling.api.ledger.SubmitAnswer;
 import org.kindling.client.http.ProblemException;
 import org.kindling.client.internal.Retries;
+import org.kindling.client.internal.books.PlannedBooks;
 import org.kindling.client.wallet.Wallet;
 import org.kindling.protocol.Check;
 import org.kindling.protocol.MalformedException;
@@ -34,21 +35,23 @@ import org.kindling.protocol.ledger.Schedule;
 /**
  * A club's books: bookings, requests, standing orders and settings. They need version 3 of the rules.
  *
- * <p>Each method that sends makes one payload. For an account with several signers, give that to {@link
- * KindlingClient#begin}.
+ * <p>It refuses to write off a debt while money can come back from a tab or another ledger; {@link KindlingClient#send}
+ * checks nothing. For an account with several signers, give a payload to {@link KindlingClient#begin}.
  */
 public final class Books {
     private static final SecureRandom RANDOM = new SecureRandom();
-    private static final int PAGE = 500;
     private static final int STATEMENT_PAGE = 10_000;
     private static final Duration BUSY_MAX = Duration.ofMinutes(1);
 
     private final KindlingClient client;
     private final Duration retryTimeout;
+    private final PlannedBooks planned;
 
     Books(KindlingClient client, Duration retryTimeout) {
         this.client = client;
         this.retryTimeout = retryTimeout;
+        this.planned =
+                new PlannedBooks(client.access(), client.network().addressPrefix(), RefusedException::ofObjection);
     }
 
     /** A {@link Request#serial} that others cannot guess. */
@@ -63,13 +66,27 @@ public final class Books {
 
     /** Pays with a kind and a category, such as a deposit from the treasury. */
     public Receipt book(Wallet from, String to, long units, Purpose purpose) throws IOException {
-        return client.send(from, Payload.Booking.to(client.parse(to), Amount.of(units), purpose));
+        return send(from, Payload.Booking.to(client.parse(to), Amount.of(units), purpose));
     }
 
-    /** Asks for single payments, or for consent to standing orders. {@link Payload.Ask#split} divides a bill. */
+    /**
+     * Asks for single payments, or for consent to standing orders. {@link Payload.Ask#split} divides a bill. Of
+     * recurring dues it asks only for the periods that no dues of their category cover.
+     *
+     * @return that of the last transaction, if it takes several; that of earlier dues, if nothing is left to ask
+     * @throws RefusedException if a payer's dues for these periods have other terms
+     */
     public Receipt ask(Wallet payee, List<Payload.Ask.Share> shares, Purpose purpose, Schedule schedule)
             throws IOException {
-        return client.send(payee, new Payload.Ask(shares, purpose, schedule, newSerial()));
+        return planned.ask(
+                payee.address(),
+                new Payload.Ask(shares, purpose, schedule, newSerial()),
+                part -> client.send(payee, part),
+                id -> new Receipt(new SubmitAnswer(id, SubmitAnswer.Level.KNOWN), Optional.empty(), Optional.empty()));
+    }
+
+    private Receipt send(Wallet wallet, Payload act) throws IOException {
+        return client.send(wallet, planned.checked(wallet.address(), act));
     }
 
     /** Begins a standing order without a request from the payee. */
@@ -80,7 +97,7 @@ public final class Books {
                 .map(AccountAnswer.Keys::firstKey)
                 .orElse(payer.publicKey());
         Request order = new Request(firstKey, client.parse(to), Amount.of(units), purpose, schedule, newSerial());
-        return client.send(payer, new Payload.Answer(order, Payload.Answer.Action.ACCEPT));
+        return send(payer, new Payload.Answer(order, Payload.Answer.Action.ACCEPT));
     }
 
     /** Pays, declines, withdraws or stops the request with this id. */
@@ -90,7 +107,7 @@ public final class Books {
             if (!terms.id().equals(request)) {
                 throw new IOException("the peer has answered with another request; nothing was sent");
             }
-            return client.send(wallet, new Payload.Answer(terms, action));
+            return send(wallet, new Payload.Answer(terms, action));
         } catch (MalformedException e) {
             throw new IOException("the peer has sent a damaged request; nothing was sent", e);
         }
@@ -119,17 +136,7 @@ public final class Books {
      */
     @SuppressWarnings("OptionalUsedAsFieldOrParameterType")
     public List<RequestAnswer> requests(Optional<String> account, boolean isOnlyAlive) throws IOException {
-        ApiRoute.Target<Void, RequestsAnswer> all =
-                PeerRoutes.REQUESTS.at().with("alive", isOnlyAlive).with("count", PAGE);
-        ApiRoute.Target<Void, RequestsAnswer> first =
-                account.map(address -> all.with("account", address)).orElse(all);
-        RequestsAnswer page = read(first);
-        List<RequestAnswer> found = new ArrayList<>(page.requests());
-        while (page.next().isPresent()) {
-            page = read(first.with("before", page.next().get().hex()));
-            found.addAll(page.requests());
-        }
-        return found;
+        return planned.list(account, isOnlyAlive);
     }
 
     /** The final transactions of an account or of the whole club in a period; under every version of the rules. */
@@ -203,6 +210,6 @@ public final class Books {
     }
 
     private <A> A read(ApiRoute.Target<Void, A> target) throws IOException {
-        return new Retries(retryTimeout).read(() -> client.peer().call(target));
+        return client.access().read(target);
     }
 }

@@ -26,7 +26,9 @@ public final class RefusedException extends IOException implements Outcome.State
         /** The wallet does not sign for the account, or not alone. */
         WRONG_SIGNERS,
         /** The rules of the network cannot do this before an upgrade. */
-        RULES_TOO_OLD
+        RULES_TOO_OLD,
+        /** The books speak against it: it could give money away, or charge a period twice. */
+        OBJECTION
     }
 
     private final Reason reason;
@@ -34,6 +36,11 @@ public final class RefusedException extends IOException implements Outcome.State
     RefusedException(Reason reason, String message) {
         super(message);
         this.reason = reason;
+    }
+
+    /** With the reason {@link Reason#OBJECTION}. */
+    public static RefusedException ofObjection(String message) {
+        return new RefusedException(Reason.OBJECTION, message);
     }
 
     /** Why a peer that describes itself so takes no payment ids; empty if it does. */

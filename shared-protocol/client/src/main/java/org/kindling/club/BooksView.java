@@ -19,7 +19,7 @@ public interface BooksView {
     long debt(Address account);
 
     /** The requests and orders of which the account is payer or payee, newest first. */
-    List<RequestAnswer> requests(Address account);
+    List<RequestAnswer> requests(Address account, boolean isOnlyAlive);
 
     /** By the state, which can be ahead of {@link #requests}, and also knows what ended before a fork. */
     Progress progress(Request request);
@@ -33,12 +33,12 @@ public interface BooksView {
     /** The payments of an account to one of the {@link #ledgers}. */
     List<ForeignPaymentsAnswer.Sent> sent(Address account, PartnerAnswer ledger);
 
-    /** The terms of one of the {@link #requests}, which a view has checked against its id. */
+    /** The terms of a request, checked against its id. */
     static Request terms(RequestAnswer request) {
         try {
             return request.terms();
         } catch (MalformedException e) {
-            throw new IllegalArgumentException(e.getMessage(), e);
+            throw new IllegalArgumentException("the peer answers with an invalid request: " + e.getMessage(), e);
         }
     }
 }

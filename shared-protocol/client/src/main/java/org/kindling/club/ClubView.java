@@ -14,16 +14,16 @@ import org.kindling.protocol.membership.MemberRole;
 /** The books with the members and their keys. Accounts are named by their first keys. */
 public interface ClubView extends BooksView {
 
-    Optional<PublicKey> treasury();
+    Optional<PublicKey> treasuryKey();
 
     /** Present and former ones. */
-    List<PublicKey> members();
+    List<PublicKey> memberKeys();
 
     /** Empty for a stranger and a former member. */
     Optional<MemberRole> role(PublicKey key);
 
     /** The present members without the treasury, machines and spare keys. */
-    List<PublicKey> people();
+    List<PublicKey> personKeys();
 
     /** How many administrators must approve a change of roles. */
     int adminsNeeded();
@@ -55,7 +55,7 @@ public interface ClubView extends BooksView {
     }
 
     default boolean isTreasury(PublicKey account) {
-        return treasury().equals(Optional.of(account));
+        return treasuryKey().equals(Optional.of(account));
     }
 
     default boolean has(PublicKey key, MemberRole role) {
@@ -65,7 +65,7 @@ public interface ClubView extends BooksView {
     /** What some signers of this account have agreed to pay, and too few so far. */
     default List<RequestAnswer> begun(PublicKey payer) {
         String address = text(Address.of(payer));
-        return requests(Address.of(payer)).stream()
+        return requests(Address.of(payer), /* isOnlyAlive= */ true).stream()
                 .filter(request -> request.payer().equals(address)
                         && request.waits()
                         && request.cosigned().isPresent())

@@ -105,7 +105,7 @@ public final class DuesPlan {
     }
 
     private Plan<Finding> plan() {
-        List<RequestAnswer> requests = books.requests(wish.treasury());
+        List<RequestAnswer> requests = books.requests(wish.treasury(), /* isOnlyAlive= */ false);
         boolean hasPayers = false;
         for (Payload.Ask.Share share : new LinkedHashSet<>(wish.shares())) {
             String payer = books.text(Address.of(share.payer()));

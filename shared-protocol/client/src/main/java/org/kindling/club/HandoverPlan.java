@@ -44,7 +44,7 @@ public record HandoverPlan(Optional<MemberRole> promotion, Plan<Finding> change,
 
     /** For a club that has a treasury. */
     public static HandoverPlan of(ClubView club, PublicKey leaving, PublicKey successor) {
-        if (!club.people().contains(successor)) {
+        if (!club.personKeys().contains(successor)) {
             return refused(Reason.NO_PERSON, successor);
         }
         List<PublicKey> ofSuccessor = club.signers(successor).keys();
@@ -52,7 +52,7 @@ public record HandoverPlan(Optional<MemberRole> promotion, Plan<Finding> change,
         if (ofSuccessor.size() > 1 || next.equals(leaving)) {
             return refused(Reason.NO_OWN_KEY, successor);
         }
-        Signers present = club.signers(club.treasury().orElseThrow());
+        Signers present = club.signers(club.treasuryKey().orElseThrow());
         if (!present.keys().contains(leaving)) {
             return present.keys().contains(next)
                     ? withRoles(club, leaving, successor, next, Optional.empty())
@@ -71,15 +71,15 @@ public record HandoverPlan(Optional<MemberRole> promotion, Plan<Finding> change,
 
     /** Gives the treasury these signers, and keeps the delay of its recovery. */
     public static Payload changeTo(ClubView club, Signers signers) {
-        long delay = club.keys(club.treasury().orElseThrow()).recoveryMillis();
+        long delay = club.keys(club.treasuryKey().orElseThrow()).recoveryMillis();
         return new PayloadV2.SetKeys(new AccountKeys(signers, delay));
     }
 
     /** Those of the treasury after the {@link #change}; empty if there is none. */
     public Optional<Signers> signers() {
-        return change.payloads().stream()
+        return change.payloads(PayloadV2.SetKeys.class).stream()
                 .findFirst()
-                .map(payload -> ((PayloadV2.SetKeys) payload).keys().signers());
+                .map(payload -> payload.keys().signers());
     }
 
     private static HandoverPlan refused(Reason reason, PublicKey key) {
@@ -93,7 +93,7 @@ public record HandoverPlan(Optional<MemberRole> promotion, Plan<Finding> change,
         BiConsumer<Reason, PublicKey> warn =
                 (reason, key) -> warnings.add(new Finding(reason, key, /* refuses= */ false));
         for (PublicKey key : signers.map(Signers::keys).orElse(List.of())) {
-            if (!club.isTreasury(key) && club.people().stream().noneMatch(person -> club.signsFor(key, person))) {
+            if (!club.isTreasury(key) && club.personKeys().stream().noneMatch(person -> club.signsFor(key, person))) {
                 warn.accept(Reason.FOREIGN_SIGNER, key);
             }
         }
@@ -102,7 +102,7 @@ public record HandoverPlan(Optional<MemberRole> promotion, Plan<Finding> change,
         if (!takesOver) {
             warn.accept(Reason.KEY_REPLACED, next);
         }
-        List<PublicKey> others = club.members().stream()
+        List<PublicKey> others = club.memberKeys().stream()
                 .filter(key -> club.has(key, MemberRole.ADMIN) && !key.equals(leaving))
                 .toList();
         boolean isAdmin = club.has(leaving, MemberRole.ADMIN);

@@ -32,6 +32,10 @@ public final class ImportPlan {
      */
     public record Row(Hash mark, Amount amount, Purpose purpose, Optional<Address> to) {
 
+        public Row with(Optional<Address> recipient) {
+            return new Row(mark, amount, purpose, recipient);
+        }
+
         Payload.Booking booking(Address recipient) {
             return Payload.Booking.to(recipient, amount, purpose).onlyOnce(mark);
         }
@@ -138,7 +142,7 @@ public final class ImportPlan {
         if (kind.isFromTreasury() && !club.isTreasury(wish.account())) {
             return Optional.of(Reason.NOT_FROM_TREASURY);
         }
-        if (kind.isToTreasury() && !row.to().equals(club.treasury().map(Address::of))) {
+        if (kind.isToTreasury() && !row.to().equals(club.treasuryKey().map(Address::of))) {
             return Optional.of(Reason.NOT_TO_TREASURY);
         }
         if (wish.rewordable().contains(row.mark()) && (isBookedElsewhere(row, payment) || isBegunElsewhere(row))) {
@@ -149,7 +153,7 @@ public final class ImportPlan {
                         bookings.stream().flatMap(above -> above.payments().stream()), Stream.of(payment))
                 .filter(each -> each.to().equals(payment.to()))
                 .toList();
-        return WriteOffPlan.refusal(club, row.purpose(), together)
+        return WriteOffPlan.refusal(club, kind == Purpose.Kind.WRITE_OFF ? together : List.of())
                 .map(reason -> reason == WriteOffPlan.Reason.NO_SUCH_DEBT ? Reason.NO_SUCH_DEBT : Reason.DEBT_UNCERTAIN)
                 .or(() -> Optional.of(Reason.BALANCE_TOO_LOW)
                         .filter(any -> row.amount().units() > funds));

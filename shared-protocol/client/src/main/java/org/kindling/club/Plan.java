@@ -25,4 +25,9 @@ public record Plan<O extends Objection>(List<Payload> payloads, List<O> objectio
     public Optional<O> refusal() {
         return objections.stream().filter(Objection::refuses).findFirst();
     }
+
+    /** The payloads of one kind. */
+    public <P extends Payload> List<P> payloads(Class<P> kind) {
+        return payloads.stream().filter(kind::isInstance).map(kind::cast).toList();
+    }
 }

@@ -8,7 +8,6 @@ import java.util.Optional;
 import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Payload;
-import org.kindling.protocol.ledger.Purpose;
 import org.kindling.protocol.ledger.Signers;
 
 /**
@@ -36,20 +35,20 @@ public final class RemovalPlan {
     public static Plan<Finding> of(ClubView club, Wish wish) {
         PublicKey member = wish.member();
         List<Finding> findings = new ArrayList<>();
-        club.members().stream()
+        club.memberKeys().stream()
                 .filter(other -> !other.equals(member) && !club.isTreasury(other) && club.signsFor(member, other))
                 .forEach(other -> findings.add(new Finding(Reason.SIGNS_FOR_ANOTHER, other, /* refuses= */ false)));
         List<Payload> payloads = List.of();
         if (wish.writesOff()) {
-            Purpose purpose = Purpose.of(Purpose.Kind.WRITE_OFF, "");
             Plan<WriteOffPlan.Reason> debt = WriteOffPlan.of(
-                    club, new WriteOffPlan.Wish(Address.of(member), Optional.empty(), purpose, wish.isForced()));
+                    club,
+                    new WriteOffPlan.Wish(Address.of(member), Optional.empty(), WriteOffPlan.PURPOSE, wish.isForced()));
             debt.objections().stream()
                     .filter(reason -> reason != WriteOffPlan.Reason.NO_SUCH_DEBT)
                     .forEach(reason -> findings.add(new Finding(Reason.DEBT_UNCERTAIN, member, reason.refuses())));
             payloads = debt.payloads();
         }
-        club.treasury()
+        club.treasuryKey()
                 .filter(treasury -> locks(club, member, treasury))
                 .ifPresent(
                         treasury -> findings.add(new Finding(Reason.LOCKS_TREASURY, treasury, /* refuses= */ false)));
@@ -73,7 +72,7 @@ public final class RemovalPlan {
      */
     public static Map<PublicKey, List<PublicKey>> sharedKeys(ClubView club, PublicKey member) {
         Map<PublicKey, List<PublicKey>> shared = new LinkedHashMap<>();
-        List<PublicKey> members = club.members();
+        List<PublicKey> members = club.memberKeys();
         if (members.contains(member) && !club.isTreasury(member)) {
             club.signers(member).keys().stream()
                     .filter(key -> !members.contains(key))

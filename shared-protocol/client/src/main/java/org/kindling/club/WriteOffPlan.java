@@ -7,17 +7,21 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.kindling.api.pledge.ForeignPaymentsAnswer;
 import org.kindling.api.pledge.PartnerAnswer;
+import org.kindling.protocol.internal.Payloads;
 import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Amount;
 import org.kindling.protocol.ledger.Payload;
 import org.kindling.protocol.ledger.Payment;
 import org.kindling.protocol.ledger.Purpose;
+import org.kindling.protocol.ledger.Request;
 
 /**
  * Gives up a debt, as far as it is certain. Rationale: units that come back from a tab or another ledger repay the debt.
  * Once that is written off, they are a gift.
  */
 public final class WriteOffPlan {
+    /** Without a category and a reference. */
+    public static final Purpose PURPOSE = Purpose.of(Purpose.Kind.WRITE_OFF, "");
 
     /** @param amount empty for the whole debt */
     public record Wish(Address debtor, Optional<Amount> amount, Purpose purpose, boolean isForced) {}
@@ -57,15 +61,26 @@ public final class WriteOffPlan {
                 amount.units() > certain(books, wish.debtor(), debt) ? List.of(doubt) : List.of());
     }
 
-    /** What refuses payments that were not planned here, such as the rows of a list; nothing for other kinds. */
-    public static Optional<Reason> refusal(BooksView books, Purpose purpose, List<Payment> payments) {
+    /** What a booking, or the consent to a request, writes off. */
+    public static List<Payment> in(Payload act) {
+        if (act instanceof Payload.Answer answer && answer.action() == Payload.Answer.Action.ACCEPT) {
+            Request request = answer.request();
+            return in(Payload.Booking.to(request.payee(), request.amount(), request.purpose()));
+        }
+        return Payloads.booking(act)
+                .filter(booking -> booking.purpose().kind() == Purpose.Kind.WRITE_OFF)
+                .map(Payload.Booking::payments)
+                .orElse(List.of());
+    }
+
+    /** What refuses write-offs that were not planned here, such as the rows of a list. */
+    public static Optional<Reason> refusal(BooksView books, List<Payment> payments) {
         Map<Address, Long> sums = new TreeMap<>();
         payments.forEach(
                 each -> sums.merge(each.to(), each.amount().units(), (a, b) -> Math.min(a + b, Amount.MAX_UNITS)));
         return sums.entrySet().stream()
-                .filter(any -> purpose.kind() == Purpose.Kind.WRITE_OFF)
                 .map(sum ->
-                        new Wish(sum.getKey(), Optional.of(Amount.of(sum.getValue())), purpose, /* isForced= */ false))
+                        new Wish(sum.getKey(), Optional.of(Amount.of(sum.getValue())), PURPOSE, /* isForced= */ false))
                 .flatMap(wish -> of(books, wish).refusal().stream())
                 .findFirst();
     }

@@ -176,8 +176,9 @@ final class ExampleClub implements ClubView {
     }
 
     @Override
-    public List<RequestAnswer> requests(Address account) {
+    public List<RequestAnswer> requests(Address account, boolean isOnlyAlive) {
         return requests.stream()
+                .filter(each -> !isOnlyAlive || each.isAlive())
                 .filter(each -> List.of(each.payer(), each.payee()).contains(text(account)))
                 .toList();
     }
@@ -257,12 +258,12 @@ final class ExampleClub implements ClubView {
     }
 
     @Override
-    public Optional<PublicKey> treasury() {
+    public Optional<PublicKey> treasuryKey() {
         return Optional.of(CLUB);
     }
 
     @Override
-    public List<PublicKey> members() {
+    public List<PublicKey> memberKeys() {
         return List.copyOf(accounts.keySet());
     }
 
@@ -275,8 +276,8 @@ final class ExampleClub implements ClubView {
     }
 
     @Override
-    public List<PublicKey> people() {
-        return members().stream()
+    public List<PublicKey> personKeys() {
+        return memberKeys().stream()
                 .filter(key -> role(key).isPresent() && !key.equals(CLUB))
                 .toList();
     }
@@ -306,7 +307,7 @@ final class ExampleClub implements ClubView {
 
     @Override
     public Optional<PublicKey> holder(PublicKey key) {
-        return members().stream()
+        return memberKeys().stream()
                 .filter(member -> !accounts.containsKey(key)
                         && !member.equals(CLUB)
                         && signers(member).equals(Signers.of(key)))

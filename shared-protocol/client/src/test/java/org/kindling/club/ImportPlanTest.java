@@ -124,10 +124,13 @@ final class ImportPlanTest {
                 .flatMap(all -> Stream.of(all.split(" ", -1)))
                 .map(row -> row.split(":", -1))
                 .map(cells -> new ImportPlan.Row(
-                        new Hash(key(cells[0]).bytes()),
-                        Amount.of(Long.parseLong(cells[2])),
-                        Purpose.of(kind(cells.length > 3 ? cells[3] : "deposit"), cells.length > 4 ? cells[4] : ""),
-                        cells[1].equals("?") ? Optional.empty() : Optional.of(address(cells[1]))))
+                                new Hash(key(cells[0]).bytes()),
+                                Amount.of(Long.parseLong(cells[2])),
+                                Purpose.of(
+                                        kind(cells.length > 3 ? cells[3] : "deposit"),
+                                        cells.length > 4 ? cells[4] : ""),
+                                Optional.empty())
+                        .with(cells[1].equals("?") ? Optional.empty() : Optional.of(address(cells[1]))))
                 .toList();
     }
 

@@ -153,6 +153,20 @@ final class PlansTest {
     }
 
     @Test
+    void aWriteOffIsFoundInABookingAndInAConsent() {
+        Payload.Booking booking = Payload.Booking.to(address("Ben"), Amount.of(5), WRITE_OFF);
+        Request request = Request.of(CLUB, booking, 0);
+
+        assertThat(WriteOffPlan.in(booking)).isEqualTo(booking.payments());
+        assertThat(WriteOffPlan.in(new Payload.Answer(request, Payload.Answer.Action.ACCEPT)))
+                .isEqualTo(booking.payments());
+        assertThat(WriteOffPlan.in(new Payload.Answer(request, Payload.Answer.Action.DECLINE)))
+                .isEmpty();
+        assertThat(WriteOffPlan.in(Payload.Booking.to(address("Ben"), Amount.of(5), Purpose.NONE)))
+                .isEmpty();
+    }
+
+    @Test
     void aLaterKeyOfAMemberIsNamedWithThePresentAccountsForWhichItSigns() throws Exception {
         ExampleClub club = ExampleClub.of("""
                 {'accounts': [{'name': 'Ben', 'signers': ['Anna', 'new', 'own']},

@@ -8,7 +8,6 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.kindling.api.PeerRoutes;
 import org.kindling.api.books.SettingAnswer;
-import org.kindling.api.member.RoleName;
 import org.kindling.cli.key.PassphraseOption;
 import org.kindling.cli.option.AccountArgument;
 import org.kindling.cli.option.LedgerArguments;
@@ -98,7 +97,7 @@ final class TreasuryAdoptCommand implements Runnable {
                                     + " treasury handover' gives it to another person")
                     .because(Fault.TREASURY_NAMED.slug());
         });
-        if (club.member(key).filter(member -> member.role() != RoleName.NONE).isEmpty()) {
+        if (club.role(key).isEmpty()) {
             throw new CommandFailed(
                             ExitCode.REFUSED,
                             "'" + account + "' is not the first key of a member; nothing was signed; name the account"

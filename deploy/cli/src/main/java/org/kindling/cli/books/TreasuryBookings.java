@@ -3,7 +3,6 @@ package org.kindling.cli.books;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
-import org.kindling.cli.member.books.Departure;
 import org.kindling.cli.option.AccountArgument;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.ExitCode;
@@ -14,9 +13,10 @@ import org.kindling.cli.transaction.IdOption;
 import org.kindling.cli.transaction.PurposeOption;
 import org.kindling.cli.transaction.Sending;
 import org.kindling.cli.transaction.WalletParameter;
+import org.kindling.club.Plan;
+import org.kindling.club.WriteOffPlan;
 import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.ledger.Address;
-import org.kindling.protocol.ledger.Amount;
 import org.kindling.protocol.ledger.Payload;
 import org.kindling.protocol.ledger.Payment;
 import org.kindling.protocol.ledger.Purpose;
@@ -65,7 +65,7 @@ final class TreasuryBookings {
                 Sending.confirmRecipients(all, club.words(), dispatch.printer());
                 all.forEach(payment -> dispatch.printer()
                         .message("this credits "
-                                + club.name(payment.to().text(club.network().addressPrefix())) + " with "
+                                + club.name(club.text(payment.to())) + " with "
                                 + club.text(payment.amount().units())));
             }
             return Sending.checked(() -> new Payload.Booking(all, stated, Optional.empty(), Optional.empty()));
@@ -127,6 +127,9 @@ final class TreasuryBookings {
                 description = "A part of the debt (default: all of it).")
         private @Nullable String amount;
 
+        @Option(names = "--force", description = "Also what can still come back from a tab or another ledger.")
+        private boolean isForced;
+
         @Mixin
         private PurposeOption purpose;
 
@@ -155,22 +158,37 @@ final class TreasuryBookings {
         private Payload.Booking booking(Purpose stated, Actor treasury, Club club) {
             PublicKey key = club.key(debtor);
             club.awaitBlock(treasury.sender());
-            long debt = club.account(key).debt().orElse(0L);
-            long units = amount == null ? debt : club.positive(amount).units();
-            if (debt == 0 || units > debt) {
-                throw new CommandFailed(
-                                ExitCode.REFUSED,
-                                club.name(key) + " owes " + (debt == 0 ? "nothing" : "only " + club.text(debt))
-                                        + "; nothing was signed; unpaid dues are waived with 'kindling request withdraw'")
-                        .because("no-such-debt");
-            }
-            if (new Departure(club, key).isDebtUncertain(dispatch.peer())) {
-                dispatch.printer()
-                        .message("warning: money of " + club.name(key) + " can still come back from a tab or another"
-                                + " ledger, and the club then owes it");
-            }
-            dispatch.printer().message("this writes off " + club.text(units) + " that " + club.name(key) + " owes");
-            return Payload.Booking.to(Address.of(key), Amount.of(units), stated);
+            Plan<WriteOffPlan.Reason> plan = WriteOffPlan.of(
+                    club,
+                    new WriteOffPlan.Wish(
+                            Address.of(key), Optional.ofNullable(amount).map(club::positive), stated, isForced));
+            plan.objections().forEach(reason -> dispatch.printer().message(warning(reason, key, club)));
+            Payload.Booking booking = (Payload.Booking) plan.payloads().get(0);
+            dispatch.printer()
+                    .message("this writes off " + club.text(booking.units().units()) + " that " + club.name(key)
+                            + " owes");
+            return booking;
+        }
+
+        /** Fails if the objection refuses. */
+        private static String warning(WriteOffPlan.Reason reason, PublicKey key, Club club) {
+            long debt = club.debt(Address.of(key));
+            return switch (reason) {
+                case NO_SUCH_DEBT ->
+                    throw new CommandFailed(
+                                    ExitCode.REFUSED,
+                                    club.name(key) + " owes " + (debt == 0 ? "nothing" : "only " + club.text(debt))
+                                            + "; nothing was signed; unpaid dues are waived with"
+                                            + " 'kindling request withdraw'")
+                            .because("no-such-debt");
+                case DEBT_UNCERTAIN ->
+                    throw Club.debtUncertain(
+                            "nothing was signed; " + club.text(WriteOffPlan.certain(club, Address.of(key), debt))
+                                    + " of its debt are certain; wait for the rest, or add --force");
+                case MAY_BE_A_GIFT ->
+                    "warning: money of " + club.name(key)
+                            + " can still come back from a tab or another ledger, and the club then owes it";
+            };
         }
     }
 }

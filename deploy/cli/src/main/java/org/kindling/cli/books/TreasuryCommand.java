@@ -11,7 +11,6 @@ import org.kindling.cli.support.Durations;
 import org.kindling.cli.support.KeysText;
 import org.kindling.cli.support.Printer;
 import org.kindling.cli.transaction.Club;
-import org.kindling.peer.core.chain.entry.StateView;
 import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.ledger.Signers;
 import picocli.CommandLine.Command;
@@ -62,9 +61,8 @@ public final class TreasuryCommand implements Runnable {
             printer.message("warning: the replaced key of " + club.names(replaced) + " still signs for the treasury,"
                     + " and the new one does not; a present signer changes that with: " + club.renewalOfSigners());
         }
-        StateView state = club.state();
         signers.keys().stream()
-                .filter(key -> state.isBarred(key, treasury.key()))
+                .filter(key -> club.isBarred(key, treasury.key()))
                 .forEach(key -> printer.message("warning: " + club.names(List.of(key)) + " cannot sign, because that"
                         + " key belongs to a removed member; to admit it: kindling member promote " + key.hex()
                         + " --role member --admin-key FILE"));

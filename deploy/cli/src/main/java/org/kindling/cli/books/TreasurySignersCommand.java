@@ -4,13 +4,19 @@ import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.kindling.cli.option.AccountArgument;
+import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.Count;
 import org.kindling.cli.support.Durations;
+import org.kindling.cli.support.ExitCode;
 import org.kindling.cli.transaction.Actor;
 import org.kindling.cli.transaction.Club;
 import org.kindling.cli.transaction.Dispatch;
+import org.kindling.cli.transaction.SignersOption;
 import org.kindling.cli.transaction.WalletParameter;
 import org.kindling.cli.wallet.send.CosignOption;
+import org.kindling.club.HandoverPlan;
+import org.kindling.protocol.Fault;
+import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.ledger.Signers;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -58,7 +64,7 @@ final class TreasurySignersCommand implements Runnable {
     @Override
     public void run() {
         Club club = dispatch.club("a treasury");
-        Signers chosen = TreasuryKeys.named(names, needed, club, dispatch.peer());
+        Signers chosen = named(club);
         club.awaitBlock(club.treasury().key());
         if (club.signers(club.treasury().key()).equals(chosen)) {
             dispatch.printer().message("these are the signers already; nothing was signed");
@@ -79,8 +85,23 @@ final class TreasurySignersCommand implements Runnable {
                                     Duration.ofMillis(club.treasury().recoveryMillis())));
         }
         if (!dispatch.goesOn(isDryRun, "Change the signers?")
-                || cosign.send(treasury, TreasuryKeys.change(club, chosen), club, dispatch)) {
+                || cosign.send(treasury, HandoverPlan.changeTo(club, chosen), club, dispatch)) {
             dispatch.finish();
         }
+    }
+
+    /** The present keys of members, or keys that are named as such; none of a removed member. */
+    private Signers named(Club club) {
+        for (String name : names) {
+            PublicKey key = club.words().accounts().key(name);
+            if (club.member(key).isPresent() && club.role(key).isEmpty()) {
+                throw new CommandFailed(
+                                ExitCode.REFUSED,
+                                "'" + name + "' is no longer a member, and cannot sign for the treasury;"
+                                        + " nothing was signed")
+                        .because(Fault.SIGNER_REMOVED.slug());
+            }
+        }
+        return dispatch.peer().query(SignersOption.of(names, needed)::signers).orElseThrow();
     }
 }

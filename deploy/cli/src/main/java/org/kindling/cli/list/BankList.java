@@ -11,6 +11,7 @@ import org.kindling.cli.list.csv.Column;
 import org.kindling.cli.list.csv.DateColumn;
 import org.kindling.cli.list.csv.Table;
 import org.kindling.cli.list.csv.Words;
+import org.kindling.club.ImportPlan;
 import org.kindling.protocol.Check;
 import org.kindling.protocol.Unit;
 import org.kindling.protocol.crypto.Hash;
@@ -127,7 +128,7 @@ final class BankList {
     }
 
     /** The member is no part of the mark, so that a row is booked once, whichever member it is assigned to. */
-    private BookingRow.Item item(Table.Row row) {
+    private ImportPlan.Row item(Table.Row row) {
         LocalDate date = dates.date(row.cell(Column.DATE));
         long units = amounts.units(AmountColumn.Written.of(row.cell(incoming(row))));
         Hash mark = marks.next(
@@ -138,6 +139,6 @@ final class BankList {
                 row.cells(Column.REFERENCE).stream().map(Words::stable).sorted().collect(Collectors.joining()));
         // The bank's text stays out of the ledger: it may contain account numbers and addresses.
         Purpose purpose = new Purpose(Purpose.Kind.DEPOSIT, terms.category(), "Bank transfer of " + date);
-        return new BookingRow.Item(mark, Amount.of(units), purpose, Optional.empty());
+        return new ImportPlan.Row(mark, Amount.of(units), purpose, Optional.empty());
     }
 }

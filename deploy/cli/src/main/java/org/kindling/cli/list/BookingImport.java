@@ -1,12 +1,15 @@
 package org.kindling.cli.list;
 
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import org.kindling.api.books.RequestAnswer;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.Count;
 import org.kindling.cli.support.ExitCode;
@@ -14,7 +17,10 @@ import org.kindling.cli.support.Printer;
 import org.kindling.cli.transaction.Actor;
 import org.kindling.cli.transaction.Club;
 import org.kindling.cli.transaction.Dispatch;
+import org.kindling.cli.transaction.PurposeOption;
 import org.kindling.cli.transaction.Sending;
+import org.kindling.club.ImportPlan;
+import org.kindling.club.Plan;
 import org.kindling.protocol.Fault;
 import org.kindling.protocol.Slug;
 import org.kindling.protocol.crypto.Hash;
@@ -34,8 +40,10 @@ final class BookingImport {
     private final Printer printer;
     private final Club club;
     private final Actor actor;
-    private final BookedRows ledger;
-    private final Map<Integer, Hash> sent = new HashMap<>();
+    private Plan<ImportPlan.Finding> plan = new Plan<>(List.of(), List.of());
+
+    /** The transaction of each mark. */
+    private final Map<Hash, Hash> sent = new HashMap<>();
 
     /** The output of {@code --json}. */
     private record Output(List<Line> rows) {}
@@ -57,19 +65,62 @@ final class BookingImport {
         this.printer = dispatch.printer();
         this.club = club;
         this.actor = actor;
-        this.ledger = new BookedRows(dispatch.peer(), club, actor);
     }
 
-    BookedRows ledger() {
-        return ledger;
-    }
-
-    /** The rows with what the ledger knows of them, once the transactions of an interrupted run are in blocks. */
-    List<BookingRow> compared(List<BookingRow> rows) {
-        ledger.awaitWaiting();
-        return ledger.compared(rows.stream()
+    /** The rows with what the plan says of them, once the transactions of an interrupted run are in blocks. */
+    List<BookingRow> planned(List<BookingRow> read, Predicate<BookingRow> isRewordable) {
+        club.awaitBlock(actor.sender());
+        List<BookingRow> rows = read.stream()
                 .map(row -> list.isSkipped(row.line()) ? row.as(RowState.SKIPPED, ListOption.SKIPPED) : row)
-                .toList());
+                .toList();
+        List<ImportPlan.Row> wanted =
+                rows.stream().flatMap(row -> row.wanted().stream()).toList();
+        Set<Hash> rewordable = rows.stream()
+                .filter(isRewordable)
+                .flatMap(row -> row.mark().stream())
+                .collect(Collectors.toSet());
+        plan = ImportPlan.of(
+                club, new ImportPlan.Wish(actor.account(), actor.key().publicKey(), wanted, rewordable));
+        Map<Hash, ImportPlan.Finding> found = new HashMap<>();
+        plan.objections().forEach(each -> found.put(each.mark(), each));
+        return rows.stream()
+                .map(row -> row.mark()
+                        .filter(any -> row.state() == RowState.NEW || row.state() == RowState.UNMATCHED)
+                        .map(found::get)
+                        .map(each -> explained(row, each))
+                        .orElse(row))
+                .toList();
+    }
+
+    private BookingRow explained(BookingRow row, ImportPlan.Finding found) {
+        String name = found.request()
+                .map(request -> "request " + Dispatch.shortId(request.id()))
+                .orElse("");
+        return switch (found.reason()) {
+            case BOOKED_BEFORE -> row.as(sent.containsKey(found.mark()) ? RowState.BOOKED : RowState.BOOKED_BEFORE, "");
+            case SIGNED_BEFORE -> row.as(RowState.BEGUN, name);
+            case AGREES -> row.as(RowState.NEW, "agrees to " + name);
+            case BEGUN_OTHERWISE -> {
+                RequestAnswer request = found.request().orElseThrow();
+                String purpose = PurposeOption.words(Club.terms(request).purpose());
+                yield row.as(
+                        RowState.BEGUN,
+                        name + ", to " + club.name(request.payee()) + " (" + purpose + "); pay or decline that");
+            }
+            case DECLINED -> row.as(RowState.SKIPPED, "its request was declined or withdrawn");
+            case IN_OTHER_EXPORT ->
+                row.as(RowState.UNMATCHED, "this member has such a deposit already, from another file");
+            case PAYS_ITSELF -> row.as(RowState.BAD, "the recipient is the account that pays");
+            case NOT_FROM_TREASURY ->
+                row.as(
+                        RowState.BAD,
+                        "only the treasury pays this kind; its signers add --account "
+                                + club.treasury().address());
+            case NOT_TO_TREASURY -> row.as(RowState.BAD, "only the treasury receives this kind");
+            case NO_SUCH_DEBT -> row.as(RowState.BAD, "the member does not owe that much");
+            case DEBT_UNCERTAIN -> row.as(RowState.BAD, "its money can still come back from a tab or another ledger");
+            case BALANCE_TOO_LOW -> row;
+        };
     }
 
     /** @param advice messages that follow the preview */
@@ -86,19 +137,27 @@ final class BookingImport {
         String deed = Count.of(fresh.size(), "row") + ", " + club.text(total) + " from " + club.name(actor.account());
         if (!fresh.isEmpty() && bad.isEmpty()) {
             printer.message("to book: " + deed);
-            ledger.requireFunds(total);
+            // Every other refusal has made its row a bad one.
+            if (plan.refusal().isPresent()) {
+                throw new CommandFailed(
+                                ExitCode.REFUSED,
+                                "the new rows need " + club.text(total) + ", and " + club.name(actor.account())
+                                        + " can pay " + club.text(club.funds(actor.account()))
+                                        + "; nothing was changed")
+                        .because(Fault.BALANCE_TOO_LOW.slug());
+            }
         }
         if (list.proceeds(bad, fresh.isEmpty() ? "" : "Book " + deed + "?", () -> print(rows))) {
-            book(rows, fresh);
+            book(rows, plan.payloads(Payload.Booking.class));
         }
     }
 
-    private void book(List<BookingRow> rows, List<BookingRow> fresh) {
+    private void book(List<BookingRow> rows, List<Payload.Booking> fresh) {
         try {
             for (int start = 0; start < fresh.size(); start += WAITING_MAX) {
-                List<BookingRow> part = fresh.subList(start, Math.min(fresh.size(), start + WAITING_MAX));
+                List<Payload.Booking> part = fresh.subList(start, Math.min(fresh.size(), start + WAITING_MAX));
                 part.forEach(this::send);
-                ledger.awaitWaiting();
+                club.awaitBlock(actor.sender());
                 printer.message("sent " + (start + part.size()) + " of " + fresh.size());
             }
         } catch (CommandFailed e) {
@@ -111,13 +170,11 @@ final class BookingImport {
         finish(rows);
     }
 
-    private void send(BookingRow row) {
-        Payload.Booking booking =
-                row.item().orElseThrow().booking(row.recipient().orElseThrow());
+    private void send(Payload.Booking booking) {
         try {
             for (Payload payload : actor.payloads(booking, club)) {
                 sent.put(
-                        row.line(),
+                        booking.once().orElseThrow(),
                         actor.send(payload, dispatch.price(), dispatch.peer()).id());
             }
         } catch (CommandFailed e) {
@@ -141,14 +198,10 @@ final class BookingImport {
 
     /** Reports what the ledger has, and not what was sent: a transaction may have been dropped. */
     private void finish(List<BookingRow> rows) {
-        List<BookingRow> after = new ArrayList<>();
-        for (BookingRow row : ledger.compared(rows)) {
-            boolean isBooked = row.state() == RowState.BOOKED_BEFORE && sent.containsKey(row.line());
-            after.add(isBooked ? row.as(RowState.BOOKED, "") : row);
-        }
+        List<BookingRow> after = planned(rows, row -> false);
         List<RowState> states = after.stream().map(BookingRow::state).toList();
         try {
-            if (states.contains(RowState.NEW)) {
+            if (states.contains(RowState.NEW) || states.contains(RowState.BAD)) {
                 throw new CommandFailed(
                                 ExitCode.FAILED,
                                 RowState.counts(states) + ": the new ones are in no block; repeat the command,"
@@ -200,7 +253,7 @@ final class BookingImport {
     }
 
     private Optional<String> address(BookingRow row) {
-        return row.recipient().map(to -> to.text(club.words().prefix()));
+        return row.recipient().map(club::text);
     }
 
     private void print(List<BookingRow> rows) {
@@ -214,7 +267,7 @@ final class BookingImport {
                             row.item().map(item -> item.amount().units()),
                             row.item().map(item -> item.purpose().reference()).filter(text -> !text.isEmpty()),
                             Optional.of(row.note()).filter(text -> !text.isEmpty()),
-                            Optional.ofNullable(sent.get(row.line()))))
+                            row.mark().map(sent::get)))
                     .toList()));
         }
     }

@@ -1,13 +1,9 @@
 package org.kindling.cli.list;
 
-import java.util.List;
 import java.util.Optional;
+import org.kindling.club.ImportPlan;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.ledger.Address;
-import org.kindling.protocol.ledger.Amount;
-import org.kindling.protocol.ledger.Payload;
-import org.kindling.protocol.ledger.Payment;
-import org.kindling.protocol.ledger.Purpose;
 
 /**
  * A row of payments or deposits.
@@ -16,18 +12,7 @@ import org.kindling.protocol.ledger.Purpose;
  * @param note why it has this state; may be empty
  * @param item empty if the row is not to be booked at all
  */
-record BookingRow(int line, RowState state, String subject, String note, Optional<Item> item) {
-    /**
-     * @param mark the same for this row in every file
-     * @param to empty while no member is known
-     */
-    record Item(Hash mark, Amount amount, Purpose purpose, Optional<Address> to) {
-        Payload.Booking booking(Address recipient) {
-            return new Payload.Booking(
-                    List.of(new Payment(recipient, amount)), purpose, Optional.empty(), Optional.of(mark));
-        }
-    }
-
+record BookingRow(int line, RowState state, String subject, String note, Optional<ImportPlan.Row> item) {
     static BookingRow without(int line, RowState state, String subject, String cause) {
         return new BookingRow(line, state, subject, cause, Optional.empty());
     }
@@ -39,14 +24,19 @@ record BookingRow(int line, RowState state, String subject, String note, Optiona
     /** A new row for this recipient. */
     BookingRow to(Address recipient, String cause) {
         return new BookingRow(
-                line,
-                RowState.NEW,
-                subject,
-                cause,
-                item.map(known -> new Item(known.mark(), known.amount(), known.purpose(), Optional.of(recipient))));
+                line, RowState.NEW, subject, cause, item.map(known -> known.with(Optional.of(recipient))));
     }
 
     Optional<Address> recipient() {
-        return item.flatMap(Item::to);
+        return item.flatMap(ImportPlan.Row::to);
+    }
+
+    Optional<Hash> mark() {
+        return item.map(ImportPlan.Row::mark);
+    }
+
+    /** As a plan gets it: only a new row has its recipient, so that no other one is booked. */
+    Optional<ImportPlan.Row> wanted() {
+        return item.map(known -> state == RowState.NEW ? known : known.with(Optional.empty()));
     }
 }

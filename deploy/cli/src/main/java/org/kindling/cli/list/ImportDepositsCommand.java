@@ -21,7 +21,6 @@ import org.kindling.cli.transaction.Dispatch;
 import org.kindling.cli.transaction.PurposeOption;
 import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Purpose;
-import org.kindling.protocol.ledger.Request;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -93,20 +92,13 @@ final class ImportDepositsCommand implements Runnable {
         Map<String, Address> assigned = assigned(entries, club);
         Payers payers = Payers.of(club);
         BookingImport bookings = new BookingImport(list, dispatch, club, actor);
-        List<BookingRow> known = bookings.compared(entries.stream()
-                .map(entry -> entry.row().state() == RowState.UNMATCHED
-                        ? matched(entry, assigned, payers, club)
-                        : entry.row())
-                .toList());
-        List<Request> begun = bookings.ledger().begun();
-        List<BookingRow> rows = known.stream()
-                .map(row -> row.state() == RowState.NEW
-                                && !assigned.containsKey(Integer.toString(row.line()))
-                                && (isFromOtherExport(row, known, bookings.ledger())
-                                        || isBegunFromOtherExport(row, known, begun))
-                        ? row.as(RowState.UNMATCHED, "this member has such a deposit already, from another file")
-                        : row)
-                .toList();
+        List<BookingRow> rows = bookings.planned(
+                entries.stream()
+                        .map(entry -> entry.row().state() == RowState.UNMATCHED
+                                ? matched(entry, assigned, payers, club)
+                                : entry.row())
+                        .toList(),
+                row -> !assigned.containsKey(Integer.toString(row.line())));
         List<String> advice = new ArrayList<>();
         rows.stream()
                 .filter(row -> row.state() == RowState.UNMATCHED)
@@ -186,33 +178,5 @@ final class ImportDepositsCommand implements Runnable {
                 ? row.to(LedgerArguments.parse(club.words().prefix(), member.address()), "")
                 : row.as(
                         RowState.UNMATCHED, member.name() + " is no longer a member; its address: " + member.address());
-    }
-
-    private static boolean isBegunFromOtherExport(BookingRow row, List<BookingRow> rows, List<Request> begun) {
-        BookingRow.Item item = row.item().orElseThrow();
-        return begun.stream()
-                .filter(request -> item.to().equals(Optional.of(request.payee()))
-                        && request.amount().equals(item.amount())
-                        && request.purpose().reference().equals(item.purpose().reference()))
-                .anyMatch(request -> rows.stream()
-                        .noneMatch(
-                                other -> other.item().map(BookingRow.Item::mark).equals(request.once())));
-    }
-
-    /** Rationale: a bank words one transfer differently in each of its formats, which gives it another mark. */
-    private static boolean isFromOtherExport(BookingRow row, List<BookingRow> rows, BookedRows ledger) {
-        BookingRow.Item item = row.item().orElseThrow();
-        long inLedger = ledger.equalPayments(row).stream()
-                .filter(line ->
-                        line.reference().equals(Optional.of(item.purpose().reference())))
-                .count();
-        long inFile = rows.stream()
-                .filter(other -> other.state() == RowState.BOOKED_BEFORE)
-                .flatMap(other -> other.item().stream())
-                .filter(other -> other.to().equals(item.to())
-                        && other.amount().equals(item.amount())
-                        && other.purpose().equals(item.purpose()))
-                .count();
-        return inLedger > inFile;
     }
 }

@@ -23,6 +23,7 @@ import org.kindling.cli.transaction.PurposeOption;
 import org.kindling.protocol.Check;
 import org.kindling.protocol.crypto.KeyPair;
 import org.kindling.protocol.ledger.Address;
+import org.kindling.protocol.ledger.Payment;
 import org.kindling.protocol.ledger.Purpose;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -104,8 +105,10 @@ final class ImportPaymentsCommand implements Runnable {
                 new PaymentList.Terms(words.unit(), words.prefix(), purpose.of(kind), round, dates.order());
         Payers names = Payers.of(club);
         List<BookingRow> rows =
-                bookings.compared(PaymentList.read(table, terms, text -> recipient(text, names, words))).stream()
-                        .map(row -> row.state() == RowState.NEW ? checked(row, club, actor, bookings.ledger()) : row)
+                bookings
+                        .planned(PaymentList.read(table, terms, text -> recipient(text, names, words)), row -> false)
+                        .stream()
+                        .map(row -> row.state() == RowState.NEW && row.note().isEmpty() ? noted(row, club, actor) : row)
                         .toList();
         bookings.run(rows, advice(rows));
     }
@@ -130,29 +133,15 @@ final class ImportPaymentsCommand implements Runnable {
         }
     }
 
-    private static BookingRow checked(BookingRow row, Club club, Actor actor, BookedRows ledger) {
-        Purpose.Kind kind = row.item().orElseThrow().purpose().kind();
+    private static BookingRow noted(BookingRow row, Club club, Actor actor) {
         Address to = row.recipient().orElseThrow();
-        if (to.equals(Address.of(actor.account()))) {
-            return row.as(RowState.BAD, "the recipient is the account that pays");
-        }
-        if (kind.isFromTreasury() && !club.isTreasury(actor.account())) {
-            return row.as(
-                    RowState.BAD,
-                    "only the treasury pays this kind; its signers add --account "
-                            + club.treasury().address());
-        }
-        if (kind.isToTreasury() && !to.equals(Address.of(club.treasury().key()))) {
-            return row.as(RowState.BAD, "only the treasury receives this kind");
-        }
-        Optional<String> earlier = ledger.equalPayments(row).stream()
+        Optional<String> earlier = club.equalPayments(
+                        actor.account(),
+                        new Payment(to, row.item().orElseThrow().amount()))
                 .flatMap(line -> line.time().stream())
                 .findFirst()
                 .map(time -> "got the same amount on " + LocalDate.ofInstant(time, ZoneId.systemDefault()));
-        return row.note().isEmpty()
-                ? row.as(
-                        RowState.NEW, club.words().warning(to).or(() -> earlier).orElse(""))
-                : row;
+        return row.as(RowState.NEW, club.words().warning(to).or(() -> earlier).orElse(""));
     }
 
     private List<String> advice(List<BookingRow> rows) {

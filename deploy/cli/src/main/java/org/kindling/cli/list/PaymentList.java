@@ -11,6 +11,7 @@ import org.kindling.cli.list.csv.Table;
 import org.kindling.cli.list.csv.Words;
 import org.kindling.cli.option.LedgerArguments;
 import org.kindling.cli.transaction.PurposeOption;
+import org.kindling.club.ImportPlan;
 import org.kindling.protocol.Check;
 import org.kindling.protocol.Slug;
 import org.kindling.protocol.Unit;
@@ -100,7 +101,7 @@ final class PaymentList {
                 RowState.NEW,
                 subject,
                 "",
-                Optional.of(new BookingRow.Item(mark, Amount.of(units), purpose, Optional.of(to))));
+                Optional.of(new ImportPlan.Row(mark, Amount.of(units), purpose, Optional.of(to))));
     }
 
     private static long sum(List<BookingRow> rows) {

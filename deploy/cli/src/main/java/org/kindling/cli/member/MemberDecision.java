@@ -11,9 +11,6 @@ import java.util.stream.Collectors;
 import org.kindling.api.json.Answer;
 import org.kindling.api.member.ForecastAnswer;
 import org.kindling.api.member.RoleName;
-import org.kindling.cli.key.Terminal;
-import org.kindling.cli.member.books.Departure;
-import org.kindling.cli.member.keys.HeldKeys;
 import org.kindling.cli.option.PeerOption;
 import org.kindling.cli.option.WaitTargetOption;
 import org.kindling.cli.support.CommandFailed;
@@ -157,11 +154,11 @@ public final class MemberDecision {
         }
         Optional<Departure> departure = role.isEmpty() && (roster.role(key).isPresent() || continuation.continues())
                 ? (isWrittenOff ? Optional.of(Club.of(peer, "a write-off")) : Club.ifAny(peer))
-                        .map(club -> new Departure(club, key))
+                        .map(club -> new Departure(club, key, isWrittenOff, isForced))
                 : Optional.empty();
         Optional<Actor> treasury =
                 departure.filter(any -> isWrittenOff).map(books -> admin.treasury(books.club(), peer));
-        departure.ifPresent(books -> show(books, isWrittenOff));
+        departure.ifPresent(books -> books.show(printer, isDryRun));
         Outcome outcome = admin.exclusively(() -> {
             Prediction prediction = Prediction.afterContact(peer, key, role);
             boolean isMistyped = role.isPresent()
@@ -185,24 +182,6 @@ public final class MemberDecision {
         } finally {
             finish(roster, outcome);
         }
-    }
-
-    private void show(Departure departure, boolean isWrittenOff) {
-        departure.lines(isWrittenOff, peer).forEach(printer::message);
-        if (isWrittenOff && !isForced && departure.isDebtUncertain(peer)) {
-            throw new CommandFailed(
-                            ExitCode.REFUSED,
-                            "money of this member can still come back, and the club would then owe it; nothing was"
-                                    + " signed; leave out --write-off, and run 'kindling treasury write-off' when the"
-                                    + " debt is certain")
-                    .because("debt-uncertain");
-        }
-        departure.lockout().ifPresent(warning -> {
-            printer.message(warning);
-            if (!isForced && !isDryRun && !Terminal.agrees("Remove this signer nevertheless?")) {
-                throw new CommandFailed(ExitCode.REFUSED, "nothing was signed").because("not-confirmed");
-            }
-        });
     }
 
     /** Rationale for the order: the debt can grow until the removal is in a block. */
@@ -374,9 +353,7 @@ public final class MemberDecision {
             objections.requireSequence(content.sequence());
             new Effects(roster, prediction).ofDecision(isOwnPeer(prediction)).forEach(printer::message);
             if (prediction.role().isEmpty()) {
-                new HeldKeys(peer, roster.people().members(), roster::label)
-                        .warnings(prediction.key())
-                        .forEach(printer::message);
+                Departure.warnOfSharedKeys(Club.underAnyRules(peer), prediction.key(), roster, printer);
             }
         }
         if (objection.isPresent() && isPossible && isForced) {

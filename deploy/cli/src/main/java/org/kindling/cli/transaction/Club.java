@@ -1,7 +1,10 @@
 package org.kindling.cli.transaction;
 
+import java.io.IOException;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -13,6 +16,7 @@ import org.kindling.api.books.RequestAnswer;
 import org.kindling.api.books.SettingAnswer;
 import org.kindling.api.chain.NetworkAnswer;
 import org.kindling.api.ledger.AccountAnswer;
+import org.kindling.api.ledger.HistoryAnswer;
 import org.kindling.api.member.MemberAnswer;
 import org.kindling.api.member.People;
 import org.kindling.api.member.RoleName;
@@ -26,35 +30,51 @@ import org.kindling.cli.support.ExitCode;
 import org.kindling.cli.support.Memberships;
 import org.kindling.cli.support.Printer;
 import org.kindling.cli.support.ShellWord;
-import org.kindling.client.KindlingClient;
+import org.kindling.client.HistoryQuery;
+import org.kindling.client.PeerClient;
+import org.kindling.client.internal.LedgerAccess;
+import org.kindling.client.internal.Retries;
+import org.kindling.client.internal.books.PeerBooks;
+import org.kindling.club.ClubView;
+import org.kindling.club.WriteOffPlan;
 import org.kindling.peer.core.chain.entry.StateView;
+import org.kindling.peer.core.chain.entry.StoredHolders;
 import org.kindling.protocol.Fault;
 import org.kindling.protocol.MalformedException;
 import org.kindling.protocol.Slug;
+import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.internal.Feature;
 import org.kindling.protocol.ledger.Account;
+import org.kindling.protocol.ledger.AccountKeys;
 import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Amount;
+import org.kindling.protocol.ledger.Payload;
+import org.kindling.protocol.ledger.Payment;
 import org.kindling.protocol.ledger.Request;
 import org.kindling.protocol.ledger.Setting;
 import org.kindling.protocol.ledger.Signers;
 import org.kindling.protocol.membership.MemberRole;
 
 /** A network that keeps books, as one peer knows it: its treasury, its members and their requests. */
-public final class Club {
-    private static final Duration BLOCK_TIMEOUT = Duration.ofMinutes(1);
+public final class Club extends PeerBooks implements ClubView {
+    private static final Duration RETRY_TIMEOUT = Duration.ofSeconds(30);
+    private static final BooksAnswer NO_BOOKS =
+            new BooksAnswer(false, Optional.empty(), 0, false, 0, 0, Optional.empty());
+    private static final Duration BLOCK_TIMEOUT = Duration.ofMinutes(2);
 
     private final PeerOption peer;
     private final NetworkAnswer network;
     private final BooksAnswer totals;
     private final LedgerWords words;
+    private final Map<Address, List<HistoryAnswer.Line>> histories = new HashMap<>();
     private @Nullable List<MemberAnswer> members;
 
     private Club(PeerOption peer, NetworkAnswer network) {
+        super(retrying(peer), network.addressPrefix());
         this.peer = peer;
         this.network = network;
-        this.totals = peer.read(PeerRoutes.BOOKS);
+        this.totals = Feature.BOOKS.isIn(network.versionOfRules()) ? peer.read(PeerRoutes.BOOKS) : NO_BOOKS;
         this.words = LedgerWords.of(peer.client(), network);
     }
 
@@ -74,6 +94,26 @@ public final class Club {
         return Optional.of(peer.read(PeerRoutes.NETWORK))
                 .filter(network -> Feature.BOOKS.isIn(network.versionOfRules()))
                 .map(network -> new Club(peer, network));
+    }
+
+    /** For members and their keys, which earlier rules have too. */
+    public static Club underAnyRules(PeerOption peer) {
+        return new Club(peer, peer.read(PeerRoutes.NETWORK));
+    }
+
+    /** Lists wait for the peer's index. */
+    private static LedgerAccess retrying(PeerOption peer) {
+        return new LedgerAccess.Partial() {
+            @Override
+            public <T> T call(LedgerAccess.Call<T> call) throws IOException {
+                return new Retries(RETRY_TIMEOUT).read(() -> call.on(peer.client()));
+            }
+        };
+    }
+
+    @Override
+    protected <T> T unchecked(Retries.Read<T> read) {
+        return peer.query(client -> read.run());
     }
 
     public NetworkAnswer network() {
@@ -111,8 +151,9 @@ public final class Club {
                 .because(Fault.NO_TREASURY.slug());
     }
 
-    public boolean isTreasury(PublicKey account) {
-        return totals.treasury().filter(known -> known.key().equals(account)).isPresent();
+    @Override
+    public Optional<PublicKey> treasuryKey() {
+        return totals.treasury().map(BooksAnswer.Treasury::key);
     }
 
     /** Present and former ones; none in an open network. */
@@ -130,10 +171,28 @@ public final class Club {
         return members().stream().filter(member -> member.key().equals(key)).findFirst();
     }
 
+    @Override
+    public List<PublicKey> memberKeys() {
+        return members().stream().map(MemberAnswer::key).toList();
+    }
+
+    @Override
+    public List<PublicKey> personKeys() {
+        return people().stream().map(MemberAnswer::key).toList();
+    }
+
+    @Override
+    public Optional<MemberRole> role(PublicKey key) {
+        return member(key).flatMap(member -> member.role().role());
+    }
+
     public boolean isAdmin(PublicKey key) {
-        return member(key)
-                .filter(member -> member.role().includes(MemberRole.ADMIN))
-                .isPresent();
+        return has(key, MemberRole.ADMIN);
+    }
+
+    @Override
+    public int adminsNeeded() {
+        return network.membership().orElseThrow().adminsNeeded();
     }
 
     /** The first key of the account that an argument names: where there are members, a present or a former one. */
@@ -152,8 +211,7 @@ public final class Club {
     /** As {@link #key}; refuses former members and the treasury. */
     public PublicKey presentMember(String text) {
         PublicKey key = key(text);
-        if (isTreasury(key)
-                || member(key).filter(member -> member.role() != RoleName.NONE).isEmpty()) {
+        if (isTreasury(key) || role(key).isEmpty()) {
             throw new CommandFailed(
                     ExitCode.USAGE,
                     name(key) + (isTreasury(key) ? " is the treasury" : " is no longer a member")
@@ -181,8 +239,7 @@ public final class Club {
 
     /** Empty if the ledger does not tell it: for a stranger that has never changed its keys. */
     public Optional<PublicKey> firstKey(String address) {
-        return members().stream()
-                .map(MemberAnswer::key)
+        return memberKeys().stream()
                 .filter(key -> address(key).equals(address))
                 .findFirst()
                 .or(() -> peer.query(client -> client.account(address)).keys().map(AccountAnswer.Keys::firstKey));
@@ -241,48 +298,109 @@ public final class Club {
     /** The state after the newest block, which also knows what happened before a fork. */
     public StateView state() {
         return address -> {
-            AccountAnswer account = peer.query(client -> client.account(address.text(network.addressPrefix())));
+            AccountAnswer account = account(address);
             return new Account(Amount.of(account.balance()), account.nonce());
         };
     }
 
-    public AccountAnswer account(PublicKey firstKey) {
-        return peer.query(client -> client.account(address(firstKey)));
+    @Override
+    public boolean isBarred(PublicKey signer, PublicKey account) {
+        return state().isBarred(signer, account);
     }
 
-    /** The keys that sign for an account at present. */
-    public Signers signers(PublicKey firstKey) {
-        return account(firstKey)
+    @Override
+    public Optional<PublicKey> holder(PublicKey key) {
+        return StoredHolders.read(state(), key);
+    }
+
+    @Override
+    public long funds(PublicKey account) {
+        return state().funds(account);
+    }
+
+    @Override
+    public boolean isBooked(PublicKey account, Hash mark) {
+        return state().isBooked(Address.of(account), mark);
+    }
+
+    /** Fails at once if the peer does not answer. */
+    @Override
+    public AccountAnswer account(Address address) {
+        return peer.query(client -> client.account(text(address)));
+    }
+
+    public AccountAnswer account(PublicKey firstKey) {
+        return account(Address.of(firstKey));
+    }
+
+    @Override
+    public AccountKeys keys(PublicKey account) {
+        return account(account)
                 .keys()
-                .map(keys -> keys.present().keys().signers())
-                .orElse(Signers.of(firstKey));
+                .map(keys -> keys.present().keys())
+                .orElse(new AccountKeys(Signers.of(account), 0));
     }
 
     /** The first keys of the members' accounts for which this key signs, alone or with others. */
     public List<PublicKey> signedBy(PublicKey key) {
-        return members().stream()
-                .map(MemberAnswer::key)
-                .filter(account -> signers(account).keys().contains(key))
-                .toList();
+        return memberKeys().stream().filter(account -> signsFor(key, account)).toList();
     }
 
     /** Requests and orders in which this address is payer or payee, newest first. */
     public List<RequestAnswer> requests(String address, boolean isOnlyAlive) {
-        return peer.query(client -> KindlingClient.connect(client).books().requests(Optional.of(address), isOnlyAlive));
-    }
-
-    /** What some signers of this account have agreed to pay, and too few so far. */
-    public List<RequestAnswer> begun(PublicKey payer) {
-        return requests(address(payer), /* isOnlyAlive= */ true).stream()
-                .filter(request -> request.payer().equals(address(payer))
-                        && request.waits()
-                        && request.cosigned().isPresent())
-                .toList();
+        return unchecked(() -> list(Optional.of(address), isOnlyAlive));
     }
 
     /** All requests and orders, newest first. */
     public List<RequestAnswer> requests(boolean isOnlyAlive) {
-        return peer.query(client -> KindlingClient.connect(client).books().requests(Optional.empty(), isOnlyAlive));
+        return unchecked(() -> list(Optional.empty(), isOnlyAlive));
+    }
+
+    @Override
+    public long timesPaid(PublicKey account, Payment payment, String reference) {
+        return equalPayments(account, payment)
+                .filter(line -> line.reference().equals(Optional.of(reference)))
+                .count();
+    }
+
+    /** Those from this account among the last hundred lines of the recipient, newest first. */
+    public Stream<HistoryAnswer.Line> equalPayments(PublicKey account, Payment payment) {
+        return histories.computeIfAbsent(payment.to(), this::history).stream()
+                .filter(line -> line.received() == payment.amount().units()
+                        && line.from().equals(Optional.of(address(account))));
+    }
+
+    /** Waits for the index, which follows the chain. */
+    private List<HistoryAnswer.Line> history(Address recipient) {
+        long height = peer.query(PeerClient::head).height();
+        ApiRoute.Target<Void, HistoryAnswer> page =
+                PeerRoutes.HISTORY.at(text(recipient)).with("count", HistoryQuery.COUNT_MAX);
+        return WaitOption.within(
+                        BLOCK_TIMEOUT,
+                        () -> Optional.of(peer.answer(page).value()).filter(answer -> answer.indexedTo() >= height))
+                .orElseThrow(() -> new CommandFailed(
+                        ExitCode.NOT_READY, "the peer still builds its index; nothing was changed; try again later"))
+                .lines();
+    }
+
+    /** Fails if an act writes off what 'treasury write-off' refuses. */
+    public void requireCertain(Payload act) {
+        List<Payment> writeOffs = WriteOffPlan.in(act);
+        if (!writeOffs.isEmpty()) {
+            treasuryKey().ifPresent(this::awaitBlock);
+        }
+        if (WriteOffPlan.refusal(this, writeOffs).equals(Optional.of(WriteOffPlan.Reason.DEBT_UNCERTAIN))) {
+            throw debtUncertain("nothing was signed; 'kindling treasury write-off --force' overrides this");
+        }
+    }
+
+    /** The refusal of a write-off. */
+    public static CommandFailed debtUncertain(String remedy) {
+        return new CommandFailed(
+                        ExitCode.REFUSED,
+                        "money of this member can still come back from a tab or another ledger, and the club would"
+                                + " then owe it; " + remedy)
+                .because("debt-uncertain");
     }
 
     /** The terms of a request, checked against its id. */
@@ -295,7 +413,7 @@ public final class Club {
     }
 
     public String address(PublicKey firstKey) {
-        return Address.of(firstKey).text(network.addressPrefix());
+        return text(Address.of(firstKey));
     }
 
     /** The name of an account, or else its address. */
@@ -330,9 +448,7 @@ public final class Club {
 
     /** Whether this is the first key of a person whose account has other keys now. */
     public boolean isReplaced(PublicKey key) {
-        return !isTreasury(key)
-                && member(key).isPresent()
-                && !signers(key).keys().contains(key);
+        return !isTreasury(key) && member(key).isPresent() && !signsFor(key, key);
     }
 
     /** As {@link #names}, for keys that sign: a replaced one may be in other hands. */

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.code_intelligence.jazzer.junit.FuzzTest;
 import java.util.List;
 import java.util.function.Function;
+import org.kindling.club.ImportPlan;
 
 /** Any file is refused with a cause, or gives rows whose marks all differ. */
 class ListFuzzTest {
@@ -20,7 +21,7 @@ class ListFuzzTest {
                 .doesNotHaveDuplicates();
         for (List<BookingRow> rows : List.of(rows(Lists::payments, bytes), rows(Lists::deposits, bytes))) {
             assertThat(rows).extracting(BookingRow::line).isSorted().doesNotHaveDuplicates();
-            assertThat(Lists.items(rows)).extracting(BookingRow.Item::mark).doesNotHaveDuplicates();
+            assertThat(Lists.items(rows)).extracting(ImportPlan.Row::mark).doesNotHaveDuplicates();
             assertThat(Lists.items(rows)).noneMatch(item -> item.amount().isZero());
         }
     }

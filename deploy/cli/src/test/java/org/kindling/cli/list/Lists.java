@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.kindling.cli.list.csv.Column;
 import org.kindling.cli.list.csv.Table;
+import org.kindling.club.ImportPlan;
 import org.kindling.protocol.Unit;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.ledger.Address;
@@ -41,7 +42,7 @@ final class Lists {
                 .toList();
     }
 
-    static List<BookingRow.Item> items(List<BookingRow> rows) {
+    static List<ImportPlan.Row> items(List<BookingRow> rows) {
         return rows.stream().flatMap(row -> row.item().stream()).toList();
     }
 

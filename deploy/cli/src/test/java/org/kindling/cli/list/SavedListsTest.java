@@ -20,6 +20,7 @@ import java.util.Random;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.kindling.cli.list.csv.Column;
+import org.kindling.club.ImportPlan;
 import org.kindling.protocol.crypto.Hash;
 
 /** The readers, with files as spreadsheets and banks save them. */
@@ -117,10 +118,10 @@ final class SavedListsTest {
     @Test
     void marksNeverChange() {
         assertThat(items(deposits(utf8("Date;Name;Amount;Reference\n13.01.2021;Anna Müller;25,50;Dues 1/21"))))
-                .extracting(BookingRow.Item::mark)
+                .extracting(ImportPlan.Row::mark)
                 .containsExactly(
                         Hash.sha256(utf8("kindling-import-1\ndeposit\n2021-01-13\n2550\nannamller\ndues121\n1")));
-        BookingRow.Item paid =
+        ImportPlan.Row paid =
                 items(payments(utf8("Name;Amount;Reference\nAnna;3;Tea"))).get(0);
         assertThat(paid.mark())
                 .isEqualTo(Hash.sha256(utf8("kindling-import-1\npayment\n\n\n"

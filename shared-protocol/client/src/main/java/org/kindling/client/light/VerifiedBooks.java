@@ -12,6 +12,9 @@ import org.kindling.api.ApiRoute;
 import org.kindling.api.PeerRoutes;
 import org.kindling.api.books.RequestAnswer;
 import org.kindling.api.books.RequestsAnswer;
+import org.kindling.client.Books;
+import org.kindling.client.RefusedException;
+import org.kindling.client.internal.books.PlannedBooks;
 import org.kindling.protocol.MalformedException;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.PublicKey;
@@ -20,8 +23,12 @@ import org.kindling.protocol.internal.Feature;
 import org.kindling.protocol.internal.MemberEntry;
 import org.kindling.protocol.ledger.Account;
 import org.kindling.protocol.ledger.Address;
+import org.kindling.protocol.ledger.Amount;
+import org.kindling.protocol.ledger.Payload;
 import org.kindling.protocol.ledger.Progress;
+import org.kindling.protocol.ledger.Purpose;
 import org.kindling.protocol.ledger.Request;
+import org.kindling.protocol.ledger.Schedule;
 import org.kindling.protocol.proof.LedgerProof;
 import org.kindling.protocol.proof.ProofRefused;
 
@@ -39,6 +46,23 @@ public final class VerifiedBooks {
     VerifiedBooks(VerifiedClient client, PublicPeers peers) {
         this.client = client;
         this.peers = peers;
+    }
+
+    /** As {@link Books#book}. Which money can still come back is the word of a peer. */
+    public Hash book(Address to, long units, Purpose purpose) throws IOException {
+        Payload booking = Payload.Booking.to(to, Amount.of(units), purpose);
+        return client.send(planned().checked(Address.of(peers.account()), booking));
+    }
+
+    /** As {@link Books#ask}. Which dues were asked for before is the word of a peer. */
+    public Hash ask(List<Payload.Ask.Share> shares, Purpose purpose, Schedule schedule) throws IOException {
+        Payload.Ask ask = new Payload.Ask(shares, purpose, schedule, Books.newSerial());
+        return planned().ask(Address.of(peers.account()), ask, client::send, id -> id);
+    }
+
+    private PlannedBooks planned() {
+        return new PlannedBooks(
+                client.access(), client.charter().rules().addressPrefix(), RefusedException::ofObjection);
     }
 
     /** The balance less the debt, as people see it. */

@@ -50,6 +50,7 @@ final class Answering {
         Actor actor = actor(request, action, club);
         dispatch.plan(actor, club, Payload.Answer.class, () -> {
             requirePossible(request, action);
+            club.requireCertain(answer);
             return List.of(answer);
         });
         if (!dispatch.continuation().earlier().isEmpty() && !request.waits()) {

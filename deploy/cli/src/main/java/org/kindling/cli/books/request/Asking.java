@@ -2,7 +2,6 @@ package org.kindling.cli.books.request;
 
 import java.time.LocalDate;
 import java.time.ZoneId;
-import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.kindling.cli.option.AccountArgument;
@@ -15,6 +14,7 @@ import org.kindling.cli.transaction.Dispatch;
 import org.kindling.cli.transaction.PurposeOption;
 import org.kindling.cli.transaction.Sending;
 import org.kindling.client.Books;
+import org.kindling.club.Acts;
 import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Amount;
@@ -78,7 +78,8 @@ final class Asking {
                         payee,
                         club,
                         Payload.Ask.class,
-                        () -> asks(shares(isSplit, payee, club), stated, schedule, Books.newSerial()))
+                        () -> Sending.checked(
+                                () -> Acts.asks(shares(isSplit, payee, club), stated, schedule, Books.newSerial())))
                 .forEach(ask -> send(payee, ask, club, dispatch));
         dispatch.finish();
     }
@@ -101,17 +102,6 @@ final class Asking {
             throw new CommandFailed(ExitCode.USAGE, "no other account would be asked; nothing was signed");
         }
         return shares;
-    }
-
-    /** As few as open any number of requests. */
-    static List<Payload.Ask> asks(List<Payload.Ask.Share> shares, Purpose purpose, Schedule schedule, long serial) {
-        List<Payload.Ask> asks = new ArrayList<>();
-        int most = Payload.Transfer.PAYMENTS_MAX;
-        for (int first = 0; first < shares.size(); first += most) {
-            List<Payload.Ask.Share> part = shares.subList(first, Math.min(shares.size(), first + most));
-            asks.add(Sending.checked(() -> new Payload.Ask(part, purpose, schedule, serial)));
-        }
-        return asks;
     }
 
     /** Opens requests, and names each. */

@@ -8,12 +8,10 @@ import org.kindling.api.member.MemberAnswer;
 import org.kindling.api.member.People;
 import org.kindling.cli.transaction.Club;
 import org.kindling.protocol.crypto.PublicKey;
-import org.kindling.protocol.ledger.Payload;
 
 /** The requests and orders of the kind dues, newest first. */
 record Dues(Club club, List<RequestAnswer> all) {
     static Dues of(Club club) {
-        club.requireTreasury();
         return new Dues(
                 club,
                 club.requests(club.treasury().address(), /* isOnlyAlive= */ false).stream()
@@ -24,14 +22,6 @@ record Dues(Club club, List<RequestAnswer> all) {
     List<RequestAnswer> of(PublicKey payer) {
         return all.stream()
                 .filter(request -> request.payer().equals(club.address(payer)))
-                .toList();
-    }
-
-    /** The standing orders of a payer that have this category; empty text for none. */
-    List<RequestAnswer> orders(PublicKey payer, String category) {
-        return of(payer).stream()
-                .filter(order ->
-                        order.months() > 0 && order.category().orElse("").equalsIgnoreCase(category))
                 .toList();
     }
 
@@ -51,16 +41,5 @@ record Dues(Club club, List<RequestAnswer> all) {
                                 .map(request -> Club.terms(request).payer()))
                 .distinct()
                 .toList();
-    }
-
-    /** Whether further periods can begin. */
-    static boolean runs(RequestAnswer order) {
-        return order.waits() || order.state() == RequestAnswer.State.ACTIVE;
-    }
-
-    /** An order without consent cannot be stopped, only withdrawn. */
-    static Payload ending(RequestAnswer order) {
-        return new Payload.Answer(
-                Club.terms(order), order.waits() ? Payload.Answer.Action.WITHDRAW : Payload.Answer.Action.STOP);
     }
 }

@@ -21,6 +21,7 @@ import org.kindling.cli.transaction.Actor;
 import org.kindling.cli.transaction.Club;
 import org.kindling.cli.transaction.Dispatch;
 import org.kindling.cli.transaction.WalletParameter;
+import org.kindling.club.DuesPlan;
 import org.kindling.protocol.Slug;
 import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.ledger.Request;
@@ -245,11 +246,12 @@ public final class DuesCommand {
                             ? dues.payers().stream()
                             : names.stream().map(club::key))
                     .distinct()
-                    .flatMap(payer -> (category == null ? dues.of(payer) : dues.orders(payer, category)).stream())
-                    .filter(order -> order.months() > 0 && Dues.runs(order))
+                    .flatMap(payer ->
+                            DuesPlan.orders(dues.all(), club.address(payer), Optional.ofNullable(category)).stream())
+                    .filter(DuesPlan::runs)
                     .toList();
             for (RequestAnswer order : running) {
-                dispatch.send(treasury, Dues.ending(order), club);
+                dispatch.send(treasury, DuesPlan.ending(order), club);
                 dispatch.printer()
                         .message("this ends " + new RequestWords(club).of(Club.terms(order))
                                 + (order.arrears() == 0

@@ -89,8 +89,10 @@ public final class OrderCommand {
             Payment payment = club.words().payment(to, club.words().accounts()::recipient);
             Sending.confirmRecipients(List.of(payment), club.words(), dispatch.printer());
             Schedule schedule = periods.fromToday();
-            return Sending.checked(() -> new Request(
+            Request order = Sending.checked(() -> new Request(
                     actor.account(), payment.to(), payment.amount(), purpose.of(kind), schedule, Books.newSerial()));
+            club.requireCertain(new Payload.Answer(order, Payload.Answer.Action.ACCEPT));
+            return order;
         }
     }
 

@@ -8,9 +8,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 import org.kindling.api.PeerRoutes;
 import org.kindling.api.chain.NetworkAnswer;
 import org.kindling.api.link.CapsuleAnswer;
@@ -24,10 +24,11 @@ import org.kindling.cli.support.Mixins;
 import org.kindling.cli.support.ShellWord;
 import org.kindling.cli.transaction.Actor;
 import org.kindling.cli.transaction.Club;
+import org.kindling.cli.transaction.FeeOption;
+import org.kindling.cli.transaction.Sender;
 import org.kindling.cli.transaction.journal.Continuation;
 import org.kindling.client.PeerClient;
-import org.kindling.client.wallet.NodeKey;
-import org.kindling.client.wallet.WalletFile;
+import org.kindling.client.wallet.Wallet;
 import org.kindling.files.SpecFile;
 import org.kindling.protocol.Fault;
 import org.kindling.protocol.MalformedException;
@@ -64,6 +65,7 @@ public final class AdminOption {
     private PassphraseOption passphrase;
 
     private final List<KeyPair> keys = new ArrayList<>();
+    private @Nullable Sender sender;
     private Function<Path, KeyPair> reader = file -> passphrase.readAny(file);
 
     /** For a command that has other options for the keys. */
@@ -214,9 +216,12 @@ public final class AdminOption {
         return Math.max(0, roster.needed(isCritical) - approvals);
     }
 
-    /** Runs an action while no other command signs a transaction with the first key, which sends the decisions. */
-    <T> T exclusively(Supplier<T> action) {
-        return WalletFile.exclusively(NodeKey.file(files.get(0)), action);
+    /** The first key, which sends the decisions. */
+    Sender sender(FeeOption price, PeerOption peer) {
+        if (sender == null) {
+            sender = price.sender(files.get(0), Wallet.of(keys(peer).get(0)), peer);
+        }
+        return sender;
     }
 
     /** The option as it was given, and the peer, for commands in messages. */

@@ -6,15 +6,13 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import org.kindling.api.member.People;
 import org.kindling.api.pledge.TabAnswer;
-import org.kindling.cli.key.Terminal;
-import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.Durations;
-import org.kindling.cli.support.ExitCode;
 import org.kindling.cli.support.Printer;
 import org.kindling.cli.support.ShellWord;
 import org.kindling.cli.transaction.Actor;
 import org.kindling.cli.transaction.Club;
 import org.kindling.cli.transaction.Dispatch;
+import org.kindling.cli.transaction.Sending;
 import org.kindling.club.Plan;
 import org.kindling.club.RemovalPlan;
 import org.kindling.club.WriteOffPlan;
@@ -47,9 +45,7 @@ record Departure(Club club, PublicKey member, boolean isWrittenOff, boolean isFo
             }
             printer.message("warning: " + words(found));
             if (found.reason() == RemovalPlan.Reason.LOCKS_TREASURY && !isForced && !isDryRun) {
-                if (!Terminal.agrees("Remove this signer nevertheless?")) {
-                    throw new CommandFailed(ExitCode.REFUSED, "nothing was signed").because("not-confirmed");
-                }
+                Sending.confirm("Remove this signer nevertheless?");
             }
         }
     }

@@ -159,7 +159,7 @@ public final class MemberDecision {
         Optional<Actor> treasury =
                 departure.filter(any -> isWrittenOff).map(books -> admin.treasury(books.club(), peer));
         departure.ifPresent(books -> books.show(printer, isDryRun));
-        Outcome outcome = admin.exclusively(() -> {
+        Outcome outcome = admin.sender(price, peer).exclusively(() -> {
             Prediction prediction = Prediction.afterContact(peer, key, role);
             boolean isMistyped = role.isPresent()
                     ? MemberNames.isKey(member) && names.similar(member).isPresent()
@@ -191,7 +191,7 @@ public final class MemberDecision {
             return;
         }
         departure.club().awaitBlock(admin.keys(peer).get(0).publicKey());
-        Dispatch dispatch = Dispatch.of(printer, peer, price, waiting);
+        Dispatch dispatch = Dispatch.of(peer);
         departure.writeOff(treasury, dispatch);
         dispatch.transactions().forEach(id -> waiting.until(id, peer, printer));
     }
@@ -216,7 +216,7 @@ public final class MemberDecision {
         step.waiting = dispatch.waiting();
         step.admin = AdminOption.of(admins, reader);
         Roster roster = step.prepare();
-        Outcome outcome = step.admin.exclusively(() -> {
+        Outcome outcome = step.admin.sender(step.price, step.peer).exclusively(() -> {
             Prediction prediction = Prediction.afterContact(step.peer, key, Optional.of(role));
             MemberChange.Content content =
                     new MemberChange.Content(roster.network(), key, Optional.of(role), prediction.sequence());
@@ -241,7 +241,7 @@ public final class MemberDecision {
                 + change.approvals().stream()
                         .map(approval -> roster.label(approval.operator()))
                         .collect(Collectors.joining(" and ")));
-        finish(roster, admin.exclusively(() -> {
+        finish(roster, admin.sender(price, peer).exclusively(() -> {
             if (content.isNotice()) {
                 throw new CommandFailed(ExitCode.REFUSED, "this is a notice, which needs no further approval");
             }
@@ -291,8 +291,8 @@ public final class MemberDecision {
                     + " must approve this with: kindling member approve TEXT --admin-key FILE --data DIR");
             return new Outcome(prediction, decision, missing, /* isRepeated= */ false, Optional.empty());
         }
-        KeyPair sender = admin.keys(peer).get(0);
-        Hash id = price.send(sender, new Payload.ChangeMember(change), peer).id();
+        Hash id =
+                admin.sender(price, peer).send(new Payload.ChangeMember(change)).id();
         printer.message("logged by the peer; takes effect with the next block");
         return new Outcome(prediction, decision, 0, /* isRepeated= */ false, Optional.of(id));
     }
@@ -319,8 +319,8 @@ public final class MemberDecision {
         MemberChange.Content content = new MemberChange.Content(
                 roster.network(), prediction.key(), prediction.before(), prediction.sequence(), /* isNotice= */ true);
         MemberChange notice = new MemberChange(content, admin.approvals(List.of(), peer, content::sign));
-        Hash id = price.send(admin.keys(peer).get(0), new Payload.ChangeMember(notice), peer)
-                .id();
+        Hash id =
+                admin.sender(price, peer).send(new Payload.ChangeMember(notice)).id();
         return new Outcome(
                 prediction,
                 Optional.of(text(notice)),

@@ -11,24 +11,20 @@ import org.kindling.api.ledger.AccountAnswer;
 import org.kindling.cli.option.AccountArgument;
 import org.kindling.cli.option.LedgerArguments;
 import org.kindling.cli.option.LedgerWords;
-import org.kindling.cli.option.PeerOption;
-import org.kindling.cli.option.WaitTargetOption;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.Count;
 import org.kindling.cli.support.Durations;
 import org.kindling.cli.support.ExitCode;
 import org.kindling.cli.support.KeysText;
-import org.kindling.cli.support.Printer;
 import org.kindling.cli.transaction.Club;
-import org.kindling.cli.transaction.FeeOption;
+import org.kindling.cli.transaction.Dispatch;
+import org.kindling.cli.transaction.Sender;
 import org.kindling.cli.transaction.Sending;
 import org.kindling.cli.transaction.SignersOption;
-import org.kindling.cli.transaction.journal.Continuation;
 import org.kindling.protocol.Fault;
 import org.kindling.protocol.MailedText;
 import org.kindling.protocol.MalformedException;
 import org.kindling.protocol.crypto.Hash;
-import org.kindling.protocol.crypto.KeyPair;
 import org.kindling.protocol.crypto.SignatureRule;
 import org.kindling.protocol.internal.Feature;
 import org.kindling.protocol.ledger.PayloadV2;
@@ -58,9 +54,6 @@ import picocli.CommandLine.Parameters;
 final class MemberRecoverCommand implements Runnable {
     private static final String SCHEME = "kindling-recovery:";
 
-    @Mixin
-    private Printer printer;
-
     @Parameters(
             paramLabel = AccountArgument.LABEL + "|TEXT",
             description = "The account, " + AccountArgument.FORMS
@@ -74,16 +67,7 @@ final class MemberRecoverCommand implements Runnable {
     private AdminOption admin;
 
     @Mixin
-    private PeerOption peer;
-
-    @Mixin
-    private FeeOption price;
-
-    @Mixin
-    private Continuation continuation;
-
-    @Mixin
-    private WaitTargetOption waiting;
+    private Dispatch dispatch;
 
     @Option(names = "--dry-run", description = "State the effect and any objection; sign nothing.")
     private boolean isDryRun;
@@ -98,24 +82,25 @@ final class MemberRecoverCommand implements Runnable {
             throw new CommandFailed(
                     ExitCode.USAGE, "name either an address and its new keys with --signer, or the text of a recovery");
         }
-        KeyPair sender = admin.keys(peer).get(0);
-        NetworkAnswer network = peer.read(PeerRoutes.NETWORK);
+        Sender sender = admin.sender(dispatch.price(), dispatch.peer());
+        NetworkAnswer network = dispatch.peer().read(PeerRoutes.NETWORK);
         Sending.require(Feature.KEY_CHANGES, network, "a recovery");
-        waiting.requireReachable(peer);
+        dispatch.requireReachable();
         String address = earlier.map(
                         known -> LedgerArguments.address(known.content().account(), network.addressPrefix()))
-                .orElseGet(() -> LedgerWords.of(peer).address(subject));
+                .orElseGet(() -> LedgerWords.of(dispatch.peer()).address(subject));
         int needed = network.membership().orElseThrow().adminsNeeded();
         if (isDryRun) {
             approved(earlier, network, address);
-            printer.message("nothing was signed, because of --dry-run");
+            dispatch.printer().message("nothing was signed, because of --dry-run");
             return;
         }
-        PayloadV2.RecoverKeys planned = continuation.plan(PayloadV2.RecoverKeys.class, () -> {
+        PayloadV2.RecoverKeys planned = dispatch.continuation().plan(PayloadV2.RecoverKeys.class, () -> {
             KeyRecovery.Content content = approved(earlier, network, address);
             return new PayloadV2.RecoverKeys(new KeyRecovery(
                     content,
-                    admin.approvals(earlier.map(KeyRecovery::approvals).orElse(List.of()), peer, content::sign)));
+                    admin.approvals(
+                            earlier.map(KeyRecovery::approvals).orElse(List.of()), dispatch.peer(), content::sign)));
         });
         submit(planned.recovery(), sender, address, needed);
     }
@@ -125,7 +110,8 @@ final class MemberRecoverCommand implements Runnable {
         KeyRecovery.Content content = content(
                 network,
                 address,
-                peer.query(signers::signers)
+                dispatch.peer()
+                        .query(signers::signers)
                         .orElseGet(() -> earlier.orElseThrow().content().signers()));
         if (earlier.filter(known -> !known.content().equals(content)).isPresent()) {
             throw refusal(
@@ -135,8 +121,8 @@ final class MemberRecoverCommand implements Runnable {
     }
 
     private KeyRecovery.Content content(NetworkAnswer network, String address, Signers next) {
-        AccountAnswer account = peer.query(client -> client.account(address));
-        Optional<BooksAnswer.Treasury> treasury = Club.ifAny(peer)
+        AccountAnswer account = dispatch.peer().query(client -> client.account(address));
+        Optional<BooksAnswer.Treasury> treasury = Club.ifAny(dispatch.peer())
                 .flatMap(club -> club.totals().treasury())
                 .filter(known -> known.address().equals(address));
         long delayMillis = treasury.map(BooksAnswer.Treasury::recoveryMillis)
@@ -144,16 +130,18 @@ final class MemberRecoverCommand implements Runnable {
                 .filter(millis -> millis > 0)
                 .orElseThrow(() ->
                         refusal(Fault.RECOVERY_NOT_CHOSEN, "the owner of " + address + " has not allowed a recovery"));
-        printer.message("this gives " + address
-                + (treasury.isPresent() ? ", the treasury" : ", with " + Count.of(account.net(), "unit")) + ", to "
-                + KeysText.of(next) + ", unless its signers object within "
-                + Durations.approximate(Duration.ofMillis(delayMillis))
-                + (Feature.PAUSES.isIn(network.versionOfRules())
-                        ? "; that time pauses while the network stands still"
-                        : "")
-                + (account.keys().flatMap(AccountAnswer.Keys::recovery).isPresent()
-                        ? "; it replaces the recovery that is under way, so the delay begins anew"
-                        : ""));
+        dispatch.printer()
+                .message("this gives " + address
+                        + (treasury.isPresent() ? ", the treasury" : ", with " + Count.of(account.net(), "unit"))
+                        + ", to "
+                        + KeysText.of(next) + ", unless its signers object within "
+                        + Durations.approximate(Duration.ofMillis(delayMillis))
+                        + (Feature.PAUSES.isIn(network.versionOfRules())
+                                ? "; that time pauses while the network stands still"
+                                : "")
+                        + (account.keys().flatMap(AccountAnswer.Keys::recovery).isPresent()
+                                ? "; it replaces the recovery that is under way, so the delay begins anew"
+                                : ""));
         return new KeyRecovery.Content(
                 network.id(),
                 account.keys()
@@ -163,23 +151,20 @@ final class MemberRecoverCommand implements Runnable {
                 next);
     }
 
-    private void submit(KeyRecovery recovery, KeyPair sender, String address, int needed) {
+    private void submit(KeyRecovery recovery, Sender sender, String address, int needed) {
         String text = SCHEME + Base64.getUrlEncoder().withoutPadding().encodeToString(KeysCodec.encode(recovery));
         int missing = Math.max(0, needed - recovery.approvals().size());
         if (missing > 0) {
-            printer.message("nothing was changed yet: " + Count.of(missing, "more administrator")
-                    + " must approve this with: kindling member recover TEXT --admin-key FILE --data DIR");
-            printer.result(new Output(address, text, missing, Optional.empty()), text);
+            dispatch.printer()
+                    .message("nothing was changed yet: " + Count.of(missing, "more administrator")
+                            + " must approve this with: kindling member recover TEXT --admin-key FILE --data DIR");
+            dispatch.printer().result(new Output(address, text, missing, Optional.empty()), text);
             return;
         }
-        Hash id = admin.exclusively(() -> price.send(sender, new PayloadV2.RecoverKeys(recovery), peer))
-                .id();
-        printer.message("the delay begins with the next block; its end is shown by: kindling wallet keys " + address);
-        try {
-            waiting.untilReported(id, peer, printer);
-        } finally {
-            printer.result(new Output(address, text, 0, Optional.of(id)), id.hex());
-        }
+        Hash id = sender.send(new PayloadV2.RecoverKeys(recovery)).id();
+        dispatch.printer()
+                .message("the delay begins with the next block; its end is shown by: kindling wallet keys " + address);
+        dispatch.finish(id, new Output(address, text, 0, Optional.of(id)));
     }
 
     private Optional<KeyRecovery> parse() {

@@ -4,16 +4,12 @@ import java.util.Optional;
 import org.kindling.api.PeerRoutes;
 import org.kindling.api.member.People;
 import org.kindling.cli.option.LedgerText;
-import org.kindling.cli.option.PeerOption;
-import org.kindling.cli.option.WaitTargetOption;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.ExitCode;
-import org.kindling.cli.support.Printer;
-import org.kindling.cli.transaction.FeeOption;
+import org.kindling.cli.transaction.Dispatch;
+import org.kindling.cli.transaction.Sender;
 import org.kindling.cli.transaction.Sending;
-import org.kindling.cli.transaction.journal.Continuation;
 import org.kindling.protocol.crypto.Hash;
-import org.kindling.protocol.crypto.KeyPair;
 import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.internal.Feature;
 import org.kindling.protocol.ledger.Payload;
@@ -43,33 +39,21 @@ final class MemberRenameCommand implements Runnable {
     private String name;
 
     @Mixin
-    private Printer printer;
-
-    @Mixin
     private AdminOption admin;
 
     @Mixin
-    private PeerOption peer;
-
-    @Mixin
-    private FeeOption price;
-
-    @Mixin
-    private Continuation continuation;
-
-    @Mixin
-    private WaitTargetOption waiting;
+    private Dispatch dispatch;
 
     private record Output(Hash id, PublicKey member, String name) {}
 
     @Override
     public void run() {
-        KeyPair sender = admin.keys(peer).get(0);
-        Roster roster = Roster.of(peer, printer);
-        Sending.require(Feature.RENAMING, peer.read(PeerRoutes.NETWORK), "a new name");
-        waiting.requireReachable(peer);
+        Sender sender = admin.sender(dispatch.price(), dispatch.peer());
+        Roster roster = Roster.of(dispatch.peer(), dispatch.printer());
+        Sending.require(Feature.RENAMING, dispatch.peer().read(PeerRoutes.NETWORK), "a new name");
+        dispatch.requireReachable();
         MemberNames names = new MemberNames(roster, /* areInvitationsMeant= */ false);
-        Optional<Transaction> first = continuation.earlier().stream().reduce((older, newer) -> newer);
+        Optional<Transaction> first = dispatch.continuation().earlier().stream().reduce((older, newer) -> newer);
         // The old name is gone once an earlier run has taken effect.
         PublicKey key = first.map(step -> ((PayloadV2.Rename) step.body().payload()).member())
                 .orElseGet(() -> names.resolve(member));
@@ -85,20 +69,16 @@ final class MemberRenameCommand implements Runnable {
                         .because("name-taken");
             }
         }
-        names.confirmUnused(name, key, 1, /* isForced= */ false, printer);
+        names.confirmUnused(name, key, 1, /* isForced= */ false, dispatch.printer());
         if (roster.name(key).equals(roster.people().network()) && !name.equals(roster.name(key))) {
-            printer.message("from now on pay the treasury as " + name + "; '" + People.FOUNDER
-                    + "' then means the key of the first computer");
+            dispatch.printer()
+                    .message("from now on pay the treasury as " + name + "; '" + People.FOUNDER
+                            + "' then means the key of the first computer");
         }
         Hash id = first.filter(any -> roster.name(key).equals(name))
                 .map(Transaction::id)
-                .orElseGet(() -> admin.exclusively(() -> price.send(sender, payload, peer))
-                        .id());
-        try {
-            waiting.untilReported(id, peer, printer);
-        } finally {
-            printer.result(new Output(id, key, name), id.hex());
-        }
+                .orElseGet(() -> sender.send(payload).id());
+        dispatch.finish(id, new Output(id, key, name));
     }
 
     private Payload payload(PublicKey key) {

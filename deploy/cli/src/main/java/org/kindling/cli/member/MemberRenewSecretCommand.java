@@ -4,18 +4,14 @@ import java.security.SecureRandom;
 import org.kindling.api.PeerRoutes;
 import org.kindling.api.member.MemberAnswer;
 import org.kindling.api.member.RoleName;
-import org.kindling.cli.option.PeerOption;
-import org.kindling.cli.option.WaitTargetOption;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.ExitCode;
-import org.kindling.cli.support.Printer;
-import org.kindling.cli.transaction.FeeOption;
+import org.kindling.cli.transaction.Dispatch;
+import org.kindling.cli.transaction.Sender;
 import org.kindling.cli.transaction.Sending;
-import org.kindling.cli.transaction.journal.Continuation;
 import org.kindling.protocol.Bytes;
 import org.kindling.protocol.Fault;
 import org.kindling.protocol.crypto.Hash;
-import org.kindling.protocol.crypto.KeyPair;
 import org.kindling.protocol.internal.Feature;
 import org.kindling.protocol.ledger.Payload;
 import org.kindling.protocol.ledger.PayloadV2;
@@ -36,44 +32,29 @@ import picocli.CommandLine.Mixin;
         footer = "  kindling member renew-secret --admin-key club/founder.wallet --data me --wait final")
 final class MemberRenewSecretCommand implements Runnable {
     @Mixin
-    private Printer printer;
-
-    @Mixin
     private AdminOption admin;
 
     @Mixin
-    private PeerOption peer;
-
-    @Mixin
-    private FeeOption price;
-
-    @Mixin
-    private Continuation continuation;
-
-    @Mixin
-    private WaitTargetOption waiting;
+    private Dispatch dispatch;
 
     private record Output(Hash id) {}
 
     @Override
     public void run() {
-        KeyPair sender = admin.keys(peer).get(0);
-        Sending.require(Feature.SECRET_RENEWAL, peer.read(PeerRoutes.NETWORK), "a new secret");
-        waiting.requireReachable(peer);
-        Payload payload = continuation.plan(Payload.class, () -> {
-            requireAllGone(Roster.of(peer, printer));
+        Sender sender = admin.sender(dispatch.price(), dispatch.peer());
+        Sending.require(Feature.SECRET_RENEWAL, dispatch.peer().read(PeerRoutes.NETWORK), "a new secret");
+        dispatch.requireReachable();
+        Payload payload = dispatch.continuation().plan(Payload.class, () -> {
+            requireAllGone(Roster.of(dispatch.peer(), dispatch.printer()));
             byte[] secret = new byte[NetworkSecret.SIZE];
             new SecureRandom().nextBytes(secret);
             return new PayloadV2.RenewSecret(new NetworkSecret(Bytes.wrap(secret)));
         });
-        Hash id = admin.exclusively(() -> price.send(sender, payload, peer)).id();
-        printer.message("from the next block on, trackers know the network by a new id; replace invitations that are"
-                + " still open, and allow that id at a tracker that serves only listed networks");
-        try {
-            waiting.untilReported(id, peer, printer);
-        } finally {
-            printer.result(new Output(id), id.hex());
-        }
+        Hash id = sender.send(payload).id();
+        dispatch.printer()
+                .message("from the next block on, trackers know the network by a new id; replace invitations that are"
+                        + " still open, and allow that id at a tracker that serves only listed networks");
+        dispatch.finish(id, new Output(id));
     }
 
     /** A member that still gets blocks would read the new secret. */
@@ -84,7 +65,7 @@ final class MemberRenewSecretCommand implements Runnable {
         }
         boolean isAnyLeaving =
                 roster.waiting().stream().anyMatch(decision -> decision.role().isEmpty())
-                        || peer.read(PeerRoutes.MEMBERS).members().stream()
+                        || dispatch.peer().read(PeerRoutes.MEMBERS).members().stream()
                                 .anyMatch(member -> member.role() == RoleName.NONE
                                         && member.presence()
                                                 .filter(MemberAnswer.Presence::countsAsValidator)

@@ -348,7 +348,7 @@ public final class MoveCommand implements Runnable {
     /** Signs a decision unless it waits already or the peer objects, and tells why it has no effect yet. */
     private Optional<String> decide(PublicKey key, Optional<MemberRole> role) {
         Roster roster = Roster.of(peer, printer);
-        return admin.exclusively(() -> {
+        return admin.sender(price, peer).exclusively(() -> {
             Prediction prediction = Prediction.afterContact(peer, key, role);
             Optional<String> objection = new Objections(roster, prediction, admin.asTyped(peer)).words();
             if (objection.isPresent()) {
@@ -356,7 +356,7 @@ public final class MoveCommand implements Runnable {
             }
             MemberChange.Content content = new MemberChange.Content(roster.network(), key, role, prediction.sequence());
             MemberChange change = new MemberChange(content, admin.approvals(List.of(), peer, content::sign));
-            price.send(admin.keys(peer).get(0), new Payload.ChangeMember(change), peer);
+            admin.sender(price, peer).send(new Payload.ChangeMember(change));
             return Optional.of("the decision waits for a block");
         });
     }

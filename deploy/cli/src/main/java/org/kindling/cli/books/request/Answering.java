@@ -7,12 +7,12 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.kindling.api.books.RequestAnswer;
-import org.kindling.cli.key.Terminal;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.ExitCode;
 import org.kindling.cli.transaction.Actor;
 import org.kindling.cli.transaction.Club;
 import org.kindling.cli.transaction.Dispatch;
+import org.kindling.cli.transaction.Sending;
 import org.kindling.cli.transaction.WalletParameter;
 import org.kindling.cli.wallet.send.CosignOption;
 import org.kindling.protocol.Fault;
@@ -73,8 +73,8 @@ final class Answering {
                                 case STOP -> " stay due";
                             });
         }
-        if (action == Payload.Answer.Action.ACCEPT && !Terminal.agrees("Go on?")) {
-            throw new CommandFailed(ExitCode.REFUSED, "nothing was signed").because("not-confirmed");
+        if (action == Payload.Answer.Action.ACCEPT) {
+            Sending.confirm("Go on?");
         }
         if (cosign == null || request.waits()) {
             dispatch.send(actor, answer, club);

@@ -7,7 +7,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import org.kindling.api.member.People;
-import org.kindling.cli.key.Terminal;
 import org.kindling.cli.option.AccountArgument;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.ExitCode;
@@ -97,9 +96,7 @@ final class DuesSetCommand implements Runnable {
         List<Payload.Answer> endings = plan.payloads(Payload.Answer.class);
         endings.forEach(ending -> printer.message("this ends " + new RequestWords(club).of(ending.request())));
         if (!endings.isEmpty()) {
-            if (!Terminal.agrees("These members must consent again. Go on?")) {
-                throw new CommandFailed(ExitCode.REFUSED, "nothing was signed").because("not-confirmed");
-            }
+            Sending.confirm("These members must consent again. Go on?");
         }
         asks.forEach(ask -> Asking.send(treasury, ask, club, dispatch));
         endings.forEach(ending -> dispatch.send(treasury, ending, club));

@@ -104,7 +104,7 @@ public final class OrderCommand {
             footer = "  kindling order list ben.wallet --data me")
     static final class ListOrders implements Runnable {
         @Mixin
-        private Listing listing;
+        private RequestListing listing;
 
         @Override
         public void run() {

@@ -71,7 +71,7 @@ public final class RequestCommand {
             footer = {"  kindling request list ben.wallet --data me", "  kindling request list --all --data me"})
     static final class ListRequests implements Runnable {
         @Mixin
-        private Listing listing;
+        private RequestListing listing;
 
         @Override
         public void run() {

@@ -17,7 +17,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** What {@code request list} and {@code order list} share. */
-final class Listing {
+final class RequestListing {
     @Parameters(
             arity = "0..1",
             paramLabel = AccountArgument.LABEL,

@@ -189,8 +189,7 @@ final class StopCommand implements Runnable {
                 request.send();
             }
         } catch (IOException e) {
-            throw new CommandFailed(
-                    ExitCode.FAILED, "'" + request.directory() + "' cannot be written: " + FileFailure.reason(e), e);
+            throw CommandFailed.unwritable(request.directory(), e);
         }
     }
 }

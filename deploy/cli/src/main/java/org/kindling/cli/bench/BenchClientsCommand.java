@@ -5,6 +5,7 @@ import org.kindling.api.json.JsonInline;
 import org.kindling.bench.network.AnvilBench;
 import org.kindling.bench.network.ClientsBench;
 import org.kindling.bench.network.RequestLoad;
+import org.kindling.cli.support.Count;
 import org.kindling.cli.support.Printer;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -42,11 +43,11 @@ final class BenchClientsCommand implements Runnable {
 
     @Override
     public void run() {
-        int count = BenchCommand.positive(transactions, "--transactions");
+        int count = Count.atLeast("--transactions", transactions, 1);
         RequestLoad single = new RequestLoad(/* accounts= */ 256, count, /* batch= */ 1, THREADS);
-        BenchCommand.print(printer, BenchCommand.inTemporaryDirectory(directory -> {
+        BenchCommand.measure(printer, directory -> {
             Optional<AnvilBench.Result> rival = anvil.run(single, directory, printer);
             return new Compared(new ClientsBench(THREADS, count, directory, printer::message).run(), rival);
-        }));
+        });
     }
 }

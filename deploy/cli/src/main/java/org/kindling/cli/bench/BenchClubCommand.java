@@ -6,8 +6,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.kindling.api.file.FileSizes;
 import org.kindling.bench.club.ClubBench;
-import org.kindling.cli.support.CommandFailed;
-import org.kindling.cli.support.ExitCode;
+import org.kindling.cli.support.Count;
 import org.kindling.cli.support.Printer;
 import org.kindling.cli.wallet.file.RecoveryWords;
 import picocli.CommandLine.Command;
@@ -67,14 +66,10 @@ final class BenchClubCommand implements Runnable {
 
     @Override
     public void run() {
-        if (payments < PAYMENTS_MIN || payments > PAYMENTS_MAX) {
-            throw new CommandFailed(
-                    ExitCode.USAGE,
-                    "--transactions is " + payments + "; it must be from " + PAYMENTS_MIN + " to " + PAYMENTS_MAX);
-        }
+        Count.require("--transactions", payments, PAYMENTS_MIN, PAYMENTS_MAX);
         ClubBench.Plan plan = new ClubBench.Plan(
                 payments,
-                BenchCommand.positive(rounds, "--rounds"),
+                Count.atLeast("--rounds", rounds, 1),
                 Optional.ofNullable(clubs),
                 browser,
                 awaitsHistory,

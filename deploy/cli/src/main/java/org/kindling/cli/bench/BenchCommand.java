@@ -1,13 +1,14 @@
 package org.kindling.cli.bench;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.function.Function;
 import org.kindling.bench.cpu.LabBench;
 import org.kindling.bench.cpu.SignatureBench;
 import org.kindling.bench.ledger.SyncBench;
 import org.kindling.cli.support.CommandFailed;
+import org.kindling.cli.support.Count;
 import org.kindling.cli.support.Durations;
 import org.kindling.cli.support.ExitCode;
 import org.kindling.cli.support.Printer;
@@ -79,7 +80,9 @@ public final class BenchCommand {
                             description = "Number of batches measured (default: ${DEFAULT-VALUE}).")
                     int batches,
             @Mixin Printer printer) {
-        print(printer, new SignatureBench(Durations.positive("--batch", batch), positive(batches, "--batches")).run());
+        print(
+                printer,
+                new SignatureBench(Durations.positive("--batch", batch), Count.atLeast("--batches", batches, 1)).run());
     }
 
     @Command(
@@ -113,7 +116,8 @@ public final class BenchCommand {
             @Mixin Printer printer) {
         print(
                 printer,
-                new LabBench(positive(peers, "--peers"), Durations.positive("--duration", duration), seed).run());
+                new LabBench(Count.atLeast("--peers", peers, 1), Durations.positive("--duration", duration), seed)
+                        .run());
     }
 
     @Command(
@@ -140,46 +144,37 @@ public final class BenchCommand {
                             description = "Number of peers that have the chain (default: ${DEFAULT-VALUE}).")
                     int sources,
             @Mixin Printer printer) {
-        Path directory = Directories.temporary("bench");
-        try {
-            SyncBench.Result result = new SyncBench(
-                            positive(transactions, "--transactions"),
-                            positive(sources, "--sources"),
-                            directory,
-                            printer::message)
-                    .run();
-            print(printer, result);
-            return result.isOk() ? ExitCode.OK.code() : ExitCode.VERIFICATION_FAILED.code();
-        } catch (IOException | StartFailed e) {
-            throw new CommandFailed(ExitCode.FAILED, "the benchmark was aborted:  " + e.getMessage(), e);
-        } finally {
-            Directories.delete(directory);
-        }
+        SyncBench.Result result = measure(
+                printer,
+                directory -> new SyncBench(
+                                Count.atLeast("--transactions", transactions, 1),
+                                Count.atLeast("--sources", sources, 1),
+                                directory,
+                                printer::message)
+                        .run());
+        return result.isOk() ? ExitCode.OK.code() : ExitCode.VERIFICATION_FAILED.code();
     }
 
-    static <R> R inTemporaryDirectory(Function<Path, R> benchmark) {
+    interface Measurement<R> {
+        R in(Path directory) throws IOException;
+    }
+
+    /** Runs a benchmark, and prints its figures. */
+    static <R extends Record> R measure(Printer printer, Measurement<R> benchmark) {
+        R result = inTemporaryDirectory(benchmark);
+        print(printer, result);
+        return result;
+    }
+
+    static <R> R inTemporaryDirectory(Measurement<R> benchmark) {
         Path directory = Directories.temporary("bench");
         try {
-            return benchmark.apply(directory);
-        } catch (StartFailed e) {
+            return benchmark.in(directory);
+        } catch (IOException | UncheckedIOException | StartFailed e) {
             throw new CommandFailed(ExitCode.FAILED, "the benchmark was aborted: " + e.getMessage(), e);
         } finally {
             Directories.delete(directory);
         }
-    }
-
-    static int positive(int value, String option) {
-        if (value < 1) {
-            throw new CommandFailed(ExitCode.USAGE, option + " is " + value + "; it must be 1 or more");
-        }
-        return value;
-    }
-
-    static int notNegative(int value, String option) {
-        if (value < 0) {
-            throw new CommandFailed(ExitCode.USAGE, option + " is " + value + "; it must be 0 or more");
-        }
-        return value;
     }
 
     static void print(Printer printer, Record result) {

@@ -1,16 +1,14 @@
 package org.kindling.cli.bench;
 
-import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.kindling.bench.CommandBench;
 import org.kindling.cli.support.CommandFailed;
+import org.kindling.cli.support.Count;
 import org.kindling.cli.support.ExitCode;
 import org.kindling.cli.support.Printer;
-import org.kindling.localnet.process.Directories;
-import org.kindling.localnet.process.StartFailed;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -45,16 +43,10 @@ final class BenchCommandsCommand implements Runnable {
 
     @Override
     public void run() {
-        int count = BenchCommand.positive(runs, "--runs");
+        int count = Count.atLeast("--runs", runs, 1);
         Path script = launcher == null ? ownLauncher() : launcher;
-        Path directory = Directories.temporary("bench");
-        try {
-            print(new CommandBench(script, count, directory, printer::message).run());
-        } catch (IOException | StartFailed e) {
-            throw new CommandFailed(ExitCode.FAILED, "the benchmark was aborted: " + e.getMessage(), e);
-        } finally {
-            Directories.delete(directory);
-        }
+        print(BenchCommand.inTemporaryDirectory(
+                directory -> new CommandBench(script, count, directory, printer::message).run()));
     }
 
     private static Path ownLauncher() {

@@ -5,6 +5,7 @@ import org.jspecify.annotations.Nullable;
 import org.kindling.bench.file.FilesBench;
 import org.kindling.cli.option.file.StorageOption;
 import org.kindling.cli.support.CommandFailed;
+import org.kindling.cli.support.Count;
 import org.kindling.cli.support.ExitCode;
 import org.kindling.cli.support.Printer;
 import org.kindling.peer.core.file.FileRegister;
@@ -73,15 +74,9 @@ final class BenchFilesCommand implements Runnable {
         if (bytes < BYTES_MIN || bytes > Content.BYTES_MAX) {
             throw new CommandFailed(ExitCode.USAGE, "--size is " + size + "; it must be from 1KiB to 64GiB");
         }
-        if (files < 1 || files > FileRegister.OWN_FILES_MAX) {
-            throw new CommandFailed(
-                    ExitCode.USAGE, "--files is " + files + "; it must be from 1 to " + FileRegister.OWN_FILES_MAX);
-        }
-        FilesBench.Load load = new FilesBench.Load(bytes, files, BenchCommand.positive(rounds, "--rounds"));
+        Count.require("--files", files, 1, FileRegister.OWN_FILES_MAX);
+        FilesBench.Load load = new FilesBench.Load(bytes, files, Count.atLeast("--rounds", rounds, 1));
         FilesBench.Rivals rivals = new FilesBench.Rivals(Optional.ofNullable(libtorrent), Optional.ofNullable(kubo));
-        BenchCommand.print(
-                printer,
-                BenchCommand.inTemporaryDirectory(
-                        directory -> new FilesBench(load, rivals, directory, printer::message).run()));
+        BenchCommand.measure(printer, directory -> new FilesBench(load, rivals, directory, printer::message).run());
     }
 }

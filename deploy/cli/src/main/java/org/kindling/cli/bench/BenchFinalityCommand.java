@@ -2,6 +2,7 @@ package org.kindling.cli.bench;
 
 import org.kindling.bench.network.FinalityBench;
 import org.kindling.cli.network.StakeOption;
+import org.kindling.cli.support.Count;
 import org.kindling.cli.support.Durations;
 import org.kindling.cli.support.Printer;
 import picocli.CommandLine.Command;
@@ -53,13 +54,10 @@ final class BenchFinalityCommand implements Runnable {
     @Override
     public void run() {
         FinalityBench.Load load = new FinalityBench.Load(
-                BenchCommand.positive(peers, "--peers"),
-                BenchCommand.positive(payments, "--payments"),
+                Count.atLeast("--peers", peers, 1),
+                Count.atLeast("--payments", payments, 1),
                 Durations.positive("--delay", delay).toMillis(),
                 StakeOption.slot(slot).toMillis());
-        BenchCommand.print(
-                printer,
-                BenchCommand.inTemporaryDirectory(
-                        directory -> new FinalityBench(load, directory, printer::message).run()));
+        BenchCommand.measure(printer, directory -> new FinalityBench(load, directory, printer::message).run());
     }
 }

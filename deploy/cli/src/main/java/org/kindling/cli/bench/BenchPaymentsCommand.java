@@ -7,8 +7,7 @@ import org.kindling.bench.network.AnvilBench;
 import org.kindling.bench.network.EtcdBench;
 import org.kindling.bench.network.PaymentsBench;
 import org.kindling.bench.network.RequestLoad;
-import org.kindling.cli.support.CommandFailed;
-import org.kindling.cli.support.ExitCode;
+import org.kindling.cli.support.Count;
 import org.kindling.cli.support.Printer;
 import org.kindling.localnet.load.PaymentLoad;
 import picocli.CommandLine.Command;
@@ -94,16 +93,13 @@ final class BenchPaymentsCommand implements Runnable {
 
     @Override
     public void run() {
-        if (batch > PaymentLoad.BATCH) {
-            throw new CommandFailed(
-                    ExitCode.USAGE, "--batch-size is " + batch + "; it must be from 1 to " + PaymentLoad.BATCH);
-        }
+
         RequestLoad load = new RequestLoad(
                 Math.max(ACCOUNTS_MIN, connections),
-                BenchCommand.positive(transactions, "--transactions"),
-                BenchCommand.positive(batch, "--batch-size"),
-                BenchCommand.positive(connections, "--connections"));
-        BenchCommand.print(printer, BenchCommand.inTemporaryDirectory(directory -> {
+                Count.atLeast("--transactions", transactions, 1),
+                Count.require("--batch-size", batch, 1, PaymentLoad.BATCH),
+                Count.atLeast("--connections", connections, 1));
+        BenchCommand.measure(printer, directory -> {
             Optional<AnvilBench.Result> ofAnvil = against.contains("anvil")
                     ? Optional.of(new AnvilBench(anvil, load, directory, printer::message).run())
                     : Optional.empty();
@@ -111,6 +107,6 @@ final class BenchPaymentsCommand implements Runnable {
                     ? Optional.of(new EtcdBench(etcd, load, directory, printer::message).run())
                     : Optional.empty();
             return new Compared(new PaymentsBench(load, directory, printer::message).run(), ofAnvil, ofEtcd);
-        }));
+        });
     }
 }

@@ -1,11 +1,8 @@
 package org.kindling.cli.bench;
 
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
-import java.util.concurrent.Callable;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.kindling.bench.ledger.HistoryBench;
 import org.kindling.bench.ledger.JoinBench;
@@ -16,11 +13,10 @@ import org.kindling.bench.network.MemoryBench;
 import org.kindling.bench.network.PropagationBench;
 import org.kindling.cli.network.StakeOption;
 import org.kindling.cli.support.CommandFailed;
+import org.kindling.cli.support.Count;
 import org.kindling.cli.support.Durations;
 import org.kindling.cli.support.ExitCode;
 import org.kindling.cli.support.Printer;
-import org.kindling.localnet.process.Directories;
-import org.kindling.localnet.process.StartFailed;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -28,21 +24,6 @@ import picocli.CommandLine.Option;
 /** Benchmarks of peers: how fast they pass on, store and start, and how much memory they need. */
 final class BenchPeerCommands {
     private BenchPeerCommands() {}
-
-    private static void run(Printer printer, Function<Path, Callable<Record>> bench) {
-        Path directory = Directories.temporary("bench");
-        try {
-            BenchCommand.print(printer, bench.apply(directory).call());
-        } catch (IOException | StartFailed e) {
-            throw new CommandFailed(ExitCode.FAILED, "the benchmark was aborted:  " + e.getMessage(), e);
-        } catch (RuntimeException bug) {
-            throw bug;
-        } catch (Exception e) {
-            throw new IllegalStateException(e);
-        } finally {
-            Directories.delete(directory);
-        }
-    }
 
     /** {@code kindling bench propagation}. */
     @Command(
@@ -103,13 +84,13 @@ final class BenchPeerCommands {
         @Override
         public void run() {
             PropagationBench.Load load = new PropagationBench.Load(
-                    BenchCommand.positive(peers, "--peers"),
-                    BenchCommand.positive(payments, "--payments"),
-                    BenchCommand.positive(blockPayments, "--block-payments"),
-                    BenchCommand.positive(blocks, "--blocks"),
-                    BenchCommand.positive(warmUpSlots, "--warm-up-slots"),
+                    Count.atLeast("--peers", peers, 1),
+                    Count.atLeast("--payments", payments, 1),
+                    Count.atLeast("--block-payments", blockPayments, 1),
+                    Count.atLeast("--blocks", blocks, 1),
+                    Count.atLeast("--warm-up-slots", warmUpSlots, 1),
                     Optional.ofNullable(slot).map(StakeOption::slot));
-            BenchPeerCommands.run(printer, directory -> new PropagationBench(load, directory, printer::message)::run);
+            BenchCommand.measure(printer, directory -> new PropagationBench(load, directory, printer::message).run());
         }
     }
 
@@ -143,10 +124,10 @@ final class BenchPeerCommands {
 
         @Override
         public void run() {
-            int count = BenchCommand.positive(transactions, "--transactions");
-            int most = BenchCommand.positive(accounts, "--accounts");
-            BenchPeerCommands.run(
-                    printer, directory -> new StorageBench(count, most, directory, printer::message)::run);
+            int count = Count.atLeast("--transactions", transactions, 1);
+            int most = Count.atLeast("--accounts", accounts, 1);
+            BenchCommand.measure(
+                    printer, directory -> new StorageBench(count, most, directory, printer::message).run());
         }
     }
 
@@ -180,10 +161,10 @@ final class BenchPeerCommands {
 
         @Override
         public void run() {
-            int count = BenchCommand.positive(transactions, "--transactions");
-            int times = BenchCommand.positive(starts, "--starts");
-            BenchPeerCommands.run(
-                    printer, directory -> new StartupBench(count, times, directory, printer::message)::run);
+            int count = Count.atLeast("--transactions", transactions, 1);
+            int times = Count.atLeast("--starts", starts, 1);
+            BenchCommand.measure(
+                    printer, directory -> new StartupBench(count, times, directory, printer::message).run());
         }
     }
 
@@ -229,10 +210,10 @@ final class BenchPeerCommands {
                         "--other-launcher: '" + other + "' is no program; name bin/kindling of another installation");
             }
             HistoryBench.Plan plan = new HistoryBench.Plan(
-                    BenchCommand.positive(transactions, "--transactions"),
-                    BenchCommand.positive(rounds, "--rounds"),
+                    Count.atLeast("--transactions", transactions, 1),
+                    Count.atLeast("--rounds", rounds, 1),
                     Optional.ofNullable(other));
-            BenchPeerCommands.run(printer, directory -> new HistoryBench(plan, directory, printer::message)::run);
+            BenchCommand.measure(printer, directory -> new HistoryBench(plan, directory, printer::message).run());
         }
     }
 
@@ -264,12 +245,9 @@ final class BenchPeerCommands {
 
         @Override
         public void run() {
-            if (blocks < BLOCKS_MIN) {
-                throw new CommandFailed(
-                        ExitCode.USAGE, "--blocks is " + blocks + "; it must be " + BLOCKS_MIN + " or more");
-            }
-            BenchPeerCommands.run(
-                    printer, directory -> new JoinBench(blocks, ACCOUNTS, directory, printer::message)::run);
+            Count.atLeast("--blocks", blocks, BLOCKS_MIN);
+            BenchCommand.measure(
+                    printer, directory -> new JoinBench(blocks, ACCOUNTS, directory, printer::message).run());
         }
     }
 
@@ -303,9 +281,9 @@ final class BenchPeerCommands {
 
         @Override
         public void run() {
-            int count = BenchCommand.positive(slots, "--slots");
-            int times = BenchCommand.positive(starts, "--starts");
-            BenchPeerCommands.run(printer, directory -> new StallBench(count, times, directory, printer::message)::run);
+            int count = Count.atLeast("--slots", slots, 1);
+            int times = Count.atLeast("--starts", starts, 1);
+            BenchCommand.measure(printer, directory -> new StallBench(count, times, directory, printer::message).run());
         }
     }
 
@@ -347,10 +325,10 @@ final class BenchPeerCommands {
         @Override
         public void run() {
             MemoryBench.Plan plan = new MemoryBench.Plan(
-                    BenchCommand.positive(peers, "--peers"),
+                    Count.atLeast("--peers", peers, 1),
                     Durations.positive("--idle", idle),
-                    BenchCommand.positive(transactions, "--transactions"));
-            BenchPeerCommands.run(printer, directory -> new MemoryBench(plan, directory, printer::message)::run);
+                    Count.atLeast("--transactions", transactions, 1));
+            BenchCommand.measure(printer, directory -> new MemoryBench(plan, directory, printer::message).run());
         }
     }
 }

@@ -2,8 +2,7 @@ package org.kindling.cli.bench;
 
 import org.kindling.bench.network.ChequesBench;
 import org.kindling.bench.network.PartnersBench;
-import org.kindling.cli.support.CommandFailed;
-import org.kindling.cli.support.ExitCode;
+import org.kindling.cli.support.Count;
 import org.kindling.cli.support.Printer;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -48,11 +47,9 @@ final class BenchPledgeCommands {
         @Override
         public void run() {
             ChequesBench.Load load = new ChequesBench.Load(
-                    upTo(PURCHASES_MAX, purchases, "--purchases"), upTo(CALLERS_MAX, callers, "--callers"));
-            BenchCommand.print(
-                    printer,
-                    BenchCommand.inTemporaryDirectory(
-                            directory -> new ChequesBench(load, directory, printer::message).run()));
+                    Count.require("--purchases", purchases, 1, PURCHASES_MAX),
+                    Count.require("--callers", callers, 1, CALLERS_MAX));
+            BenchCommand.measure(printer, directory -> new ChequesBench(load, directory, printer::message).run());
         }
     }
 
@@ -81,18 +78,8 @@ final class BenchPledgeCommands {
 
         @Override
         public void run() {
-            int count = upTo(PAYMENTS_MAX, payments, "--payments");
-            BenchCommand.print(
-                    printer,
-                    BenchCommand.inTemporaryDirectory(
-                            directory -> new PartnersBench(count, directory, printer::message).run()));
+            int count = Count.require("--payments", payments, 1, PAYMENTS_MAX);
+            BenchCommand.measure(printer, directory -> new PartnersBench(count, directory, printer::message).run());
         }
-    }
-
-    private static int upTo(int most, int value, String option) {
-        if (value < 1 || value > most) {
-            throw new CommandFailed(ExitCode.USAGE, option + " is " + value + "; it must be 1 to " + most);
-        }
-        return value;
     }
 }

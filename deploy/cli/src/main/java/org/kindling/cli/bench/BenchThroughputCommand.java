@@ -8,6 +8,7 @@ import org.kindling.bench.network.AnvilBench;
 import org.kindling.bench.network.RequestLoad;
 import org.kindling.bench.network.ThroughputBench;
 import org.kindling.cli.network.StakeOption;
+import org.kindling.cli.support.Count;
 import org.kindling.cli.support.Durations;
 import org.kindling.cli.support.Printer;
 import org.kindling.localnet.load.PaymentLoad;
@@ -84,16 +85,16 @@ final class BenchThroughputCommand implements Runnable {
     @Override
     public void run() {
         ThroughputBench.Load load = new ThroughputBench.Load(
-                BenchCommand.positive(peers, "--peers"),
-                BenchCommand.positive(accounts, "--accounts"),
-                BenchCommand.positive(transactions, "--transactions"),
-                BenchCommand.notNegative(rate, "--rate"),
+                Count.atLeast("--peers", peers, 1),
+                Count.atLeast("--accounts", accounts, 1),
+                Count.atLeast("--transactions", transactions, 1),
+                Count.atLeast("--rate", rate, 0),
                 StakeOption.slot(slot),
                 paced == null ? Duration.ZERO : Durations.positive("--then-paced", paced));
         RequestLoad requests = new RequestLoad(accounts, transactions, PaymentLoad.BATCH, PaymentLoad.CONNECTIONS);
-        BenchCommand.print(printer, BenchCommand.inTemporaryDirectory(directory -> {
+        BenchCommand.measure(printer, directory -> {
             Optional<AnvilBench.Result> rival = anvil.run(requests, directory, printer);
             return new Compared(new ThroughputBench(load, directory, printer::message).run(), rival);
-        }));
+        });
     }
 }

@@ -1,7 +1,6 @@
 package org.kindling.cli.bench;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -11,11 +10,10 @@ import org.jspecify.annotations.Nullable;
 import org.kindling.bench.tracker.TrackerBench;
 import org.kindling.bench.tracker.TrackerSubject;
 import org.kindling.cli.support.CommandFailed;
+import org.kindling.cli.support.Count;
 import org.kindling.cli.support.Durations;
 import org.kindling.cli.support.ExitCode;
 import org.kindling.cli.support.Printer;
-import org.kindling.localnet.process.Directories;
-import org.kindling.localnet.process.StartFailed;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -89,26 +87,16 @@ final class BenchTrackerCommand implements Runnable {
 
     @Override
     public void run() {
-        Path directory = Directories.temporary("bench");
-        try {
+        BenchCommand.measure(printer, directory -> {
             List<TrackerSubject> subjects = against == null ? installed(directory, printer) : List.of(running(against));
-            TrackerBench.Result result = new TrackerBench(plan(), printer::message).run(subjects);
-            BenchCommand.print(printer, result);
-        } catch (IOException | UncheckedIOException | StartFailed e) {
-            throw new CommandFailed(ExitCode.FAILED, "the benchmark was aborted:  " + e.getMessage(), e);
-        } finally {
-            Directories.delete(directory);
-        }
+            return new TrackerBench(plan(), printer::message).run(subjects);
+        });
     }
 
     private TrackerBench.Plan plan() {
-        if (registered < 0 || registered > TrackerBench.REGISTERED_MAX) {
-            throw new CommandFailed(
-                    ExitCode.USAGE,
-                    "--registered is " + registered + "; it must be 0 to " + TrackerBench.REGISTERED_MAX);
-        }
+        Count.require("--registered", registered, 0, TrackerBench.REGISTERED_MAX);
         return new TrackerBench.Plan(
-                BenchCommand.positive(rounds, "--rounds"),
+                Count.atLeast("--rounds", rounds, 1),
                 Durations.positive("--duration", duration),
                 TrackerBench.PEERS_ASKING,
                 against == null ? registered : 0);

@@ -1,8 +1,7 @@
 package org.kindling.cli.bench;
 
-import org.kindling.cli.support.CommandFailed;
+import org.kindling.cli.support.Count;
 import org.kindling.cli.support.Durations;
-import org.kindling.cli.support.ExitCode;
 import org.kindling.cli.support.Printer;
 import org.kindling.peer.lab.compare.TrafficRun;
 import picocli.CommandLine.Command;
@@ -53,12 +52,10 @@ final class BenchTrafficCommand implements Runnable {
 
     @Override
     public void run() {
-        if (peers < 2) {
-            throw new CommandFailed(ExitCode.USAGE, "--peers is " + peers + "; it must be 2 or more");
-        }
+        Count.atLeast("--peers", peers, 2);
         BenchCommand.print(
                 printer,
-                new TrafficRun(peers, BenchCommand.notNegative(rate, "--rate"), seed)
+                new TrafficRun(peers, Count.atLeast("--rate", rate, 0), seed)
                         .run(Durations.positive("--duration", duration), printer::message));
     }
 }

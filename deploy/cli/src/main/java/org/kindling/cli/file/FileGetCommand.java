@@ -45,7 +45,7 @@ final class FileGetCommand implements Runnable {
     /** Names that programs read by themselves, Kindling among them. */
     private static final Pattern ACTIVE = Pattern.compile("(?i)(.*/)?(\\..*|kindling\\.properties)");
 
-    @Parameters(arity = "0..*", paramLabel = Selection.LABEL, description = Selection.DESCRIPTION)
+    @Parameters(arity = "0..*", paramLabel = NamedFiles.LABEL, description = NamedFiles.DESCRIPTION)
     private List<String> names = List.of();
 
     @Option(names = "--all", description = "All files that are not removed, with the receipts below 'receipts'.")
@@ -108,7 +108,7 @@ final class FileGetCommand implements Runnable {
         UnaryOperator<FileQuery> narrowing = kind.narrowing(session.peer());
         List<FileAnswer> chosen = names.isEmpty()
                 ? session.list(narrowing.apply(FileQuery.PRESENT))
-                : new Selection(
+                : new NamedFiles(
                                 session,
                                 narrowing.apply(FileQuery.ALL),
                                 file -> file.state() == FileAnswer.State.PRESENT,

@@ -60,7 +60,7 @@ final class FileListCommand implements Runnable {
         FileQuery query = kind.narrowing(session.peer())
                 .apply(areOnlyRemoved ? FileQuery.REMOVED : isAll ? FileQuery.ALL : FileQuery.PRESENT);
         query = address.isPresent() ? query.ownedBy(address.get()) : query;
-        query = name == null ? query : query.named(Selection.name(name));
+        query = name == null ? query : query.named(NamedFiles.name(name));
         List<FileAnswer> files = session.list(areOnlyScarce ? query.withTooFewCopies() : query);
         Printer printer = session.printer();
         if (printer.isJson()) {

@@ -38,7 +38,7 @@ final class FileRemoveCommand implements Runnable {
     @Mixin
     private RecordSigning signing;
 
-    @Parameters(index = "1..*", arity = "1..*", paramLabel = Selection.LABEL, description = Selection.DESCRIPTION)
+    @Parameters(index = "1..*", arity = "1..*", paramLabel = NamedFiles.LABEL, description = NamedFiles.DESCRIPTION)
     private List<String> names = List.of();
 
     @Option(
@@ -64,7 +64,7 @@ final class FileRemoveCommand implements Runnable {
     public void run() {
         Printer printer = session.printer();
         FileSigner signer = signing.signer(session, this::confirm);
-        chosen = new Selection(
+        chosen = new NamedFiles(
                         session,
                         FileQuery.ALL,
                         file -> file.state() == FileAnswer.State.PRESENT

@@ -28,7 +28,7 @@ final class FileRestoreCommand implements Runnable {
     @Mixin
     private RecordSigning signing;
 
-    @Parameters(index = "1..*", arity = "1..*", paramLabel = Selection.LABEL, description = Selection.DESCRIPTION)
+    @Parameters(index = "1..*", arity = "1..*", paramLabel = NamedFiles.LABEL, description = NamedFiles.DESCRIPTION)
     private List<String> names = List.of();
 
     @Mixin
@@ -40,7 +40,7 @@ final class FileRestoreCommand implements Runnable {
     public void run() {
         Printer printer = session.printer();
         FileSigner signer = signing.signer(session, () -> {});
-        List<Hash> ids = new Selection(
+        List<Hash> ids = new NamedFiles(
                         session,
                         FileQuery.ALL,
                         file -> file.state() == FileAnswer.State.REMOVED,

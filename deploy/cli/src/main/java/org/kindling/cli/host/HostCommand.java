@@ -27,7 +27,6 @@ import org.kindling.cli.support.NetworkFiles;
 import org.kindling.cli.support.Printer;
 import org.kindling.cli.tracker.TrackerOption;
 import org.kindling.files.Draft;
-import org.kindling.files.FileFailure;
 import org.kindling.peer.shell.PeerOptions;
 import org.kindling.peer.shell.SpecUnavailableException;
 import org.kindling.tracker.Tracker;
@@ -168,7 +167,7 @@ public final class HostCommand implements Runnable {
         try {
             Draft.rewrite(file, (url + "\n").getBytes(StandardCharsets.US_ASCII));
         } catch (IOException e) {
-            throw new CommandFailed(ExitCode.FAILED, "'" + file + "' cannot be written: " + FileFailure.reason(e), e);
+            throw CommandFailed.unwritable(file, e);
         }
     }
 

@@ -8,6 +8,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.kindling.cli.lifecycle.ReaderWatch;
 import org.kindling.cli.support.CommandFailed;
+import org.kindling.cli.support.Count;
 import org.kindling.cli.support.ExitCode;
 import org.kindling.cli.support.Printer;
 import org.kindling.peer.lab.report.RunReport;
@@ -112,9 +113,7 @@ final class LabRunCommand implements Callable<Integer> {
     }
 
     private static int checked(int count) {
-        if (count < 2) {
-            throw new CommandFailed(ExitCode.USAGE, "--peers is " + count + "; it must be 2 or more");
-        }
+        Count.atLeast("--peers", count, 2);
         return count;
     }
 

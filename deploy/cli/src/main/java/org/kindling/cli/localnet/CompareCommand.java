@@ -19,6 +19,7 @@ import org.kindling.cli.lab.SeedRange;
 import org.kindling.cli.lifecycle.ShutdownSignal;
 import org.kindling.cli.option.OverwriteOption;
 import org.kindling.cli.support.CommandFailed;
+import org.kindling.cli.support.Count;
 import org.kindling.cli.support.ExitCode;
 import org.kindling.cli.support.Printer;
 import org.kindling.cli.support.ShellWord;
@@ -160,9 +161,7 @@ public final class CompareCommand implements Runnable {
         }
         int most = isFile ? FileComparison.MEMBERS_MAX : isCalibrating ? PROCESSES_MAX : PEERS_MAX;
         peers = Objects.requireNonNullElse(members, isCalibrating ? PROCESSES : PEERS);
-        if (peers < 4 || peers > most) {
-            throw new CommandFailed(ExitCode.USAGE, "--peers is " + peers + "; it must be 4 to " + most);
-        }
+        Count.require("--peers", peers, 4, most);
         SeedRange range = SeedRange.parse(seeds);
         if (isFile) {
             List<FileResult> results = simulate(new FileComparison(peers, range.from(), range.to())::run);

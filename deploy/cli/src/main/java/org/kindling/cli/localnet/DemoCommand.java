@@ -10,6 +10,7 @@ import org.kindling.cli.lifecycle.ShutdownSignal;
 import org.kindling.cli.network.ConsensusOption;
 import org.kindling.cli.network.StakeOption;
 import org.kindling.cli.support.CommandFailed;
+import org.kindling.cli.support.Count;
 import org.kindling.cli.support.Durations;
 import org.kindling.cli.support.ExitCode;
 import org.kindling.cli.support.Printer;
@@ -118,9 +119,7 @@ public final class DemoCommand implements Callable<Integer> {
     @Override
     @SuppressWarnings("try") // the watch acts by itself
     public Integer call() {
-        if (peers < 3 || peers > 200) {
-            throw new CommandFailed(ExitCode.USAGE, "--peers is " + peers + "; it must be 3 to 200");
-        }
+        Count.require("--peers", peers, 3, 200);
         Duration time = Durations.positive("--duration", duration);
         consensus.rejectExplicit(ConsensusOption.Consensus.STAKE, StakeOption.FLAGS);
         long slotMillis = consensus.isStake() ? slot.millis(peers, INTERVAL_MILLIS) : INTERVAL_MILLIS;

@@ -12,6 +12,7 @@ import org.kindling.cli.lifecycle.Service;
 import org.kindling.cli.lifecycle.ShutdownSignal;
 import org.kindling.cli.option.HostPort;
 import org.kindling.cli.support.CommandFailed;
+import org.kindling.cli.support.Count;
 import org.kindling.cli.support.ExitCode;
 import org.kindling.cli.support.IgnoredOption;
 import org.kindling.cli.support.Printer;
@@ -97,9 +98,7 @@ public final class ShowCommand implements Runnable {
 
     @Override
     public void run() {
-        if (peers < 4 || peers > PEERS_MAX) {
-            throw new CommandFailed(ExitCode.USAGE, "--peers is " + peers + "; it must be 4 to " + PEERS_MAX);
-        }
+        Count.require("--peers", peers, 4, PEERS_MAX);
         HostPort at = HostPort.parse(listen, "--listen");
         Optional<Integer> firstAtHome = firstAtHome();
         if (only == Design.CLIENT_SERVER) {
@@ -140,9 +139,7 @@ public final class ShowCommand implements Runnable {
         if (!hasHomes) {
             throw new CommandFailed(ExitCode.USAGE, "--reachable needs --homes; without it all members are reachable");
         }
-        if (reachable < 0 || reachable > peers) {
-            throw new CommandFailed(ExitCode.USAGE, "--reachable is " + reachable + "; it must be 0 to " + peers);
-        }
+        Count.require("--reachable", reachable, 0, peers);
         return Optional.of(reachable);
     }
 

@@ -19,6 +19,7 @@ import org.kindling.cli.network.ConsensusOption;
 import org.kindling.cli.network.StakeOption;
 import org.kindling.cli.option.file.StorageOption;
 import org.kindling.cli.support.CommandFailed;
+import org.kindling.cli.support.Count;
 import org.kindling.cli.support.ExitCode;
 import org.kindling.cli.support.IgnoredOption;
 import org.kindling.cli.support.NetworkFiles;
@@ -136,9 +137,7 @@ public final class UpCommand implements Runnable {
         boolean hasClubs = ledgers != null || !clubs.isEmpty();
         int existing = peerDirectories(clubs.isEmpty() ? data : clubs.get(0)).size();
         peers = requested != null ? requested : existing > 0 ? existing : hasClubs ? 1 : PEERS;
-        if (peers < 1 || peers > 200) {
-            throw new CommandFailed(ExitCode.USAGE, "--peers is " + peers + "; it must be 1 to 200");
-        }
+        Count.require("--peers", peers, 1, 200);
         if (DirectoryLock.isHeldElsewhere(lockDirectory(data))
                 || DirectoryLock.isHeldElsewhere(NetworkDirectory.peer(data, 0))) {
             throw new CommandFailed(
@@ -186,10 +185,7 @@ public final class UpCommand implements Runnable {
 
     private Consumer<Stopper> clubs(List<Path> existing, FileSettings files) {
         int count = ledgers == null ? Math.max(2, existing.size()) : ledgers;
-        if (count < 2 || count > PartnerClubs.NAMES.size()) {
-            throw new CommandFailed(
-                    ExitCode.USAGE, "--ledgers is " + count + "; it must be 2 to " + PartnerClubs.NAMES.size());
-        }
+        Count.require("--ledgers", count, 2, PartnerClubs.NAMES.size());
         if (isProcesses || !consensus.isStake()) {
             throw new CommandFailed(
                     ExitCode.USAGE,

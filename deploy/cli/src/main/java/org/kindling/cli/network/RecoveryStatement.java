@@ -11,7 +11,6 @@ import org.kindling.api.json.MalformedJsonException;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.ExitCode;
 import org.kindling.cli.support.NewFile;
-import org.kindling.files.FileFailure;
 import org.kindling.files.TextFile;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.KeyPair;
@@ -53,7 +52,7 @@ public record RecoveryStatement(Recovery.Content content, List<Recovery.Approval
                     "'" + file + "' is not a statement of 'kindling network recover', or is damaged" + where + RESEND,
                     e);
         } catch (IOException e) {
-            throw new CommandFailed(ExitCode.USAGE, "'" + file + "' cannot be read: " + FileFailure.reason(e), e);
+            throw CommandFailed.unreadable(file, e);
         }
     }
 

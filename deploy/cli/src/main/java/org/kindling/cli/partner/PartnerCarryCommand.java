@@ -163,7 +163,7 @@ final class PartnerCarryCommand implements Runnable {
         try {
             Draft.rewrite(file, letter.encoded());
         } catch (IOException e) {
-            throw new CommandFailed(ExitCode.FAILED, "'" + file + "' cannot be written: " + FileFailure.reason(e), e);
+            throw CommandFailed.unwritable(file, e);
         }
     }
 }

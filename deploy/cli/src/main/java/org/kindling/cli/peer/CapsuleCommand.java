@@ -16,7 +16,6 @@ import org.kindling.cli.support.ExitCode;
 import org.kindling.cli.support.Printer;
 import org.kindling.cli.support.ShellWord;
 import org.kindling.files.Draft;
-import org.kindling.files.FileFailure;
 import org.kindling.peer.boundary.Seed;
 import org.kindling.protocol.MalformedException;
 import org.kindling.protocol.identity.IdentityReader;
@@ -145,7 +144,7 @@ public final class CapsuleCommand implements Runnable {
             Files.write(draft.of(target), content);
             overwrite.publish(draft);
         } catch (IOException e) {
-            throw new CommandFailed(ExitCode.FAILED, "'" + target + "' cannot be written: " + FileFailure.reason(e), e);
+            throw CommandFailed.unwritable(target, e);
         }
     }
 }

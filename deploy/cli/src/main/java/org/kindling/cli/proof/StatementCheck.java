@@ -16,7 +16,6 @@ import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.Count;
 import org.kindling.cli.support.ExitCode;
 import org.kindling.cli.support.Printer;
-import org.kindling.files.FileFailure;
 import org.kindling.peer.club.books.statement.AuditReader;
 import org.kindling.peer.club.books.statement.TooLarge;
 import org.kindling.peer.club.books.statement.format.StatementFile;
@@ -177,7 +176,7 @@ final class StatementCheck {
             }
             return new StatementFile(content);
         } catch (IOException e) {
-            throw new CommandFailed(ExitCode.USAGE, "'" + document + "' cannot be read: " + FileFailure.reason(e), e);
+            throw CommandFailed.unreadable(document, e);
         }
     }
 }

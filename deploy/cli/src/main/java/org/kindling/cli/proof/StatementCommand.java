@@ -39,7 +39,6 @@ import org.kindling.client.http.ProblemException;
 import org.kindling.client.http.UnreachableException;
 import org.kindling.files.Csv;
 import org.kindling.files.Draft;
-import org.kindling.files.FileFailure;
 import org.kindling.peer.club.books.statement.AuditReader;
 import org.kindling.peer.club.books.statement.format.StatementCsv;
 import org.kindling.peer.club.books.statement.format.StatementJournal;
@@ -241,7 +240,7 @@ public final class StatementCommand implements Runnable {
             Files.write(draft.of(file), content(statement));
             overwrite.publish(draft);
         } catch (IOException e) {
-            throw new CommandFailed(ExitCode.FAILED, "'" + file + "' cannot be written: " + FileFailure.reason(e), e);
+            throw CommandFailed.unwritable(file, e);
         }
         printer.result(
                 new Written(

@@ -20,7 +20,6 @@ import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.ExitCode;
 import org.kindling.cli.support.Printer;
 import org.kindling.cli.transaction.TransactionWords;
-import org.kindling.files.FileFailure;
 import org.kindling.protocol.MalformedException;
 import org.kindling.protocol.Slug;
 import org.kindling.protocol.crypto.Hash;
@@ -225,7 +224,7 @@ public final class VerifyCommand implements Runnable {
         try (InputStream in = Files.newInputStream(file)) {
             return in.readNBytes(ProofCodec.BYTES_MAX + 1);
         } catch (IOException e) {
-            throw new CommandFailed(ExitCode.USAGE, "'" + file + "' cannot be read: " + FileFailure.reason(e), e);
+            throw CommandFailed.unreadable(file, e);
         }
     }
 

@@ -14,9 +14,7 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.kindling.cli.support.CommandFailed;
-import org.kindling.cli.support.ExitCode;
 import org.kindling.files.Draft;
-import org.kindling.files.FileFailure;
 import org.kindling.files.PrivateFiles;
 import org.kindling.protocol.announce.TrackerUrl;
 import org.kindling.protocol.identity.Capsule;
@@ -190,7 +188,7 @@ public record StoredOptions(Path directory) {
                 Draft.rewrite(file(), content);
             }
         } catch (IOException e) {
-            throw new CommandFailed(ExitCode.FAILED, "'" + file() + "' cannot be written: " + FileFailure.reason(e), e);
+            throw CommandFailed.unwritable(file(), e);
         }
     }
 }

@@ -126,7 +126,7 @@ public final class InitCommand implements Runnable {
         }
         if (isNew) {
             start.withPeer(network, (peer, options) -> peer.check());
-            Founding founding = new Founding(isOnServer, votes);
+            ClubSetup founding = new ClubSetup(isOnServer, votes);
             NetworkFounder.foundClub(new NetworkFounder.Club(name, keys, trackers, unit, rules), founding, spec);
             founding.showWords(start.printer());
         } else if (isOnServer) {
@@ -135,7 +135,7 @@ public final class InitCommand implements Runnable {
                             "the words of the administrators were shown at the first start; without them, found the club again with another --out and --data");
         }
         start.runPeer(network, running -> {
-            Founding.submit(keys, running.node(), start);
+            ClubSetup.submit(keys, running.node(), start);
             List<String> lines = new ArrayList<>(List.of(""));
             lines.addAll(dependence(running));
             lines.addAll(isOnServer ? stepsOnServer(running) : stepsWithKeys(keys, hasTreasury(running)));

@@ -2,6 +2,7 @@ package org.kindling.cli.support;
 
 import java.io.IOException;
 import java.net.HttpURLConnection;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -10,6 +11,7 @@ import org.kindling.api.json.Json;
 import org.kindling.api.json.JsonInline;
 import org.kindling.client.RefusedException;
 import org.kindling.client.http.ProblemException;
+import org.kindling.files.FileFailure;
 import org.kindling.protocol.Fault;
 import org.kindling.protocol.Slug;
 
@@ -31,6 +33,16 @@ public final class CommandFailed extends RuntimeException {
         super(Redaction.of(message), cause);
         this.exitCode = exitCode;
         this.reason = Slug.of(exitCode);
+    }
+
+    /** For a file that the user has named. */
+    public static CommandFailed unreadable(Path file, IOException cause) {
+        return new CommandFailed(ExitCode.USAGE, "'" + file + "' cannot be read: " + FileFailure.reason(cause), cause);
+    }
+
+    public static CommandFailed unwritable(Path file, IOException cause) {
+        return new CommandFailed(
+                ExitCode.FAILED, "'" + file + "' cannot be written: " + FileFailure.reason(cause), cause);
     }
 
     /** The failure of a request to a peer or a tracker. */

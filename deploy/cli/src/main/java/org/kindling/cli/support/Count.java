@@ -73,6 +73,19 @@ public final class Count {
         }
     }
 
+    /** The value of an option, which must be in this range. */
+    public static int require(String option, int value, int least, int most) {
+        if (value < least || value > most) {
+            String range = least + (most == Integer.MAX_VALUE ? " or more" : " to " + most);
+            throw new CommandFailed(ExitCode.USAGE, option + " is " + value + "; it must be " + range);
+        }
+        return value;
+    }
+
+    public static int atLeast(String option, int value, int least) {
+        return require(option, value, least, Integer.MAX_VALUE);
+    }
+
     /** @throws TypeConversionException if the text is not a whole number in this range */
     public static int between(String text, int least, int most) {
         return Math.toIntExact(within(text, least, most));

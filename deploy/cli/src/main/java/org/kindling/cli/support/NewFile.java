@@ -8,7 +8,6 @@ import java.nio.file.StandardOpenOption;
 import java.util.Comparator;
 import org.kindling.files.Draft;
 import org.kindling.files.FileAccess;
-import org.kindling.files.FileFailure;
 
 /** Creates files that must not exist yet. A file is either complete and on disk, or it does not exist. */
 public final class NewFile {
@@ -76,7 +75,6 @@ public final class NewFile {
     private static CommandFailed failure(Path target, IOException cause) {
         return cause instanceof Draft.NameTaken
                 ? new CommandFailed(ExitCode.REFUSED, String.valueOf(cause.getMessage()), cause)
-                : new CommandFailed(
-                        ExitCode.FAILED, "'" + target + "' cannot be written: " + FileFailure.reason(cause), cause);
+                : CommandFailed.unwritable(target, cause);
     }
 }

@@ -75,7 +75,7 @@ final class WalletBalanceCommand implements Runnable {
         if (Memberships.hasMembers(network)) {
             Club.ifAny(peer).ifPresent(club -> explainBooks(club, address, key));
         }
-        long reserved = PledgeNames.tabs(peer, network, address, /* isOnlyAlive= */ true).stream()
+        long reserved = HistoryNames.tabs(peer, network, address, /* isOnlyAlive= */ true).stream()
                 .filter(tab -> tab.payer().equals(address))
                 .mapToLong(tab -> tab.amount() - tab.paid())
                 .sum();

@@ -189,7 +189,7 @@ final class WalletHistoryCommand implements Runnable {
                     + " ask another peer");
         }
         List<Line> lines = history.lines().stream().map(Answer::value).toList();
-        PledgeNames names = new PledgeNames(peer, words, address);
+        HistoryNames names = new HistoryNames(peer, words, address);
         if (printer.isJson()) {
             printer.json(history);
         } else if (isCsv) {
@@ -204,7 +204,7 @@ final class WalletHistoryCommand implements Runnable {
         }
     }
 
-    private void printTable(List<Line> lines, LedgerWords words, PledgeNames names) {
+    private void printTable(List<Line> lines, LedgerWords words, HistoryNames names) {
         boolean hasReferences = lines.stream().anyMatch(line -> !note(line).isEmpty());
         List<String> files = files(lines);
         boolean hasFiles = files.stream().anyMatch(cell -> !cell.isEmpty());
@@ -356,7 +356,7 @@ final class WalletHistoryCommand implements Runnable {
         }
     }
 
-    private static List<String> row(Line line, boolean hasReferences, LedgerWords words, PledgeNames names) {
+    private static List<String> row(Line line, boolean hasReferences, LedgerWords words, HistoryNames names) {
         List<String> row = new ArrayList<>(List.of(
                 Long.toString(line.height()),
                 line.time().map(Instant::toString).orElse(""),
@@ -375,7 +375,7 @@ final class WalletHistoryCommand implements Runnable {
                 .orElse("");
     }
 
-    private static String counterparty(Line line, PledgeNames names) {
+    private static String counterparty(Line line, HistoryNames names) {
         UnaryOperator<String> named = address -> Optional.of(names.of(address, line))
                 .filter(name -> !name.isEmpty())
                 .orElse(address);
@@ -388,7 +388,7 @@ final class WalletHistoryCommand implements Runnable {
 
     /** In the order of {@link #CSV_COLUMNS}. */
     @SuppressWarnings("OptionalUsedAsFieldOrParameterType")
-    private List<String> cells(Line line, Optional<Long> balance, LedgerWords words, PledgeNames names) {
+    private List<String> cells(Line line, Optional<Long> balance, LedgerWords words, HistoryNames names) {
         return List.of(
                 Long.toString(line.height()),
                 Slug.of(line.kind()),

@@ -5,10 +5,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.kindling.cli.support.CommandFailed;
-import org.kindling.cli.support.ExitCode;
 import org.kindling.cli.support.NewFile;
 import org.kindling.cli.support.Printer;
-import org.kindling.files.FileFailure;
 import org.kindling.web.WalletFiles;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -49,7 +47,7 @@ final class WalletPageCommand implements Runnable {
                 NewFile.write(target, file.content().toArray(), NewFile.PUBLIC);
             }
         } catch (IOException e) {
-            throw new CommandFailed(ExitCode.FAILED, "'" + out + "' cannot be written: " + FileFailure.reason(e), e);
+            throw CommandFailed.unwritable(out, e);
         }
         Path page = out.resolve(WalletFiles.PAGE);
         printer.message("warning: serve these files at a host name of their own, such as wallet.club.example;"

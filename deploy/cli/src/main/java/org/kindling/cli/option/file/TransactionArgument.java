@@ -14,7 +14,6 @@ import org.kindling.cli.option.PeerOption;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.ExitCode;
 import org.kindling.cli.support.ShellWord;
-import org.kindling.files.FileFailure;
 import org.kindling.files.FileHash;
 import org.kindling.protocol.crypto.Hash;
 
@@ -66,7 +65,7 @@ public final class TransactionArgument {
         try {
             return FileHash.sha256(file);
         } catch (IOException e) {
-            throw new CommandFailed(ExitCode.USAGE, "'" + file + "' cannot be read: " + FileFailure.reason(e), e);
+            throw CommandFailed.unreadable(file, e);
         }
     }
 }

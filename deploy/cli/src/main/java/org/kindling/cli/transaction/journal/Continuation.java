@@ -61,7 +61,7 @@ public final class Continuation {
     private @Nullable Run run;
 
     /** The steps of earlier runs that this one may come to. */
-    private final List<Journal.Step> stored = new ArrayList<>();
+    private final List<CommandJournal.Step> stored = new ArrayList<>();
 
     /** By the number of the step, for those of earlier runs that the peer has. */
     private final Map<Integer, Receipt> receipts = new HashMap<>();
@@ -104,7 +104,7 @@ public final class Continuation {
         return Objects.requireNonNull(run);
     }
 
-    private Journal journal() {
+    private CommandJournal journal() {
         return run().store().journal();
     }
 
@@ -162,7 +162,7 @@ public final class Continuation {
                 + words(journal().ids())
                 + (isAnother ? "; a further one can begin once it has" : "; for a second one, add --another"));
         DateCheck.require(run().peer().client());
-        for (Journal.Step step : journal().steps()) {
+        for (CommandJournal.Step step : journal().steps()) {
             run().sender().repeat(step).ifPresent(receipt -> {
                 receipts.put(step.number(), receipt);
                 step.versions().stream()
@@ -192,7 +192,7 @@ public final class Continuation {
     }
 
     /** Whether a later transaction may have undone the step, so that a command which asks for it again means that. */
-    private boolean mayBeOutdated(Journal.Step step) {
+    private boolean mayBeOutdated(CommandJournal.Step step) {
         if (!receipts.containsKey(step.number())) {
             return false;
         }
@@ -287,7 +287,7 @@ public final class Continuation {
 
     /** Whether an earlier run has signed this payload, so that {@link #send} continues that step. */
     public boolean hasSigned(PublicKey signer, Payload payload) {
-        return stored.stream().map(Journal.Step::key).anyMatch(Journal.key(signer, payload)::equals);
+        return stored.stream().map(CommandJournal.Step::key).anyMatch(CommandJournal.key(signer, payload)::equals);
     }
 
     /**
@@ -300,8 +300,8 @@ public final class Continuation {
         if (run().isOn("--keep-running")) {
             run().store().end();
         }
-        Hash key = Journal.key(signer, payload);
-        Journal.Step step = stored.stream()
+        Hash key = CommandJournal.key(signer, payload);
+        CommandJournal.Step step = stored.stream()
                 .filter(each -> each.key().equals(key))
                 .findFirst()
                 .orElseGet(() -> journal().nextStep(key));

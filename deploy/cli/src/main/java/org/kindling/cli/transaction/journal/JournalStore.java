@@ -30,7 +30,7 @@ final class JournalStore implements AutoCloseable {
     private final Printer printer;
     private final boolean isAnother;
 
-    private volatile Journal journal = new Journal();
+    private volatile CommandJournal journal = new CommandJournal();
     private volatile boolean hasEarlierRun;
     private @Nullable JournalFile file;
     private boolean isUnwritable;
@@ -41,7 +41,7 @@ final class JournalStore implements AutoCloseable {
         this.isAnother = isAnother;
     }
 
-    Journal journal() {
+    CommandJournal journal() {
         return journal;
     }
 
@@ -119,7 +119,7 @@ final class JournalStore implements AutoCloseable {
             return;
         }
         file = taken;
-        Journal stored = Journal.parse(taken.read());
+        CommandJournal stored = CommandJournal.parse(taken.read());
         boolean isForeign = fork.isPresent();
         if (isForeign && (isAnother || stored.plans().isEmpty() || stored.isIgnoredIn(fork.orElseThrow()))) {
             // Its own network may still need it.
@@ -176,8 +176,7 @@ final class JournalStore implements AutoCloseable {
             journal.markSaved();
         } catch (IOException e) {
             if (file != null) {
-                throw new CommandFailed(
-                        ExitCode.FAILED, "'" + file.path() + "' cannot be written: " + FileFailure.reason(e), e);
+                throw CommandFailed.unwritable(file.path(), e);
             }
             isUnwritable = true;
             printer.message(
@@ -201,7 +200,7 @@ final class JournalStore implements AutoCloseable {
             }
         }
         close();
-        journal = new Journal();
+        journal = new CommandJournal();
         hasEarlierRun = false;
     }
 

@@ -22,17 +22,17 @@ import org.kindling.protocol.Fault;
 import org.kindling.protocol.ledger.PaymentReference;
 import org.kindling.protocol.ledger.Transaction;
 
-/** Submits the steps of a {@link Journal}, each with one nonce for as long as a version of it can be made. */
+/** Submits the steps of a {@link CommandJournal}, each with one nonce for as long as a version of it can be made. */
 final class StepSender {
     /** How often a step is signed while other programs take its nonce. */
     private static final int TURNS_MAX = 50;
 
-    private final Journal journal;
+    private final CommandJournal journal;
     private final PeerOption peer;
     private final Runnable save;
 
     /** @param save puts the journal on disk */
-    StepSender(Journal journal, PeerOption peer, Runnable save) {
+    StepSender(CommandJournal journal, PeerOption peer, Runnable save) {
         this.journal = journal;
         this.peer = peer;
         this.save = save;
@@ -48,7 +48,7 @@ final class StepSender {
      *
      * @return empty if the peer refuses all versions; the step has none left if that is for good
      */
-    Optional<Receipt> repeat(Journal.Step step) {
+    Optional<Receipt> repeat(CommandJournal.Step step) {
         boolean isVoid = true;
         for (int i = step.versions().size() - 1; i >= 0; i--) {
             SignedPayload signed = step.versions().get(i);
@@ -93,7 +93,8 @@ final class StepSender {
      *
      * @param timeout how long to wait for the finality of a transaction that has taken the nonce of those versions
      */
-    Receipt send(Journal.Step step, PeerOption.Query<SignedPayload> signing, boolean hasOwnNonce, Duration timeout) {
+    Receipt send(
+            CommandJournal.Step step, PeerOption.Query<SignedPayload> signing, boolean hasOwnNonce, Duration timeout) {
         for (int turn = 1; ; turn++) {
             SignedPayload signed = peer.query(signing);
             if (!step.versions().isEmpty() && !areRivals(signed.transaction(), step.newest())) {
@@ -119,7 +120,7 @@ final class StepSender {
         }
     }
 
-    private void record(Journal.Step step, SignedPayload signed) {
+    private void record(CommandJournal.Step step, SignedPayload signed) {
         peer.requireToken();
         journal.addVersion(step, signed);
         save.run();
@@ -133,7 +134,7 @@ final class StepSender {
     }
 
     /** Empty once the step is certainly not made. */
-    private Optional<Receipt> awaitDecision(Journal.Step step, long nextNonce, Duration timeout) {
+    private Optional<Receipt> awaitDecision(CommandJournal.Step step, long nextNonce, Duration timeout) {
         String name = "transaction " + step.newest().id().hex();
         if (nextNonce < step.newest().body().nonce()) {
             throw new CommandFailed(
@@ -154,7 +155,7 @@ final class StepSender {
 
     /** Takes out the steps whose nonces other transactions have used for good. */
     void discardReplaced() {
-        for (Journal.Step step : journal.steps()) {
+        for (CommandJournal.Step step : journal.steps()) {
             if (step.versions().stream().allMatch(this::isNotMade)) {
                 discard(step);
             }
@@ -169,7 +170,7 @@ final class StepSender {
         }
     }
 
-    private void discard(Journal.Step step) {
+    private void discard(CommandJournal.Step step) {
         while (!step.versions().isEmpty()) {
             journal.voidNewest(step);
         }

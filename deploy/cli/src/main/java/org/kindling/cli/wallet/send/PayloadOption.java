@@ -14,7 +14,6 @@ import org.kindling.cli.option.file.TransactionArgument;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.ExitCode;
 import org.kindling.cli.transaction.Sending;
-import org.kindling.files.FileFailure;
 import org.kindling.protocol.Bytes;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.ledger.Payload;
@@ -124,7 +123,7 @@ final class PayloadOption {
             }
             return content;
         } catch (IOException e) {
-            throw new CommandFailed(ExitCode.USAGE, "'" + file + "' cannot be read: " + FileFailure.reason(e), e);
+            throw CommandFailed.unreadable(file, e);
         }
     }
 }

@@ -18,7 +18,6 @@ import org.kindling.cli.transaction.journal.Continuation;
 import org.kindling.client.PeerClient;
 import org.kindling.client.Receipt;
 import org.kindling.client.SignedPayload;
-import org.kindling.files.FileFailure;
 import org.kindling.files.TextFile;
 import org.kindling.protocol.Fault;
 import org.kindling.protocol.MalformedException;
@@ -108,7 +107,7 @@ public final class WalletSubmitCommand implements Runnable {
         try {
             return SignedFile.parse(TextFile.decode(SecretFile.bytes(file, SignedFile.BYTES_MAX)));
         } catch (IOException e) {
-            throw new CommandFailed(ExitCode.USAGE, "'" + file + "' cannot be read: " + FileFailure.reason(e), e);
+            throw CommandFailed.unreadable(file, e);
         } catch (IllegalArgumentException | MalformedException e) {
             throw new CommandFailed(
                     ExitCode.REFUSED,

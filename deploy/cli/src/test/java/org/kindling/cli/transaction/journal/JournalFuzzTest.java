@@ -24,7 +24,7 @@ class JournalFuzzTest {
 
     static void check(byte[] bytes) {
         try {
-            Journal journal = Journal.parse(new String(bytes, StandardCharsets.US_ASCII));
+            CommandJournal journal = CommandJournal.parse(new String(bytes, StandardCharsets.US_ASCII));
             assertThat(journal.steps())
                     .allMatch(step -> journal.ids().contains(step.newest().id()));
         } catch (IOException refused) {

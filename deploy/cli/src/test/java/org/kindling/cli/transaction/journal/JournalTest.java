@@ -35,7 +35,7 @@ final class JournalTest {
     void anUnfinishedWriteIsIgnoredAndAnyDamageIsNoticed(long seed, @TempDir Path directory) throws IOException {
         Random random = new Random(seed);
         Path path = directory.resolve("journal");
-        Journal written = new Journal();
+        CommandJournal written = new CommandJournal();
         try (JournalFile file = JournalFile.create(path, "")) {
             for (int nonce = 0; nonce < 8; nonce++) {
                 addStep(written, nonce, random);
@@ -48,7 +48,7 @@ final class JournalTest {
         Files.writeString(path, "signed 8 ab", StandardOpenOption.APPEND);
 
         try (JournalFile file = JournalFile.take(path).orElseThrow()) {
-            Journal read = Journal.parse(file.read());
+            CommandJournal read = CommandJournal.parse(file.read());
             assertThat(read.plans()).isEqualTo(written.plans());
             assertThat(read.steps()).isEqualTo(written.steps());
         }
@@ -61,11 +61,11 @@ final class JournalTest {
         }
     }
 
-    private static void addStep(Journal journal, int nonce, Random random) {
+    private static void addStep(CommandJournal journal, int nonce, Random random) {
         Payload payload = new Payload.Transfer(
                 List.of(new Payment(Address.of(KEY.publicKey()), Amount.of(1L + random.nextInt(99)))));
         journal.addPlan(Collections.nCopies(random.nextInt(3), payload));
-        Journal.Step step = journal.nextStep(Journal.key(KEY.publicKey(), payload));
+        CommandJournal.Step step = journal.nextStep(CommandJournal.key(KEY.publicKey(), payload));
         for (int expiry = random.nextInt(3); expiry >= 0; expiry--) {
             TransactionBody body = new TransactionBody(
                     new NetworkId(Hash.ZERO), 0, KEY.publicKey(), nonce, Amount.ZERO, Height.of(expiry), payload);

@@ -19,7 +19,7 @@ import org.kindling.protocol.internal.Feature;
 import org.kindling.protocol.ledger.Address;
 
 /** Names the other party in the history of an account, also where that is a tab or another ledger. */
-final class PledgeNames {
+final class HistoryNames {
     private static final int PAGE = 500;
 
     private final PeerOption peer;
@@ -27,7 +27,7 @@ final class PledgeNames {
     private final String account;
     private @Nullable List<TabAnswer> tabs;
 
-    PledgeNames(PeerOption peer, LedgerWords words, String account) {
+    HistoryNames(PeerOption peer, LedgerWords words, String account) {
         this.peer = peer;
         this.words = words;
         this.account = account;

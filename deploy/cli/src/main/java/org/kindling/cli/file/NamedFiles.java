@@ -24,7 +24,7 @@ import org.kindling.protocol.crypto.Hash;
  * @param isFit the states that the command is for; a name means a file in another one only if none fits
  * @param areEqualsAlike whether files of one name with the same bytes count as one
  */
-record Selection(FileSession session, FileQuery scope, Predicate<FileAnswer> isFit, boolean areEqualsAlike) {
+record NamedFiles(FileSession session, FileQuery scope, Predicate<FileAnswer> isFit, boolean areEqualsAlike) {
     static final String LABEL = "NAME|ID";
     static final String DESCRIPTION = "Name of a file or of a folder, or an id, as 'kindling file list' shows them.";
 

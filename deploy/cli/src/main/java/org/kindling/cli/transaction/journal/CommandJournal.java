@@ -27,7 +27,7 @@ import org.kindling.protocol.ledger.Transaction;
  *   <li>{@code ignored NETWORK}: the user has decided that the command is another one in that fork
  * </ul>
  */
-final class Journal {
+final class CommandJournal {
     /** Fills the transaction that carries a payload, which has no encoding of its own. */
     private static final PublicKey NO_SENDER = new PublicKey(Hash.ZERO.bytes());
 
@@ -49,8 +49,8 @@ final class Journal {
         }
     }
 
-    static Journal parse(String lines) throws IOException {
-        Journal journal = new Journal();
+    static CommandJournal parse(String lines) throws IOException {
+        CommandJournal journal = new CommandJournal();
         try {
             for (String line : lines.lines().toList()) {
                 journal.apply(List.of(line.split(" ", -1)));

@@ -35,7 +35,7 @@ import org.kindling.protocol.membership.MembershipRules;
  * What {@code init} adds to {@code network create}: the name of the treasury, the first settings and, on a server,
  * administrators whose keys exist only as words.
  */
-final class Founding implements NetworkFounder.Admins {
+final class ClubSetup implements NetworkFounder.Admins {
     /** The signed transaction, until a peer has it. Rationale: a repeated start on a server has no key. */
     private static final String NAME_FILE = "treasury-name.tx";
 
@@ -49,7 +49,7 @@ final class Founding implements NetworkFounder.Admins {
     private final List<Payload.Configure> votes;
     private final List<RecoveryWords> words = new ArrayList<>();
 
-    Founding(boolean isOnServer, List<Payload.Configure> votes) {
+    ClubSetup(boolean isOnServer, List<Payload.Configure> votes) {
         this.votes = votes;
         this.isOnServer = isOnServer;
     }

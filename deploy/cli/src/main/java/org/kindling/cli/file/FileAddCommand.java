@@ -149,9 +149,7 @@ final class FileAddCommand implements Runnable {
             session.printer()
                     .message("note: an earlier file of the same name stays: " + FileWords.names(others)
                             + "; to replace it, also run: kindling file remove WALLET "
-                            + (others.size() == 1
-                                    ? FileWords.shortId(others.get(0).id())
-                                    : "ID"));
+                            + (others.size() == 1 ? others.get(0).id().shortHex() : "ID"));
         }
     }
 

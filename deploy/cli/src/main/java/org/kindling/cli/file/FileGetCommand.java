@@ -160,7 +160,7 @@ final class FileGetCommand implements Runnable {
         return new FileAnswer(
                 file.id(),
                 file.attachedTo()
-                        .map(id -> "receipts/" + FileWords.shortId(id) + "/" + file.name())
+                        .map(id -> "receipts/" + id.shortHex() + "/" + file.name())
                         .filter(name -> name.getBytes(StandardCharsets.UTF_8).length <= FileEntry.NAME_BYTES_MAX)
                         .orElse(file.name()),
                 file.size(),

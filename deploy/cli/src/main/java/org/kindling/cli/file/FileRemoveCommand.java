@@ -98,7 +98,7 @@ final class FileRemoveCommand implements Runnable {
                             "removed, but not erased until " + Count.of(missing, "more administrator")
                                     + (missing == 1 ? " runs" : " run") + ": kindling file remove WALLET "
                                     + (waiting.size() == 1
-                                            ? FileWords.shortId(waiting.get(0).id())
+                                            ? waiting.get(0).id().shortHex()
                                             : names.stream().map(ShellWord::of).collect(Collectors.joining(" ")))
                                     + " --now")
                     .because("approvals-missing");
@@ -135,13 +135,11 @@ final class FileRemoveCommand implements Runnable {
             printer.message("peers delete the bytes once this is final; one that is off does so when it has caught up");
         } else if (!isErasing) {
             printer.message("to bring it back before its erasure: kindling file restore WALLET "
-                    + (restorable.size() == 1
-                            ? FileWords.shortId(restorable.get(0).id())
-                            : "NAME"));
+                    + (restorable.size() == 1 ? restorable.get(0).id().shortHex() : "NAME"));
         }
         for (FileAnswer other : result.sameContent()) {
             printer.message("warning: the same bytes stay on the peers as '" + other.name() + "' of "
-                    + session.owner(other) + ", until file " + FileWords.shortId(other.id()) + " is erased too");
+                    + session.owner(other) + ", until file " + other.id().shortHex() + " is erased too");
         }
         printer.message("names, sizes and hashes stay in the ledger; downloads and backups keep their copies");
     }

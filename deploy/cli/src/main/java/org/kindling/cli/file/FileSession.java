@@ -20,7 +20,6 @@ import org.kindling.api.file.FilesAnswer;
 import org.kindling.api.file.UploadAnswer;
 import org.kindling.cli.option.LedgerWords;
 import org.kindling.cli.option.PeerOption;
-import org.kindling.cli.option.file.FileWords;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.ExitCode;
 import org.kindling.cli.support.Printer;
@@ -134,7 +133,7 @@ final class FileSession {
     /** Prints files, with the columns that tell something about them. */
     void table(List<FileAnswer> listed) {
         Map<String, Function<FileAnswer, String>> columns = new LinkedHashMap<>();
-        columns.put("id", file -> FileWords.shortId(file.id()));
+        columns.put("id", file -> file.id().shortHex());
         columns.put("added", file -> day(file.time()));
         columns.put("by", this::owner);
         columns.put("size", file -> FileSizes.words(file.size()));
@@ -143,7 +142,7 @@ final class FileSession {
             columns.put("state", FileSession::state);
         }
         if (listed.stream().anyMatch(file -> file.attachedTo().isPresent())) {
-            columns.put("for", file -> file.attachedTo().map(FileWords::shortId).orElse(""));
+            columns.put("for", file -> file.attachedTo().map(Hash::shortHex).orElse(""));
         }
         columns.put("name", FileAnswer::name);
         printer.table(

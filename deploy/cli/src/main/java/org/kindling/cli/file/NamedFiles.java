@@ -10,7 +10,6 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.kindling.api.file.FileAnswer;
 import org.kindling.api.file.FileSizes;
-import org.kindling.cli.option.file.FileWords;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.ExitCode;
 import org.kindling.client.file.FileQuery;
@@ -83,7 +82,7 @@ record NamedFiles(FileSession session, FileQuery scope, Predicate<FileAnswer> is
                         "'" + text + "' means " + found.size() + " files; use one of their ids:"
                                 + found.stream()
                                         .skip(Math.max(0, found.size() - CANDIDATES_SHOWN))
-                                        .map(file -> "\n  " + FileWords.shortId(file.id()) + "  added "
+                                        .map(file -> "\n  " + file.id().shortHex() + "  added "
                                                 + file.time().truncatedTo(ChronoUnit.SECONDS) + " by "
                                                 + session.owner(file) + ", " + FileSizes.words(file.size()))
                                         .collect(Collectors.joining()))

@@ -1,14 +1,15 @@
 package org.kindling.cli.transaction;
 
-import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 import org.kindling.cli.option.PeerOption;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.ExitCode;
 import org.kindling.cli.transaction.journal.BareTransaction;
 import org.kindling.client.Books;
 import org.kindling.client.wallet.Wallet;
+import org.kindling.club.Acts;
 import org.kindling.protocol.Fault;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.KeyPair;
@@ -16,7 +17,6 @@ import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.internal.PayloadKind;
 import org.kindling.protocol.internal.Payloads;
 import org.kindling.protocol.ledger.Address;
-import org.kindling.protocol.ledger.Amount;
 import org.kindling.protocol.ledger.Payload;
 import org.kindling.protocol.ledger.Payment;
 import org.kindling.protocol.ledger.Request;
@@ -69,11 +69,20 @@ public record Actor(Path file, KeyPair key, PublicKey account, Signers signers) 
      * recipient, which is the same for all signers if the booking has a mark. Other acts stay as they are.
      */
     public List<Payload> payloads(Payload act, Club club) {
-        boolean isApart = club.totals().privateDebts();
+        return Acts.oneForEach(act, club.totals().privateDebts()).stream()
+                .flatMap(part -> isShared() ? votes(part) : Stream.of(part))
+                .toList();
+    }
+
+    private Stream<Payload> votes(Payload act) {
         return switch (PayloadKind.of(act)) {
-            case BOOKING -> booking((Payload.Booking) act, isApart);
-            case ASK -> ask((Payload.Ask) act, isApart);
-            case ANSWER -> List.of(cosigned(act));
+            case BOOKING -> {
+                Payload.Booking booking = (Payload.Booking) act;
+                yield booking.payments().stream()
+                        .flatMap(each ->
+                                votes(new Payload.Answer(proposal(booking, each), Payload.Answer.Action.ACCEPT)));
+            }
+            case ASK, ANSWER -> Stream.of(new Payload.Cosign(account, act));
             case TRANSFER,
                     INSCRIPTION,
                     NOTARISATION,
@@ -92,49 +101,17 @@ public record Actor(Path file, KeyPair key, PublicKey account, Signers signers) 
                     COLLECT,
                     CONFIGURE,
                     COSIGN,
-                    PLEDGING -> List.of(act);
+                    PLEDGING -> Stream.of(act);
         };
     }
 
     /** The request by which one of several signers proposes a payment of a booking. */
     public Request proposal(Payload.Booking booking, Payment payment) {
-        long serial = booking.once()
-                .map(mark -> ByteBuffer.wrap(mark.toArray()).getLong() & Amount.MAX_UNITS)
-                .orElseGet(Books::newSerial);
+        long serial = booking.once().map(Acts::serial).orElseGet(Books::newSerial);
         return Request.of(
                 account,
                 new Payload.Booking(List.of(payment), booking.purpose(), booking.corrects(), booking.once()),
                 serial);
-    }
-
-    private List<Payload> booking(Payload.Booking booking, boolean isApart) {
-        if (isShared()) {
-            return booking.payments().stream()
-                    .map(payment ->
-                            cosigned(new Payload.Answer(proposal(booking, payment), Payload.Answer.Action.ACCEPT)))
-                    .toList();
-        }
-        // A mark holds for one transaction, so its maker sends one for each recipient.
-        if (!isApart || booking.once().isPresent()) {
-            return List.of(booking);
-        }
-        return booking.payments().stream()
-                .<Payload>map(payment ->
-                        new Payload.Booking(List.of(payment), booking.purpose(), booking.corrects(), booking.once()))
-                .toList();
-    }
-
-    private List<Payload> ask(Payload.Ask ask, boolean isApart) {
-        return isApart
-                ? ask.shares().stream()
-                        .map(share ->
-                                cosigned(new Payload.Ask(List.of(share), ask.purpose(), ask.schedule(), ask.serial())))
-                        .toList()
-                : List.of(cosigned(ask));
-    }
-
-    private Payload cosigned(Payload act) {
-        return isShared() ? new Payload.Cosign(account, act) : act;
     }
 
     /** The key, as it signs for the account. */

@@ -14,7 +14,6 @@ import org.kindling.cli.option.LedgerWords;
 import org.kindling.cli.option.PeerOption;
 import org.kindling.cli.option.WaitTargetOption;
 import org.kindling.cli.option.file.FileLookup;
-import org.kindling.cli.option.file.FileWords;
 import org.kindling.cli.option.file.TransactionArgument;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.ExitCode;
@@ -102,8 +101,8 @@ public final class TxCommand implements Runnable {
         List<FileAnswer> receipts = new FileLookup(peer).attachedTo(ids);
         if (!receipts.isEmpty()) {
             LedgerWords words = LedgerWords.of(peer);
-            receipts.forEach(file -> printer.line("  file     " + FileWords.shortId(file.id()) + "  '" + file.name()
-                    + "', " + FileSizes.words(file.size()) + ", added by " + words.label(file.owner())));
+            receipts.forEach(file -> printer.line("  file     " + file.id().shortHex() + "  '" + file.name() + "', "
+                    + FileSizes.words(file.size()) + ", added by " + words.label(file.owner())));
         }
     }
 

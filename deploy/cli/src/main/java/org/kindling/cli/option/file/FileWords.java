@@ -17,11 +17,6 @@ public final class FileWords {
 
     private FileWords() {}
 
-    /** As lists show an id, and as commands accept it. */
-    public static String shortId(Hash id) {
-        return id.hex().substring(0, 8);
-    }
-
     /** Such as {@code 'a', 'b', 'c' and 2 more}, for so many in all. */
     public static String names(List<String> first, long count) {
         List<String> shown = first.subList(0, Math.min(NAMES_SHOWN, first.size()));

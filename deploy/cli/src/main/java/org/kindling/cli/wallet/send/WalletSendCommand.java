@@ -35,12 +35,10 @@ import org.kindling.client.Receipt;
 import org.kindling.client.TransactionSigner;
 import org.kindling.client.http.ProblemException;
 import org.kindling.client.wallet.Wallet;
-import org.kindling.peer.core.chain.entry.StateView;
 import org.kindling.protocol.Fault;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.KeyPair;
 import org.kindling.protocol.crypto.PublicKey;
-import org.kindling.protocol.internal.Feature;
 import org.kindling.protocol.internal.Payloads;
 import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Amount;
@@ -190,22 +188,20 @@ public final class WalletSendCommand implements Runnable, IgnoredOption.Source {
                                         "this wallet does not sign for " + payer.text(words.prefix())
                                                 + "; nothing was signed")
                                 .because(Fault.WRONG_SIGNERS.slug()));
-        id.pay(
-                Actor.of(club, actor.wallet().file(), key, firstKey),
-                club,
-                dispatch,
-                dispatch.price().terms(fee),
-                first -> {
-                    List<Payment> payments = Sending.checked(() -> content.payments().stream()
-                            .map(text -> words.payment(
-                                    text, first.isPresent() ? club::anyRecipient : words.accounts()::recipient))
-                            .toList());
-                    words.doubt().ifPresent(dispatch.printer()::message);
-                    if (first.isEmpty()) {
-                        Sending.confirmRecipients(payments, words, dispatch.printer());
-                    }
-                    return Sending.checked(() -> booking(payments));
-                });
+        Actor signer = Actor.of(club, actor.wallet().file(), key, firstKey);
+        id.pay(signer, club, dispatch, dispatch.price().terms(fee), first -> {
+            List<Payment> payments = Sending.checked(() -> content.payments().stream()
+                    .map(text ->
+                            words.payment(text, first.isPresent() ? club::anyRecipient : words.accounts()::recipient))
+                    .toList());
+            words.doubt().ifPresent(dispatch.printer()::message);
+            Payload.Booking booking = Sending.checked(() -> booking(payments));
+            if (first.isEmpty()) {
+                club.requireCertain(booking);
+                Sending.confirmRecipients(payments, words, dispatch.printer());
+            }
+            return booking;
+        });
     }
 
     private void sendApart(List<Payload> plan) {
@@ -233,10 +229,10 @@ public final class WalletSendCommand implements Runnable, IgnoredOption.Source {
 
     private void requireFunds(List<Payload> plan, Club club) {
         Address payer = payer().address();
-        StateView state = club.state();
+
         long funds = club.firstKey(payer.text(club.network().addressPrefix()))
-                .map(state::funds)
-                .orElseGet(() -> state.account(payer).balance().units());
+                .map(club::funds)
+                .orElseGet(() -> club.account(payer).balance());
         long sum = plan.stream().map(Payload::units).mapToLong(Amount::units).sum();
         if (sum > funds) {
             throw new CommandFailed(
@@ -355,7 +351,7 @@ public final class WalletSendCommand implements Runnable, IgnoredOption.Source {
                 Payloads.transfer(whole).map(Payload.Transfer::payments).orElse(List.of());
         Sending.confirmRecipients(payments, words, dispatch.printer());
         if (isBooking()) {
-            Sending.require(Feature.BOOKS, network, "a kind or a category");
+            Club.of(dispatch.peer(), "a kind or a category").requireCertain(booking(payments));
         }
         boolean arePrivate = payments.size() > 1
                 && Club.ifAny(dispatch.peer())

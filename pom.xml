@@ -89,13 +89,14 @@
     <kindling.without.processes>processes</kindling.without.processes>
     <kindling.without.interop>interop</kindling.without.interop>
     <kindling.without.ui>ui</kindling.without.ui>
-    <kindling.without>${kindling.without.long} | ${kindling.without.bench} | ${kindling.without.processes} | ${kindling.without.interop} | ${kindling.without.ui}</kindling.without>
+    <kindling.without.vectors>vectors</kindling.without.vectors>
+    <kindling.without>${kindling.without.vectors} | ${kindling.without.long} | ${kindling.without.bench} | ${kindling.without.processes} | ${kindling.without.interop} | ${kindling.without.ui}</kindling.without>
     <kindling.long>false</kindling.long>
     <kindling.seeds.all>false</kindling.seeds.all>
     <coverageArgLine/>
     <kindling.newer.jvm/>
     <!-- Test classes of one module that run at a time, each in its own JVM. Integration tests mostly wait. -->
-    <kindling.forks>2</kindling.forks>
+    <kindling.forks>1</kindling.forks>
     <kindling.it.forks>3</kindling.it.forks>
     <!-- Most test JVMs end before the optimising compiler pays off. Without it the code cache would shrink to 48 MB. -->
     <kindling.test.jit>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m</kindling.test.jit>
@@ -105,7 +106,7 @@
     <!-- The serial collector saves a tenth of the time on two cores. Saved fuzzing inputs run as ordinary tests, without
          instrumentation; a fuzzing run (JAZZER_FUZZ=1) sets -Djazzer.hooks=true. -->
     <jazzer.hooks>false</jazzer.hooks>
-    <kindling.test.jvm>${kindling.newer.jvm} ${kindling.test.jit} -Djazzer.hooks=${jazzer.hooks} -Djunit.jupiter.extensions.autodetection.enabled=true -Xshare:auto -XX:+UseSerialGC -XX:+EnableDynamicAgentLoading --add-opens=java.base/java.nio=ALL-UNNAMED --add-opens=java.base/sun.nio.ch=ALL-UNNAMED</kindling.test.jvm>
+    <kindling.test.jvm>${kindling.newer.jvm} ${kindling.test.jit} -Djazzer.hooks=${jazzer.hooks} -Djunit.jupiter.extensions.autodetection.enabled=true -Xshare:auto -XX:+UseSerialGC -XX:MetaspaceSize=256m -XX:+EnableDynamicAgentLoading --add-opens=java.base/java.nio=ALL-UNNAMED --add-opens=java.base/sun.nio.ch=ALL-UNNAMED</kindling.test.jvm>
 
     <kindling.filled.by.picocli>picocli.CommandLine.Spec,picocli.CommandLine.Option,picocli.CommandLine.Parameters,picocli.CommandLine.Mixin,picocli.CommandLine.ParentCommand,picocli.CommandLine.ArgGroup</kindling.filled.by.picocli>
     <kindling.root>${maven.multiModuleProjectDirectory}</kindling.root>
@@ -679,6 +680,8 @@
                   <includes>
                     <include>org/kindling/peer/boundary/**</include>
                     <include>org/kindling/peer/core/**</include>
+                    <include>org/kindling/peer/club/**/step/**</include>
+                    <include>org/kindling/club/**</include>
                     <include>org/kindling/tracker/directory/**</include>
                   </includes>
                   <failOnUnresolvableSignatures>true</failOnUnresolvableSignatures>
@@ -869,6 +872,18 @@
         <kindling.seeds.all>true</kindling.seeds.all>
       </properties>
     </profile>
+    <profile>
+      <id>vectors</id>
+      <activation>
+        <property>
+          <name>kindling.vectors</name>
+        </property>
+      </activation>
+      <properties>
+        <kindling.without.vectors>nothing</kindling.without.vectors>
+      </properties>
+    </profile>
+
     <profile>
       <id>interop</id>
       <properties>

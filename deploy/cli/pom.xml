@@ -14,6 +14,11 @@
   <name>Kindling command line</name>
   <description>The kindling command: every way to run a tracker, a peer, the demo and the lab.</description>
 
+  <properties>
+    <kindling.forks>2</kindling.forks>
+    <kindling.it.forks>5</kindling.it.forks>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>org.kindling</groupId>
@@ -156,7 +161,7 @@
               <excludedGroups>alone | ${kindling.without}</excludedGroups>
             </configuration>
           </execution>
-          <!-- Tests that need all cores or a steady network run after the others, one at a time. -->
+          <!-- Tests that need all cores run after the others, one at a time. -->
           <execution>
             <id>alone</id>
             <goals>

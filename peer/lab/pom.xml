@@ -50,21 +50,5 @@
         <kindling.test.jit/>
       </properties>
     </profile>
-    <!-- .ci/run has the stories in a build of their own. -->
-    <profile>
-      <id>without-stories</id>
-      <build>
-        <plugins>
-          <plugin>
-            <artifactId>maven-failsafe-plugin</artifactId>
-            <configuration>
-              <excludes>
-                <exclude>**/*Story.java</exclude>
-              </excludes>
-            </configuration>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
   </profiles>
 </project>

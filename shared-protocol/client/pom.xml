@@ -44,4 +44,23 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
+
+  <profiles>
+    <!-- The rules of the ledger and of finality, with their own tests. A random search is too slow for each mutant. -->
+    <profile>
+      <id>mutation</id>
+      <properties>
+        <targetClasses>org.kindling.club.*</targetClasses>
+        <targetTests>org.kindling.club.*Test</targetTests>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.pitest</groupId>
+            <artifactId>pitest-maven</artifactId>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>

@@ -28,9 +28,12 @@ final class CommandTreeTest {
     private static final Set<String> WITHOUT_JSON =
             Set.of("kindling help", "kindling completion", "kindling man-pages", "kindling share-classes");
 
+    /** Only for reading; building them takes half a second. */
+    private static final List<CommandSpec> COMMANDS = commands();
+
     @Test
     void everyCommandHasADescriptionAndAnExample() {
-        List<CommandSpec> commands = commands();
+        List<CommandSpec> commands = COMMANDS;
 
         assertThat(commands).hasSizeGreaterThan(25);
         assertThat(commands).allSatisfy(command -> {
@@ -45,7 +48,7 @@ final class CommandTreeTest {
 
     @Test
     void everyOptionHasADescriptionAndAValidSettingsKey() {
-        for (CommandSpec command : commands()) {
+        for (CommandSpec command : COMMANDS) {
             for (OptionSpec option : command.options()) {
                 String name = command.qualifiedName() + " " + option.longestName();
                 assertThat(option.description()).as(name).isNotEmpty();
@@ -56,7 +59,7 @@ final class CommandTreeTest {
 
     @Test
     void everyValueHasALabelInHelp() {
-        for (CommandSpec command : commands()) {
+        for (CommandSpec command : COMMANDS) {
             for (ArgSpec argument : command.args()) {
                 boolean isNamed =
                         argument.arity().max() == 0 || !argument.paramLabel().startsWith("<");
@@ -69,7 +72,7 @@ final class CommandTreeTest {
 
     @Test
     void everyDescriptionStartsWithASentence() {
-        for (CommandSpec command : commands()) {
+        for (CommandSpec command : COMMANDS) {
             assertThat(command.usageMessage().description()[0])
                     .as(command.qualifiedName())
                     .endsWith(".");
@@ -77,23 +80,8 @@ final class CommandTreeTest {
     }
 
     @Test
-    void everyCommandPrintsHelp() {
-        for (CommandSpec command : commands()) {
-            List<String> line = words(command.qualifiedName().replaceFirst("^kindling", ""));
-            line.add("--help");
-
-            CommandOutput output = CommandOutput.by(line.toArray(String[]::new));
-
-            assertThat(output.exitCode()).as(command.qualifiedName()).isZero();
-            assertThat(output.out())
-                    .contains("Usage: " + command.qualifiedName())
-                    .contains("Example");
-        }
-    }
-
-    @Test
     void everyExampleCanBeParsed() {
-        List<String> examples = commands().stream()
+        List<String> examples = COMMANDS.stream()
                 .flatMap(command -> List.of(command.usageMessage().footer()).stream())
                 .filter(line -> line.startsWith("  kindling "))
                 .map(line -> line.substring("  kindling ".length())
@@ -114,7 +102,7 @@ final class CommandTreeTest {
 
     @Test
     void everyCommandWithDataHasJsonOutput() {
-        List<String> without = commands().stream()
+        List<String> without = COMMANDS.stream()
                 .filter(command -> command.subcommands().isEmpty())
                 .filter(command -> command.findOption("--json") == null)
                 .map(CommandSpec::qualifiedName)
@@ -125,7 +113,7 @@ final class CommandTreeTest {
 
     @Test
     void everyCommandThatReachesAPeerDoesSoInAllWays() {
-        assertThat(commands())
+        assertThat(COMMANDS)
                 .filteredOn(command -> command.findOption("--api") != null)
                 .hasSizeGreaterThan(30)
                 .allSatisfy(command -> assertThat(command.optionsMap())
@@ -165,15 +153,16 @@ final class CommandTreeTest {
 
     @Test
     void helpShowsEveryCommandAsItsOptionDoes() {
-        CommandLine kindling = commandLine();
-        for (CommandSpec command : commands()) {
-            StringWriter out = new StringWriter();
-            List<String> line = words(command.qualifiedName().replaceFirst("^kindling", "help"));
+        for (CommandSpec command : COMMANDS) {
+            String name = command.qualifiedName().replaceFirst("^kindling", "");
+            String usage = command.commandLine().getUsageMessage();
 
-            int exitCode = kindling.setOut(new PrintWriter(out)).execute(line.toArray(String[]::new));
-
-            assertThat(exitCode).as(command.qualifiedName()).isZero();
-            assertThat(out.toString()).isEqualTo(command.commandLine().getUsageMessage());
+            assertThat(usage).contains("Usage: " + command.qualifiedName(), "Example");
+            for (String line : List.of(name + " --help", "help" + name)) {
+                assertThat(CommandOutput.by(words(line).toArray(String[]::new)))
+                        .as(line)
+                        .isEqualTo(new CommandOutput(0, usage, ""));
+            }
         }
         assertThat(CommandOutput.by("help", "wallet", "sned").err()).contains("Unknown command: 'sned'");
     }
@@ -182,10 +171,16 @@ final class CommandTreeTest {
     void theCommandsBuiltForALineAnswerLikeTheWholeTree(@TempDir Path directory) throws Exception {
         Path file = Files.writeString(directory.resolve("arguments"), "send --help");
         List<String> lines = new ArrayList<>(List.of(
-                "--version", "-h wallet send", "wallet -h send", "wallet @" + file, "network go-on -h", "help -h"));
-        for (CommandSpec command : commands()) {
+                "--version",
+                "-h wallet send",
+                "help wallet send",
+                "wallet -h send",
+                "wallet @" + file,
+                "network go-on -h",
+                "help -h"));
+        for (CommandSpec command : COMMANDS) {
             String name = command.qualifiedName().replaceFirst("^kindling", "");
-            lines.addAll(List.of(name + " --help", "help" + name, name + " --no-such-option"));
+            lines.add(name + " --no-such-option");
             if (!command.subcommands().isEmpty()) {
                 lines.addAll(List.of(name + " sttus", name + " lst", "help" + name + " sned"));
             }
@@ -248,7 +243,7 @@ final class CommandTreeTest {
         CommandLine typed = commandLine();
         CommandLine set =
                 commandLine().setDefaultValueProvider(new Settings(Map.of("KINDLING_JSON", "yes"), new Properties()));
-        for (CommandSpec command : commands()) {
+        for (CommandSpec command : COMMANDS) {
             if (command.findOption("--json") != null) {
                 String name = command.qualifiedName().replaceFirst("^kindling", "");
 
@@ -262,7 +257,7 @@ final class CommandTreeTest {
     @Test
     void everyCommandWithoutItsPeerEndsWithJson(@TempDir Path directory) throws Exception {
         CommandLine kindling = commandLine();
-        for (CommandSpec command : commands()) {
+        for (CommandSpec command : COMMANDS) {
             if (command.findOption("--api") != null) {
                 String example = Stream.of(command.usageMessage().footer())
                         .filter(line -> line.startsWith("  " + command.qualifiedName()) && line.contains("--data me"))

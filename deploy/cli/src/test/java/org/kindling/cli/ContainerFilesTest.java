@@ -67,7 +67,8 @@ final class ContainerFilesTest {
 
     private static void assertParsed(List<?> command) {
         String[] words = command.stream().map(Object::toString).toArray(String[]::new);
-        CommandLine commandLine = Main.commandLine().setDefaultValueProvider(new Settings(Map.of(), new Properties()));
+        CommandLine commandLine =
+                Main.commandLineFor(List.of(words)).setDefaultValueProvider(new Settings(Map.of(), new Properties()));
         assertThatCode(() -> commandLine.parseArgs(words)).as("%s", command).doesNotThrowAnyException();
     }
 

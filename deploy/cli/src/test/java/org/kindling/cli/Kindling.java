@@ -102,6 +102,7 @@ public final class Kindling implements AutoCloseable {
                 "-XX:+UseSerialGC",
                 "-XX:TieredStopAtLevel=1",
                 "-Xshare:auto",
+                "-XX:MetaspaceSize=128m",
                 "-XX:Tier3InvocationThreshold=1000",
                 "-XX:Tier3MinInvocationThreshold=500",
                 "-XX:+UnlockDiagnosticVMOptions",

@@ -3,11 +3,13 @@ package org.kindling.house;
 import static com.tngtech.archunit.base.DescribedPredicate.not;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.INTERFACES;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.assignableTo;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.belongToAnyOf;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
-import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
+import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nameMatching;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClass;
@@ -23,6 +25,10 @@ import java.io.Serializable;
 import java.lang.reflect.Method;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -68,6 +74,9 @@ final class ArchitectureTest {
     private static final String CORE = "org.kindling.peer.core..";
     private static final String LAB = "org.kindling.peer.lab..";
     private static final String SHELL = "org.kindling.peer.shell..";
+    private static final String PLANS = "org.kindling.club..";
+    private static final String CLUB = "org.kindling.peer.club..";
+    private static final String STEPS = "org.kindling.peer.club..step..";
     private static final String CLI = "org.kindling.cli..";
 
     private static final String[] JDK = {"java..", "org.jspecify.annotations.."};
@@ -111,8 +120,19 @@ final class ArchitectureTest {
             .withImportOption(location -> !location.contains("/test-classes/") && !location.contains("-tests.jar"))
             .importPackages("org.kindling");
 
+    /** The users of each class. Rationale: a rule of ArchUnit judges each single access, which takes far longer. */
+    private static final Map<JavaClass, Set<JavaClass>> USERS = KINDLING.stream()
+            .flatMap(type -> type.getDirectDependenciesFromSelf().stream())
+            .collect(Collectors.groupingBy(
+                    use -> use.getTargetClass(), Collectors.mapping(use -> use.getOriginClass(), Collectors.toSet())));
+
+    @Test
+    void aForbiddenUseIsNamed() {
+        assertThatThrownBy(() -> knowsOnly(CORE, BOUNDARY)).hasMessageContaining("uses org.kindling.protocol.");
+    }
+
     @ParameterizedTest
-    @ValueSource(strings = {PROTOCOL, API, CLIENT, HTTP, TRACKER, CORE, SHELL, LAB, LOCALNET, BENCH, CLI})
+    @ValueSource(strings = {PROTOCOL, API, CLIENT, HTTP, TRACKER, CORE, SHELL, CLUB, LAB, LOCALNET, BENCH, CLI})
     void everyModuleIsChecked(String module) {
         assertThat(KINDLING.that(resideInAnyPackage(module))).isNotEmpty();
     }
@@ -120,35 +140,33 @@ final class ArchitectureTest {
     /** Maven refuses a cycle of modules, but not a further dependency. */
     @Test
     void modulesDependInOneDirection() {
-        check(knowsOnly(PROTOCOL));
-        check(knowsOnly(API, PROTOCOL));
-        check(knowsOnly(FILES, PROTOCOL));
-        check(knowsOnly(WEB, PROTOCOL));
-        check(knowsOnly(CLIENT, PROTOCOL, API, FILES));
-        check(knowsOnly(HTTP, PROTOCOL, "org.kindling.tracker.gate"));
-        check(knowsOnly(TRACKER, PROTOCOL, API, HTTP));
-        check(knowsOnly(SHELL, PROTOCOL, API, CLIENT, FILES, HTTP, WEB, TRACKER, BOUNDARY, CORE));
-        check(knowsOnly(LAB, PROTOCOL, DIRECTORY, BOUNDARY, CORE));
-        check(knowsOnly(LOCALNET, PROTOCOL, API, CLIENT, FILES, HTTP, TRACKER, PEER));
-        check(knowsOnly(BENCH, PROTOCOL, API, CLIENT, FILES, TRACKER, PEER, LOCALNET));
+        knowsOnly(PROTOCOL);
+        knowsOnly(API, PROTOCOL);
+        knowsOnly(FILES, PROTOCOL);
+        knowsOnly(WEB, PROTOCOL);
+        knowsOnly(CLIENT, PROTOCOL, API, FILES, PLANS);
+        knowsOnly(HTTP, PROTOCOL, "org.kindling.tracker.gate");
+        knowsOnly(TRACKER, PROTOCOL, API, HTTP);
+        knowsOnly(SHELL, PROTOCOL, API, CLIENT, FILES, HTTP, WEB, TRACKER, BOUNDARY, CORE);
+        knowsOnly(CLUB, PROTOCOL, API, CLIENT, PLANS, FILES, HTTP, TRACKER, BOUNDARY, CORE, SHELL);
+        knowsOnly(LAB, PROTOCOL, DIRECTORY, BOUNDARY, CORE, API, PLANS, CLUB, SHELL);
+        knowsOnly(LOCALNET, PROTOCOL, API, CLIENT, FILES, HTTP, TRACKER, PEER);
+        knowsOnly(BENCH, PROTOCOL, API, CLIENT, FILES, TRACKER, PEER, LOCALNET);
     }
 
     @Test
     void clientNeedsNoServerLibrary() {
         for (String home : List.of(API, FILES, CLIENT)) {
-            check(onlyUses(home, "org.kindling..", "javax.net..", "com.fasterxml.jackson.core.."));
+            onlyUses(home, "org.kindling..", "javax.net..", "com.fasterxml.jackson.core..");
         }
     }
 
     /** Rationale: the compiler cannot check the name of a field in a tree of JSON. */
     @Test
     void commandsReadAndWriteJsonAsRecords() {
-        check(noClasses()
-                .that()
-                .resideInAnyPackage(CLI, LOCALNET, BENCH)
-                .should()
-                .dependOnClassesThat()
-                .resideInAnyPackage("com.fasterxml.jackson.databind..", "io.vertx.core.json"));
+        forbid(
+                resideInAnyPackage(CLI, LOCALNET, BENCH),
+                resideInAnyPackage("com.fasterxml.jackson.databind..", "io.vertx.core.json"));
     }
 
     /** The default methods of these interfaces are for programs that were written for earlier versions. */
@@ -211,12 +229,9 @@ final class ArchitectureTest {
 
     @Test
     void rulesKnowTheStateOnlyByItsMeaning() {
-        check(noClasses()
-                .that()
-                .resideInAPackage("org.kindling.peer.core.chain.payload..")
-                .should()
-                .dependOnClassesThat()
-                .belongToAnyOf(EntryKind.class, Account.class));
+        forbid(
+                resideInAnyPackage("org.kindling.peer.core.chain.payload.."),
+                belongToAnyOf(EntryKind.class, Account.class));
     }
 
     /** Rationale: a fork knows only the entries of the state that have a kind. The other classes decode addresses. */
@@ -233,20 +248,37 @@ final class ArchitectureTest {
 
     @Test
     void trackerDirectoryIsPure() {
-        check(onlyUses(DIRECTORY, DIRECTORY, PROTOCOL));
-        check(touchesNoWorld(DIRECTORY));
+        onlyUses(DIRECTORY, DIRECTORY, PROTOCOL);
+        touchesNoWorld(DIRECTORY);
     }
 
     @Test
     void boundaryIsPureAndDependsOnlyOnTheProtocol() {
-        check(onlyUses(BOUNDARY, BOUNDARY, PROTOCOL));
-        check(touchesNoWorld(BOUNDARY));
+        onlyUses(BOUNDARY, BOUNDARY, PROTOCOL);
+        touchesNoWorld(BOUNDARY);
     }
 
     @Test
     void coreIsPureAndDependsOnlyOnBoundaryAndProtocol() {
-        check(onlyUses(CORE, CORE, BOUNDARY, PROTOCOL));
-        check(touchesNoWorld(CORE));
+        onlyUses(CORE, CORE, BOUNDARY, PROTOCOL);
+        touchesNoWorld(CORE);
+    }
+
+    @Test
+    void plansAndTheStepsOfServicesArePure() {
+        onlyUses(PLANS, PLANS, API, PROTOCOL);
+        touchesNoWorld(PLANS);
+        onlyUses(STEPS, STEPS, PLANS, API, CORE, BOUNDARY, PROTOCOL);
+        touchesNoWorld(STEPS);
+    }
+
+    @Test
+    void ofARunningPeerTheLabUsesOnlyStepsAndAnswers() {
+        forbid(
+                resideInAnyPackage(LAB),
+                resideInAnyPackage(CLUB, SHELL)
+                        .and(not(resideInAnyPackage(STEPS)))
+                        .and(not(nameMatching(".*Answers"))));
     }
 
     /** A package may depend only on lower ones; results go up as returned values. */
@@ -270,12 +302,7 @@ final class ArchitectureTest {
     /** Rationale: a command also asks peers of other releases, so what both say belongs to the API. */
     @Test
     void commandsTakeNoWordingFromTheServer() {
-        check(noClasses()
-                .that()
-                .resideInAPackage(CLI)
-                .should()
-                .dependOnClassesThat()
-                .haveNameMatching("org\\.kindling\\.peer\\.shell\\..*Answers"));
+        forbid(resideInAnyPackage(CLI), nameMatching("org\\.kindling\\.peer\\.(shell|club)\\..*Answers"));
     }
 
     /** Rationale: only the sender tells a lost answer from a refusal. A conflict resends what others have signed. */
@@ -293,63 +320,46 @@ final class ArchitectureTest {
     /** Rationale: a handler that sees the wiring could reach every component. */
     @Test
     void handlersAndComponentsDoNotKnowTheWiring() {
-        check(noClasses()
-                .that()
-                .resideInAPackage("org.kindling.peer.core.*..")
-                .should()
-                .dependOnClassesThat()
-                .resideInAPackage("org.kindling.peer.core"));
+        forbid(resideInAnyPackage("org.kindling.peer.core.*.."), resideInAnyPackage("org.kindling.peer.core"));
     }
 
     @Test
     void labUsesNoRealTimeSocketsOrFiles() {
-        check(noClasses()
-                .that()
-                .resideInAPackage(LAB)
-                .should()
-                .dependOnClassesThat()
-                .resideInAnyPackage("io.vertx..", "io.netty..", "io.micronaut..", "org.mapdb..", "java.net.."));
+        forbid(
+                resideInAnyPackage(LAB),
+                resideInAnyPackage("io.vertx..", "io.netty..", "io.micronaut..", "org.mapdb..", "java.net.."));
     }
 
     /** Rationale: a running network must work without trackers. */
     @Test
     void gossipLedgerAndSyncDoNotDependOnTrackers() {
-        check(noClasses()
-                .that()
-                .resideInAnyPackage(
+        forbid(
+                resideInAnyPackage(
                         "org.kindling.peer.core.gossip..",
                         "org.kindling.peer.core.chain..",
-                        "org.kindling.peer.core.sync..")
-                .should()
-                .dependOnClassesThat()
-                .resideInAnyPackage(TRACKER, "org.kindling.protocol.announce..", "org.kindling.protocol.bittorrent.."));
+                        "org.kindling.peer.core.sync.."),
+                resideInAnyPackage(TRACKER, "org.kindling.protocol.announce..", "org.kindling.protocol.bittorrent.."));
     }
 
     @Test
     void everyLibraryIsUsedInOnePlace() {
-        check(onlyIn("org.bouncycastle..", "org.kindling.protocol.crypto..", "org.kindling.peer.shell.net.."));
-        check(onlyIn("com.amazon.corretto..", "org.kindling.protocol.crypto.."));
-        check(onlyIn("com.google.protobuf..", PROTOCOL));
-        check(onlyIn(SCHEMA, PROTOCOL));
-        check(onlyIn("com.hazelcast..", "org.kindling.tracker.cluster.."));
-        check(onlyIn("org.shredzone..", "org.kindling.peer.shell.acme.."));
-        check(onlyIn("javax.jmdns..", "org.kindling.peer.shell.seed.."));
-        check(onlyIn("io.netty.resolver.dns..", "org.kindling.peer.shell.seed.."));
-        check(onlyIn("org.mapdb..", "org.kindling.peer.shell.disk.index.."));
-        check(onlyIn("io.micronaut..", "org.kindling.peer.shell.tracker.."));
-        check(onlyIn("picocli..", CLI));
+        onlyIn("org.bouncycastle..", "org.kindling.protocol.crypto..", "org.kindling.peer.shell.net..");
+        onlyIn("com.amazon.corretto..", "org.kindling.protocol.crypto..");
+        onlyIn("com.google.protobuf..", PROTOCOL);
+        onlyIn(SCHEMA, PROTOCOL);
+        onlyIn("com.hazelcast..", "org.kindling.tracker.cluster..");
+        onlyIn("org.shredzone..", "org.kindling.peer.shell.acme..");
+        onlyIn("javax.jmdns..", "org.kindling.peer.shell.seed..");
+        onlyIn("io.netty.resolver.dns..", "org.kindling.peer.shell.seed..");
+        onlyIn("org.mapdb..", "org.kindling.peer.shell.disk.index..");
+        onlyIn("io.micronaut..", "org.kindling.peer.shell.tracker..");
+        onlyIn("picocli..", CLI);
     }
 
     /** Rationale: Java deserialization can run code before the data is checked. */
     @Test
     void javaSerializationIsNotUsed() {
-        check(noClasses()
-                .should()
-                .dependOnClassesThat()
-                .areAssignableTo(ObjectInputStream.class)
-                .orShould()
-                .dependOnClassesThat()
-                .areAssignableTo(ObjectOutputStream.class));
+        forbid(type -> true, assignableTo(ObjectInputStream.class).or(assignableTo(ObjectOutputStream.class)));
         assertThat(KINDLING)
                 .noneMatch(type -> type.getRawInterfaces().stream()
                         .anyMatch(implemented -> implemented.isEquivalentTo(Serializable.class)));
@@ -359,53 +369,47 @@ final class ArchitectureTest {
     @Test
     void onlyOneClassUsesPosixAttributes() {
         String home = "org.kindling.files.FileAccess";
+        forbid(not(nameMatching(home)), nameMatching("java\\.nio\\.file\\.attribute\\.Posix.*"));
         check(noClasses()
                 .that()
                 .doNotHaveFullyQualifiedName(home)
                 .should()
-                .dependOnClassesThat()
-                .haveNameMatching("java\\.nio\\.file\\.attribute\\.Posix.*")
-                .orShould()
                 .callMethodWhere(DescribedPredicate.describe(
                         "needs POSIX",
                         call -> call.getTargetOwner().getPackageName().startsWith("java.nio.file")
                                 && call.getName().matches(".*Posix.*|setOwner|[gs]etAttribute|createSymbolicLink"))));
     }
 
-    private static ArchRule knowsOnly(String home, String... known) {
-        return noClasses()
-                .that()
-                .resideInAPackage(home)
-                .should()
-                .dependOnClassesThat(resideInAnyPackage("org.kindling..")
+    private static void knowsOnly(String home, String... known) {
+        forbid(
+                resideInAnyPackage(home),
+                resideInAnyPackage("org.kindling..")
                         .and(not(resideInAnyPackage(home)))
                         .and(not(resideInAnyPackage(known))));
     }
 
-    private static ArchRule onlyUses(String home, String... known) {
-        return classes()
-                .that()
-                .resideInAPackage(home)
-                .should()
-                .onlyDependOnClassesThat(resideInAnyPackage(known).or(resideInAnyPackage(JDK)));
+    private static void onlyUses(String home, String... known) {
+        forbid(resideInAnyPackage(home), not(resideInAnyPackage(known).or(resideInAnyPackage(JDK))));
     }
 
-    private static ArchRule touchesNoWorld(String home) {
-        return noClasses()
-                .that()
-                .resideInAPackage(home)
-                .should()
-                .dependOnClassesThat()
-                .resideInAnyPackage(INPUT_AND_OUTPUT);
+    private static void touchesNoWorld(String home) {
+        forbid(resideInAnyPackage(home), resideInAnyPackage(INPUT_AND_OUTPUT));
     }
 
-    private static ArchRule onlyIn(String library, String... homes) {
-        return noClasses()
-                .that()
-                .resideOutsideOfPackages(homes)
-                .should()
-                .dependOnClassesThat()
-                .resideInAPackage(library);
+    private static void onlyIn(String library, String... homes) {
+        forbid(not(resideInAnyPackage(homes)), resideInAnyPackage(library));
+    }
+
+    private static void forbid(Predicate<? super JavaClass> user, Predicate<? super JavaClass> used) {
+        assertThat(KINDLING.stream().anyMatch(user))
+                .as("classes that %s exist", user)
+                .isTrue();
+        assertThat(USERS.keySet().stream()
+                        .filter(used)
+                        .flatMap(target -> USERS.get(target).stream()
+                                .filter(user)
+                                .map(origin -> origin.getName() + " uses " + target.getName())))
+                .isEmpty();
     }
 
     private static void check(ArchRule rule) {

@@ -237,7 +237,7 @@ final class NetworkCreateCommandTest {
     }
 
     private int create(String... options) {
-        return Main.commandLine()
+        return Main.commandLineFor(List.of("network", "create"))
                 .setDefaultValueProvider(new Settings(Map.of(), new Properties()))
                 .setOut(new PrintWriter(new StringWriter()))
                 .setErr(new PrintWriter(new StringWriter()))

@@ -129,7 +129,7 @@ final class SettingsTest {
     }
 
     private OptionSpec parsed(String text, String option) throws Exception {
-        CommandLine.ParseResult peer = Main.commandLine()
+        CommandLine.ParseResult peer = Main.commandLineFor(List.of("peer"))
                 .setDefaultValueProvider(settings(text))
                 .parseArgs("peer", "--data", "me")
                 .subcommand();

@@ -96,7 +96,7 @@ final class StoredOptionsTest {
         String[] line = Stream.concat(Stream.of("peer", "--data", data.toString()), Stream.of(options.split(" ", -1)))
                 .filter(word -> !word.isEmpty())
                 .toArray(String[]::new);
-        return Main.commandLine()
+        return Main.commandLineFor(List.of(line))
                 .setDefaultValueProvider(new Settings(environment, settingsFile))
                 .parseArgs(line)
                 .subcommand()

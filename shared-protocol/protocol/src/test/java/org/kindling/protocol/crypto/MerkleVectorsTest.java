@@ -1,24 +1,24 @@
 package org.kindling.protocol.crypto;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.function.Predicate;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Checks the proofs in {@code merkle/inclusion.json} and {@code merkle/consistency.json} of a directory with external
- * vectors (the format of transparency-dev/merkle). Skipped unless the system property {@code kindling.vectors} names
+ * vectors (the format of transparency-dev/merkle). Runs if the system property {@code kindling.vectors} names
  * the directory.
  */
+@Tag("vectors")
 class MerkleVectorsTest {
     private static final int LEAF = 0;
     private static final int ROOT = 1;
@@ -89,7 +89,7 @@ class MerkleVectorsTest {
     private static JsonNode vectors(String name) throws IOException {
         String directory = System.getProperty("kindling.vectors", "");
         Path file = Path.of(directory, "merkle", name + ".json");
-        assumeTrue(!directory.isEmpty() && Files.exists(file), "no external vectors");
+
         return new ObjectMapper().readTree(file.toFile());
     }
 }

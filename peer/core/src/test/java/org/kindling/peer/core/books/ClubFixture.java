@@ -11,9 +11,11 @@ import java.util.OptionalLong;
 import java.util.stream.Stream;
 import org.kindling.peer.boundary.KeyStatus;
 import org.kindling.peer.core.chain.BlockFixture;
+import org.kindling.peer.core.chain.Chain;
 import org.kindling.peer.core.chain.Fork;
 import org.kindling.peer.core.chain.ForkState;
 import org.kindling.peer.core.chain.StakeChainFixture;
+import org.kindling.peer.core.chain.register.PledgeRegister;
 import org.kindling.peer.core.chain.state.ActiveRules;
 import org.kindling.peer.core.chain.state.StateTransition;
 import org.kindling.peer.core.chain.trie.StateTrie;
@@ -27,6 +29,8 @@ import org.kindling.protocol.ledger.AccountKeys;
 import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Amount;
 import org.kindling.protocol.ledger.Block;
+import org.kindling.protocol.ledger.Certificate;
+import org.kindling.protocol.ledger.Electorate;
 import org.kindling.protocol.ledger.Height;
 import org.kindling.protocol.ledger.NetworkSpec;
 import org.kindling.protocol.ledger.PartlySigned;
@@ -42,6 +46,7 @@ import org.kindling.protocol.ledger.Signers;
 import org.kindling.protocol.ledger.Slot;
 import org.kindling.protocol.ledger.Transaction;
 import org.kindling.protocol.ledger.TransactionBody;
+import org.kindling.protocol.ledger.Vote;
 import org.kindling.protocol.ledger.Voting;
 import org.kindling.protocol.membership.Credential;
 import org.kindling.protocol.membership.Grant;
@@ -49,21 +54,22 @@ import org.kindling.protocol.membership.KeyRecovery;
 import org.kindling.protocol.membership.MemberChange;
 import org.kindling.protocol.membership.MemberRole;
 import org.kindling.protocol.membership.MembershipRules;
+import org.kindling.protocol.proof.ValidatorStep;
 
 /**
  * A private club with slots of a second, whose blocks come from a real mempool. The founder owns a million units, and
  * Anna, Ben and Cleo have joined. The founder and Eve are its administrators.
  */
-final class ClubFixture {
-    static final KeyPair FOUNDER = BlockFixture.key("founder");
-    static final KeyPair EVE = BlockFixture.key("eve");
-    static final KeyPair ANNA = BlockFixture.key("anna");
-    static final KeyPair BEN = BlockFixture.key("ben");
-    static final KeyPair CLEO = BlockFixture.key("cleo");
-    static final List<KeyPair> VALIDATORS = StakeChainFixture.keys(2);
-    static final LocalDate FOUNDED = LocalDate.of(2_020, 1, 1);
-    static final RuleSet THIRD = new RuleSet(3, Duration.ofHours(1).toMillis());
-    static final long UNITS = 1_000_000;
+public final class ClubFixture {
+    public static final KeyPair FOUNDER = BlockFixture.key("founder");
+    public static final KeyPair EVE = BlockFixture.key("eve");
+    public static final KeyPair ANNA = BlockFixture.key("anna");
+    public static final KeyPair BEN = BlockFixture.key("ben");
+    public static final KeyPair CLEO = BlockFixture.key("cleo");
+    public static final List<KeyPair> VALIDATORS = StakeChainFixture.keys(2);
+    public static final LocalDate FOUNDED = LocalDate.of(2_020, 1, 1);
+    public static final RuleSet THIRD = new RuleSet(3, Duration.ofHours(1).toMillis());
+    public static final long UNITS = 1_000_000;
 
     private static final Address REWARDS = address(VALIDATORS.get(0));
     private static final Height LAST = Height.of(100_000);
@@ -74,15 +80,15 @@ final class ClubFixture {
     private Runnable watcher = () -> {};
     private long slot;
 
-    ClubFixture() {
+    public ClubFixture() {
         this(THIRD, 1);
     }
 
-    ClubFixture(RuleSet rules, int adminsNeeded) {
+    public ClubFixture(RuleSet rules, int adminsNeeded) {
         this("club", rules, adminsNeeded);
     }
 
-    ClubFixture(String name, RuleSet rules, int adminsNeeded) {
+    public ClubFixture(String name, RuleSet rules, int adminsNeeded) {
         this(spec(name, rules, adminsNeeded));
         KeyPair invitation = BlockFixture.key("invitation");
         Grant.Content grant = new Grant.Content(spec.id(), invitation.publicKey(), MemberRole.MEMBER, 3, LAST, "");
@@ -116,23 +122,23 @@ final class ClubFixture {
                 .with(rules);
     }
 
-    static Address address(KeyPair key) {
+    public static Address address(KeyPair key) {
         return Address.of(key.publicKey());
     }
 
-    static List<PublicKey> keysOf(KeyPair... keys) {
+    public static List<PublicKey> keysOf(KeyPair... keys) {
         return Stream.of(keys).map(KeyPair::publicKey).sorted().toList();
     }
 
-    static Payload.Booking booking(KeyPair to, long units, Purpose.Kind kind) {
+    public static Payload.Booking booking(KeyPair to, long units, Purpose.Kind kind) {
         return Payload.Booking.to(address(to), Amount.of(units), Purpose.of(kind, ""));
     }
 
-    static Payload transfer(KeyPair to, long units) {
+    public static Payload transfer(KeyPair to, long units) {
         return Payload.Transfer.to(address(to), Amount.of(units));
     }
 
-    static Payload.Ask ask(Request request) {
+    public static Payload.Ask ask(Request request) {
         return new Payload.Ask(
                 List.of(new Payload.Ask.Share(request.payer(), request.amount())),
                 request.purpose(),
@@ -141,7 +147,7 @@ final class ClubFixture {
     }
 
     /** 100 units for each month of the first year. */
-    static Request dues(KeyPair payer) {
+    public static Request dues(KeyPair payer) {
         return new Request(
                 payer.publicKey(),
                 address(FOUNDER),
@@ -153,26 +159,45 @@ final class ClubFixture {
 
     // ------------------------------------------------------------------ state
 
-    NetworkSpec spec() {
+    public NetworkSpec spec() {
         return spec;
     }
 
-    StakeChainFixture chain() {
+    public StakeChainFixture chain() {
         return chain;
     }
 
     /** As the transactions of a block in the next slot find it. */
-    StateTrie state() {
+    public StateTrie state() {
         StateTrie state = chain.chain().state();
         return ActiveRules.of(state).opened(spec, state, spec.beginOf(Slot.of(slot + 1)));
     }
 
+    public PledgeRegister pledges() {
+        PledgeRegister register = new PledgeRegister();
+        chain.blocks().forEach(register::add);
+        return register;
+    }
+
+    /** The votes for the head, if they make its parent final. */
+    public Optional<ValidatorStep.Certified> certified() {
+        Chain best = chain.chain();
+        Electorate electorate = best.votesInBlocks().voters();
+        Certificate certificate = chain.certificate(VALIDATORS.stream()
+                .filter(key -> electorate.contains(key.publicKey()))
+                .toArray(KeyPair[]::new));
+        Vote.Content content = certificate.content();
+        return Optional.of(new ValidatorStep.Certified(best.headHeader(), certificate))
+                .filter(any ->
+                        content.source().slot().plus(1).equals(content.target().slot()));
+    }
+
     /** The balance less the debt. */
-    long shown(KeyPair key) {
+    public long shown(KeyPair key) {
         return state().account(address(key)).balance().units() - state().debt(address(key));
     }
 
-    Signers signersOf(KeyPair account) {
+    public Signers signersOf(KeyPair account) {
         return state().keys(address(account))
                 .map(status -> status.keys().signers())
                 .orElse(Signers.of(account.publicKey()));
@@ -180,7 +205,7 @@ final class ClubFixture {
 
     // ------------------------------------------------------------------ time
 
-    Block grow() {
+    public Block grow() {
         slot++;
         Block block = chain.grow(voters.toArray(KeyPair[]::new));
         watcher.run();
@@ -188,19 +213,19 @@ final class ClubFixture {
     }
 
     /** Calls this after each further block. */
-    void watch(Runnable afterBlock) {
+    public void watch(Runnable afterBlock) {
         watcher = afterBlock;
     }
 
     /** One block in each of so many slots. */
-    void grow(int blocks) {
+    public void grow(int blocks) {
         for (int i = 0; i < blocks; i++) {
             grow();
         }
     }
 
     /** Makes blocks until everything is final. */
-    void settle() {
+    public void settle() {
         for (int i = 0; i < 10 && !isSettled(); i++) {
             grow();
         }
@@ -212,17 +237,17 @@ final class ClubFixture {
     }
 
     /** No block is made for so long. */
-    void skip(Duration time) {
+    public void skip(Duration time) {
         slot += time.toSeconds();
         chain.skip(time.toSeconds());
     }
 
     /** Nothing becomes final any more. */
-    void loseSecondValidator() {
+    public void loseSecondValidator() {
         voters = VALIDATORS.subList(0, 1);
     }
 
-    void upgrade() {
+    public void upgrade() {
         RuleChange.Content content = new RuleChange.Content(spec.id(), 0, THIRD, Height.GENESIS);
         slot++;
         chain.grow(
@@ -236,7 +261,7 @@ final class ClubFixture {
     // ------------------------------------------------------------------ transactions
 
     /** @param ahead how many transactions of the sender wait before it */
-    Transaction signed(KeyPair sender, int ahead, Payload payload) {
+    public Transaction signed(KeyPair sender, int ahead, Payload payload) {
         return body(sender, ahead, payload, Optional.empty()).sign(sender);
     }
 
@@ -248,12 +273,12 @@ final class ClubFixture {
     }
 
     /** Includes it in the next block, unless it has a fault. */
-    Optional<Fault> send(KeyPair sender, Payload payload) {
+    public Optional<Fault> send(KeyPair sender, Payload payload) {
         return send(signed(sender, 0, payload));
     }
 
     /** The same, signed by some of the present signers of the account. */
-    Optional<Fault> sendFor(KeyPair account, Payload payload, KeyPair... signing) {
+    public Optional<Fault> sendFor(KeyPair account, Payload payload, KeyPair... signing) {
         PartlySigned signed = new PartlySigned(body(account, 0, payload, Optional.of(signersOf(account))), List.of());
         for (KeyPair key : signing) {
             signed = signed.signedBy(key);
@@ -275,29 +300,29 @@ final class ClubFixture {
         return Optional.empty();
     }
 
-    void must(KeyPair sender, Payload payload) {
+    public void must(KeyPair sender, Payload payload) {
         assertThat(send(sender, payload)).as("the fault of %s", payload).isEmpty();
     }
 
-    Optional<Fault> answer(KeyPair sender, Request request, Payload.Answer.Action action) {
+    public Optional<Fault> answer(KeyPair sender, Request request, Payload.Answer.Action action) {
         return send(sender, new Payload.Answer(request, action));
     }
 
-    Optional<Fault> collect(Request order, int first, int periods) {
+    public Optional<Fault> collect(Request order, int first, int periods) {
         return send(order.collector(), new Payload.Collect(order, first, periods));
     }
 
-    void limit(KeyPair member, long units) {
+    public void limit(KeyPair member, long units) {
         must(
                 FOUNDER,
                 new Payload.Configure(Setting.CREDIT_LIMIT, Optional.of(member.publicKey()), OptionalLong.of(units)));
     }
 
-    void setKeys(KeyPair account, Signers signers, Duration delay) {
+    public void setKeys(KeyPair account, Signers signers, Duration delay) {
         must(account, new PayloadV2.SetKeys(new AccountKeys(signers, delay.toMillis())));
     }
 
-    Optional<Fault> recover(KeyPair account, KeyPair heir) {
+    public Optional<Fault> recover(KeyPair account, KeyPair heir) {
         KeyRecovery.Content content = new KeyRecovery.Content(
                 spec.id(),
                 account.publicKey(),
@@ -308,7 +333,7 @@ final class ClubFixture {
 
     /** @param role empty for a removal */
     @SuppressWarnings("OptionalUsedAsFieldOrParameterType")
-    Optional<Fault> decide(KeyPair member, Optional<MemberRole> role, boolean isNotice) {
+    public Optional<Fault> decide(KeyPair member, Optional<MemberRole> role, boolean isNotice) {
         MemberChange.Content content = new MemberChange.Content(
                 spec.id(),
                 member.publicKey(),
@@ -318,14 +343,14 @@ final class ClubFixture {
         return send(FOUNDER, new Payload.ChangeMember(new MemberChange(content, List.of(content.sign(FOUNDER)))));
     }
 
-    void remove(KeyPair member) {
+    public void remove(KeyPair member) {
         assertThat(decide(member, Optional.empty(), /* isNotice= */ false)).isEmpty();
     }
 
     // ------------------------------------------------------------------ forks
 
     /** A fork at this time, with the same validators and administrators, which has inherited everything. */
-    ClubFixture fork(long nowMillis) {
+    public ClubFixture fork(long nowMillis) {
         ForkState state = new ForkState(spec);
         assertThat(chain.blocks()).allMatch(state::add);
         Fork taken = state.at(nowMillis);
@@ -341,7 +366,7 @@ final class ClubFixture {
         return fork;
     }
 
-    ClubFixture fork() {
+    public ClubFixture fork() {
         return fork(state().clockMillis());
     }
 }

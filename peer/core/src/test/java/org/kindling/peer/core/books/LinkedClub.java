@@ -6,7 +6,6 @@ import static org.kindling.peer.core.books.ClubFixture.BEN;
 import static org.kindling.peer.core.books.ClubFixture.FOUNDER;
 import static org.kindling.peer.core.books.ClubFixture.THIRD;
 import static org.kindling.peer.core.books.ClubFixture.UNITS;
-import static org.kindling.peer.core.books.ClubFixture.VALIDATORS;
 import static org.kindling.peer.core.books.ClubFixture.address;
 import static org.kindling.peer.core.books.ClubFixture.transfer;
 
@@ -15,7 +14,6 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
-import org.kindling.peer.core.chain.Chain;
 import org.kindling.peer.core.chain.StateReplay;
 import org.kindling.peer.core.chain.entry.StoredPartner;
 import org.kindling.peer.core.chain.register.PledgeRegister;
@@ -31,15 +29,12 @@ import org.kindling.protocol.crypto.SignatureRule;
 import org.kindling.protocol.ledger.Amount;
 import org.kindling.protocol.ledger.Block;
 import org.kindling.protocol.ledger.BlockHeader;
-import org.kindling.protocol.ledger.Certificate;
-import org.kindling.protocol.ledger.Electorate;
 import org.kindling.protocol.ledger.Height;
 import org.kindling.protocol.ledger.Partnership;
 import org.kindling.protocol.ledger.Payload;
 import org.kindling.protocol.ledger.Pledge;
 import org.kindling.protocol.ledger.PledgeAct;
 import org.kindling.protocol.ledger.Remittance;
-import org.kindling.protocol.ledger.Vote;
 import org.kindling.protocol.proof.Charter;
 import org.kindling.protocol.proof.Evidence;
 import org.kindling.protocol.proof.Introduction;
@@ -48,21 +43,21 @@ import org.kindling.protocol.proof.Letter;
 import org.kindling.protocol.proof.ValidatorStep;
 
 /** One side of a partnership, with what its peers do. */
-final class LinkedClub {
-    static final long LIMIT = 500;
+public final class LinkedClub {
+    public static final long LIMIT = 500;
 
-    final ClubFixture club;
+    public final ClubFixture club;
     private final List<ValidatorStep> steps = new ArrayList<>();
     private final Pledge pledge;
 
-    LinkedClub(ClubFixture club, Pledge pledge) {
+    public LinkedClub(ClubFixture club, Pledge pledge) {
         this.club = club;
         this.pledge = pledge;
         club.watch(this::noteValidators);
     }
 
     /** Two clubs that have seen each other open. Anna and Ben have 1,000 each in both. */
-    static List<LinkedClub> partners() {
+    public static List<LinkedClub> partners() {
         ClubFixture chess = funded("chess");
         ClubFixture rowing = funded("rowing");
         return opened(
@@ -73,25 +68,25 @@ final class LinkedClub {
     }
 
     /** A parent as above, and its child. */
-    static List<LinkedClub> family() {
+    public static List<LinkedClub> family() {
         ClubFixture club = funded("club");
         ClubFixture camp = new ClubFixture("camp", THIRD, 1);
         return opened(club, kin(club, camp, Partnership.Role.PARENT), camp, kin(camp, club, Partnership.Role.CHILD));
     }
 
-    static PledgeAct.Open kin(ClubFixture own, ClubFixture other, Partnership.Role role) {
+    public static PledgeAct.Open kin(ClubFixture own, ClubFixture other, Partnership.Role role) {
         return introduction(other, UNITS)
                 .accept(Charter.of(own.spec()), other.spec().name(), role, Partnership.SILENCE_MILLIS);
     }
 
-    static ClubFixture funded(String name) {
+    public static ClubFixture funded(String name) {
         ClubFixture club = new ClubFixture(name, THIRD, 1);
         club.must(FOUNDER, transfer(ANNA, 1_000));
         club.must(FOUNDER, transfer(BEN, 1_000));
         return club;
     }
 
-    static Introduction introduction(ClubFixture club, long limit) {
+    public static Introduction introduction(ClubFixture club, long limit) {
         return new Introduction(
                 Evidence.of(Charter.of(club.spec()), Optional.empty()),
                 address(FOUNDER),
@@ -110,7 +105,7 @@ final class LinkedClub {
     }
 
     /** Lets time pass in a network at rest, which has a block for each idle time. */
-    static void rest(ClubFixture club, Duration time) {
+    public static void rest(ClubFixture club, Duration time) {
         for (long hours = 0; hours < time.toHours(); hours++) {
             club.settle();
             club.skip(Duration.ofHours(1));
@@ -118,58 +113,43 @@ final class LinkedClub {
         }
     }
 
-    Pledge pledge() {
+    public Pledge pledge() {
         return pledge;
     }
 
-    StoredPartner stored() {
+    public StoredPartner stored() {
         return club.state().partner(pledge);
     }
 
-    private PledgeRegister register() {
-        PledgeRegister register = new PledgeRegister();
-        club.chain().blocks().forEach(register::add);
-        return register;
+    public List<ValidatorStep> steps() {
+        return steps;
     }
 
-    private PledgeRegister.Partner partner() {
-        return register().partner(pledge).orElseThrow();
+    public PledgeRegister.Partner partner() {
+        return club.pledges().partner(pledge).orElseThrow();
     }
 
-    Optional<Fault> pay(KeyPair payer, KeyPair payee, long units) {
+    public Optional<Fault> pay(KeyPair payer, KeyPair payee, long units) {
         return act(
                 payer,
                 new PledgeAct.Send(
                         pledge, new Remittance(address(payer), "", address(payee), Amount.of(units), "Regatta"), ""));
     }
 
-    Optional<Fault> act(KeyPair sender, PledgeAct act) {
+    public Optional<Fault> act(KeyPair sender, PledgeAct act) {
         return club.send(sender, Payload.Pledging.of(act));
     }
 
-    Optional<Fault> end(KeyPair sender) {
+    public Optional<Fault> end(KeyPair sender) {
         return act(sender, new PledgeAct.End(pledge));
     }
 
-    Optional<Fault> claim(PledgeAct claim) {
+    public Optional<Fault> claim(PledgeAct claim) {
         return club.send(pledge.collector(), Payload.Pledging.free(claim));
     }
 
-    private Optional<ValidatorStep.Certified> certified() {
-        Chain chain = club.chain().chain();
-        Electorate electorate = chain.votesInBlocks().voters();
-        Certificate certificate = club.chain()
-                .certificate(VALIDATORS.stream()
-                        .filter(key -> electorate.contains(key.publicKey()))
-                        .toArray(KeyPair[]::new));
-        Vote.Content content = certificate.content();
-        return Optional.of(new ValidatorStep.Certified(chain.headHeader(), certificate))
-                .filter(any ->
-                        content.source().slot().plus(1).equals(content.target().slot()));
-    }
-
     private void noteValidators() {
-        certified()
+        club.certified()
                 .filter(step -> steps.isEmpty()
                         || !((ValidatorStep.Certified) steps.get(steps.size() - 1))
                                 .certificate()
@@ -179,10 +159,10 @@ final class LinkedClub {
     }
 
     /** Makes everything final, and tells it to a ledger. */
-    Letter letter(LinkedClub receiver) {
+    public Letter letter(LinkedClub receiver) {
         club.grow(3);
         Optional<Letter.Wish> wish = Optional.of(Letters.wish(receiver.club.state(), receiver.partner()));
-        ValidatorStep.Certified finality = certified().orElseThrow();
+        ValidatorStep.Certified finality = club.certified().orElseThrow();
         List<Block> blocks = club.chain().blocks();
         BlockHeader header = blocks.get(blocks.size() - 2).header();
         StateTrie state =
@@ -201,7 +181,7 @@ final class LinkedClub {
     }
 
     /** The answer of a copy of this child to its decided parent. */
-    Letter exit(LinkedClub parent, List<PledgeAct.Choice> choices) {
+    public Letter exit(LinkedClub parent, List<PledgeAct.Choice> choices) {
         Letter.Wish wish = Letters.wish(parent.club.state(), parent.partner());
         StateReplay replay = StateReplay.atGenesis(club.spec());
         Iterator<Block> blocks = club.chain().blocks().iterator();
@@ -209,22 +189,22 @@ final class LinkedClub {
             assertThat(replay.apply(blocks.next())).isTrue();
         }
         return ChildExit.letter(
-                partner(), register().sent(pledge), replay.accounts(), Height.of(replay.height()), wish, choices);
+                partner(), club.pledges().sent(pledge), replay.accounts(), Height.of(replay.height()), wish, choices);
     }
 
-    Optional<PledgeAct> next(Letter letter) {
+    public Optional<PledgeAct> next(Letter letter) {
         return Courier.next(club.state(), partner(), letter, SignatureRule.best());
     }
 
     /** Makes all claims of a letter that the ledger accepts, and then those that need none. */
-    void take(Letter letter) {
+    public void take(Letter letter) {
         while (next(letter).filter(act -> claim(act).isEmpty()).isPresent()) {
             assertHeld();
         }
         collect();
     }
 
-    void collect() {
+    public void collect() {
         while (PledgeClaims.due(club.state(), partner())
                 .filter(act -> claim(act).isEmpty())
                 .isPresent()) {
@@ -239,7 +219,7 @@ final class LinkedClub {
     }
 
     /** Until neither has news. */
-    void exchange(LinkedClub other) {
+    public void exchange(LinkedClub other) {
         for (int round = 0; round < 2; round++) {
             other.take(letter(other));
             take(other.letter(this));

@@ -195,11 +195,12 @@ final class Correspondence {
             return Pending.of(kept);
         }
         Transaction signed = PledgeClaims.next(around.view(), claim.get(), around.now())
-                .orElseThrow(() -> new IllegalStateException("another claim waits, or the rules forbid this one"));
+                .orElseThrow(() ->
+                        new PostFailure(PostFailure.Reason.BUSY, "another claim waits, or the rules forbid this one"));
         return around.<Verdict>ask((driver, outcome) -> driver.submit(signed, outcome))
                 .map(verdict -> {
                     if (!verdict.isAccepted() && !verdict.equals(Verdict.ALREADY_KNOWN)) {
-                        throw new IllegalStateException(verdict.code());
+                        throw new PostFailure(PostFailure.Reason.BUSY, verdict.code());
                     }
                     inbox.accepted(kept);
                     return kept;

@@ -14,6 +14,7 @@ import org.kindling.peer.boundary.PeerView;
 import org.kindling.peer.core.chain.entry.StateView;
 import org.kindling.peer.core.chain.register.PledgeRegister;
 import org.kindling.protocol.crypto.Hash;
+import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.NetworkSpec;
 import org.kindling.protocol.ledger.Partnership;
 import org.kindling.protocol.ledger.Pledge;
@@ -37,6 +38,10 @@ public final class Post {
     private final LetterWriter writer;
     private final Exits exits;
     private final Map<Pledge, Correspondence> others = new LinkedHashMap<>();
+
+    /** Rationale: deriving the key of one costs three times as much as the rest of a look. */
+    private final Map<Pledge, Address> collectors = new LinkedHashMap<>();
+
     private List<PledgeRegister.Partner> partners = List.of();
     private Hash head = Hash.ZERO;
     private Pending<?> pass = Pending.of(true);
@@ -112,9 +117,7 @@ public final class Post {
 
     /** @return the number of open partnerships */
     private int advance(List<PledgeRegister.Partner> known) {
-        List<Optional<Standing>> standings = known.stream()
-                .map(partner -> Standing.of(around.view(), partner, around.now()))
-                .toList();
+        List<Optional<Standing>> standings = known.stream().map(this::standing).toList();
         int open = (int) standings.stream()
                 .flatMap(Optional::stream)
                 .filter(standing -> standing.stage() == Partnership.Stage.OPEN)
@@ -126,6 +129,12 @@ public final class Post {
                     .ifPresent(standing -> correspondence(partner, standing).advance(partner, standing, open));
         }
         return open;
+    }
+
+    private Optional<Standing> standing(PledgeRegister.Partner partner) {
+        Address collector = collectors.computeIfAbsent(
+                partner.pledge(), pledge -> Address.of(pledge.collector().publicKey()));
+        return Standing.of(around.view(), partner, collector, around.now());
     }
 
     private Correspondence correspondence(PledgeRegister.Partner partner, Standing standing) {

@@ -6,6 +6,7 @@ public final class PostFailure extends RuntimeException {
 
     /** The API has an error of the same name for each, by which another peer tells them apart. */
     public enum Reason {
+        /** The same may succeed later. */
         BUSY,
         NO_FINAL_STATE,
         /** Its ledger has no such partnership, or the password is another. */

@@ -31,13 +31,12 @@ record Standing(
         boolean isAlone) {
 
     /** Empty while the state lacks the partnership. */
-    static Optional<Standing> of(PeerView view, PledgeRegister.Partner partner, long nowMillis) {
+    static Optional<Standing> of(PeerView view, PledgeRegister.Partner partner, Address collector, long nowMillis) {
         StoredPartner stored = PledgeClaims.state(view, nowMillis).partner(partner.pledge());
         Partnership.Stage stage = stored.stage();
         if (stage == Partnership.Stage.UNKNOWN) {
             return Optional.empty();
         }
-        Address collector = Address.of(partner.pledge().collector().publicKey());
         long nonce = view.account(collector).nonce();
         boolean isAwaiting =
                 stored.underWay() > 0 || stage != Partnership.Stage.OPEN && stage != Partnership.Stage.ENDED;

@@ -4,13 +4,19 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import org.kindling.peer.boundary.Fact;
 import org.kindling.peer.boundary.Instruction;
 import org.kindling.peer.boundary.Token;
+import org.kindling.peer.boundary.Verdict;
+import org.kindling.peer.boundary.step.Action;
 import org.kindling.peer.boundary.step.Event;
 import org.kindling.peer.boundary.step.Step;
 import org.kindling.peer.lab.engine.StepListener.ObservedStep;
@@ -50,6 +56,7 @@ public final class Simulation {
     private final LabSeeds seeds;
     private final LabHashTable hashTable;
     private final List<StepListener> listeners = new ArrayList<>();
+    private final Map<Token, Consumer<Verdict>> submitters = new HashMap<>();
     private Duration timerPause = Duration.ZERO;
     private Duration trackerInterval = Duration.ZERO;
     private long steps;
@@ -208,6 +215,12 @@ public final class Simulation {
         peer.deliver(new Event.Submitted(new Token(SUBMISSIONS_FROM + submissions++), transaction, mayReplace));
     }
 
+    /** The same for a client that waits for the verdict, which it gets after the step. */
+    public void submit(LabPeer peer, Transaction transaction, Consumer<Verdict> client) {
+        submitters.put(new Token(SUBMISSIONS_FROM + submissions), client);
+        submit(peer, transaction);
+    }
+
     /** Gives a running peer an instruction of its operator. */
     public void instruct(LabPeer peer, Instruction instruction) {
         peer.deliver(new Event.Instructed(instruction));
@@ -287,6 +300,12 @@ public final class Simulation {
         fingerprint.add(observedStep, eventQueue.nanos());
         for (StepListener stepListener : listeners) {
             stepListener.stepped(observedStep);
+        }
+        for (Action action : submitters.isEmpty() ? List.<Action>of() : step.actions()) {
+            if (action instanceof Action.Report report && report.fact() instanceof Fact.SubmissionSettled settled) {
+                Optional.ofNullable(submitters.remove(settled.token()))
+                        .ifPresent(client -> client.accept(settled.verdict()));
+            }
         }
     }
 }

@@ -1,17 +1,12 @@
 package org.kindling.peer.lab.scenario;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.kindling.peer.boundary.PeerView;
-import org.kindling.peer.core.chain.ValidatorHistory;
-import org.kindling.protocol.Check;
-import org.kindling.protocol.crypto.Hash;
-import org.kindling.protocol.crypto.MountainRange;
+import org.kindling.peer.lab.engine.LabRegister;
 import org.kindling.protocol.crypto.SignatureRule;
 import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Block;
-import org.kindling.protocol.ledger.Height;
 import org.kindling.protocol.ledger.Voting;
 import org.kindling.protocol.proof.Charter;
 import org.kindling.protocol.proof.LedgerProof;
@@ -61,25 +56,9 @@ public final class ProofFromFounders {
 
     /** All steps of the best chain, as the index of a peer stores them; empty if a block is missing. */
     public static Optional<List<ValidatorStep>> steps(PeerView view) {
-        List<ValidatorStep> steps = new ArrayList<>();
-        List<Hash> ids = new ArrayList<>();
-        ValidatorHistory.Past past = new ValidatorHistory.Past(
-                view::block,
-                (block, last) -> MountainRange.inclusionProof(
-                                ids.subList(0, Math.toIntExact(last.value())), Math.toIntExact(block.value()))
-                        .siblings());
-        ValidatorHistory history = ValidatorHistory.atGenesis(view.spec());
-        for (long height = 1; height <= view.head().height().value(); height++) {
-            Optional<Block> block = view.headerAt(Height.of(height)).flatMap(header -> view.block(header.id()));
-            if (block.isEmpty()) {
-                return Optional.empty();
-            }
-            ids.add(block.get().header().parent());
-            Optional<ValidatorHistory.Advance> advance = history.after(block.get(), past);
-            Check.invariant(advance.isPresent(), "the history of the validators ends before block %s", height);
-            history = advance.get().history();
-            steps.addAll(advance.get().steps());
-        }
-        return Optional.of(steps);
+        StepRegister register = new StepRegister(view);
+        List<Block> blocks = LabRegister.blocks(view, 1, Long.MAX_VALUE);
+        blocks.forEach(register::add);
+        return blocks.size() == view.head().height().value() ? Optional.of(register.steps()) : Optional.empty();
     }
 }

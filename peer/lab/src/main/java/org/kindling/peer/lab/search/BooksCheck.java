@@ -8,11 +8,11 @@ import java.util.Optional;
 import org.kindling.peer.boundary.KeyStatus;
 import org.kindling.peer.boundary.PeerView;
 import org.kindling.peer.core.membership.ReadAccess;
+import org.kindling.peer.lab.engine.LabClaims;
 import org.kindling.peer.lab.engine.LabPeer;
 import org.kindling.peer.lab.scenario.membership.Club;
 import org.kindling.peer.lab.scenario.rules.Bookkeeper;
 import org.kindling.peer.lab.scenario.rules.LedgerAudit;
-import org.kindling.peer.lab.scenario.rules.SimulatedCollector;
 import org.kindling.protocol.crypto.KeyPair;
 import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.ledger.AccountKeys;
@@ -35,14 +35,14 @@ final class BooksCheck {
     private final SmallClub club;
     private final Submissions submissions;
     private final FinalBlocks finals;
-    private final SimulatedCollector collector;
+    private final LabClaims<?, ?> collector;
     private final Bookkeeper.Staff staff;
 
     BooksCheck(SmallClub club, Submissions submissions, MemberCommands commands, FinalBlocks finals) {
         this.club = club;
         this.submissions = submissions;
         this.finals = finals;
-        this.collector = SimulatedCollector.of(club.simulation());
+        this.collector = LabClaims.ofOrders(club.simulation());
         this.staff = new Bookkeeper.Staff(
                         club.founding().admins(),
                         List.of(Founding.ANNA, Founding.BOB, Founding.EVE),

@@ -12,7 +12,7 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.stream.Stream;
 import org.kindling.peer.boundary.Instruction;
-import org.kindling.peer.core.chain.entry.StateView;
+import org.kindling.peer.core.chain.StateReplay;
 import org.kindling.peer.lab.engine.LabPeer;
 import org.kindling.peer.lab.scenario.membership.Club;
 import org.kindling.peer.lab.scenario.pledge.Lockstep;
@@ -22,13 +22,12 @@ import org.kindling.peer.lab.scenario.pledge.SimulatedLedger;
 import org.kindling.peer.lab.scenario.rules.Bookkeeper;
 import org.kindling.peer.lab.scenario.rules.LedgerAudit;
 import org.kindling.peer.lab.scenario.rules.RuleCommands;
-import org.kindling.protocol.crypto.KeyPair;
+import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Block;
 import org.kindling.protocol.ledger.Height;
 import org.kindling.protocol.ledger.Payload;
 import org.kindling.protocol.ledger.Pledge;
-import org.kindling.protocol.ledger.PledgeAct;
 import org.kindling.protocol.ledger.RuleSet;
 
 /** A small club as one of two ledgers. It may lie, lose its validators, or move to a fork. */
@@ -50,7 +49,6 @@ final class ClubLedger {
         this.lockstep = lockstep;
         this.ledger = lockstep.add(club.simulation());
         lockstep.follow(club.simulation());
-        ledger.choose(this::choices);
     }
 
     SimulatedLedger ledger() {
@@ -192,6 +190,19 @@ final class ClubLedger {
         }
     }
 
+    /** Each account of this child signs for a member of the parent, with its keys in the state that has this root. */
+    void choose(Pledge pledge, Hash root) {
+        StateReplay replay = StateReplay.atGenesis(club.spec());
+        if (blocks().stream()
+                .anyMatch(block ->
+                        replay.apply(block) && block.header().stateRoot().equals(root))) {
+            Address payee = Founding.addressOf(Founding.EVE);
+            club.people()
+                    .forEach(key ->
+                            ledger.choose(pledge, replay.accounts(), key.publicKey(), payee, run.books()::keyOf));
+        }
+    }
+
     /** All outages end, and the operator follows the advice, also that to fork. */
     void recover() {
         if (isOriginal()) {
@@ -220,17 +231,6 @@ final class ClubLedger {
     }
 
     // ------------------------------------------------------------------ results
-
-    /** Each account leaves its units to its own key in the parent if it can, and otherwise signs for a member. */
-    private List<PledgeAct.Choice> choices(Pledge pledge, StateView state) {
-        return club.people().stream()
-                .map(KeyPair::publicKey)
-                .flatMap(account -> Stream.of(
-                        PledgeAct.Choice.same(account),
-                        SimulatedLedger.signedChoice(
-                                pledge, state, account, Founding.addressOf(Founding.EVE), run.books()::keyOf)))
-                .toList();
-    }
 
     /** Its own books after the block at this height. */
     LedgerAudit auditUpTo(Height height) {

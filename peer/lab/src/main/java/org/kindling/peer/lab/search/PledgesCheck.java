@@ -5,24 +5,29 @@ import static org.kindling.peer.lab.scenario.membership.Club.view;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.kindling.peer.core.chain.entry.StoredPartner;
+import org.kindling.peer.lab.engine.LabPeer;
 import org.kindling.peer.lab.engine.Simulation;
+import org.kindling.peer.lab.scenario.pledge.LabMail;
 import org.kindling.peer.lab.scenario.pledge.Lockstep;
 import org.kindling.peer.lab.scenario.pledge.LyingValidators;
 import org.kindling.peer.lab.scenario.pledge.PledgeTrace;
-import org.kindling.peer.lab.scenario.pledge.SimulatedCourier;
 import org.kindling.peer.lab.scenario.pledge.SimulatedLedger;
 import org.kindling.peer.lab.scenario.pledge.SimulatedTabs;
+import org.kindling.protocol.Bytes;
 import org.kindling.protocol.Slug;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.KeyPair;
@@ -46,6 +51,9 @@ final class PledgesCheck {
     private static final Duration NOTICE = Duration.ofSeconds(30);
     private static final Duration SILENCE = Duration.ofSeconds(40);
 
+    /** Rationale: the pauses of real peers last up to a minute, and are made for notices of days. */
+    private static final int POST_SPEED = 10;
+
     /** So long without a fault is enough to carry everything, although letters are lost. */
     private static final Duration CALM = Duration.ofSeconds(12);
 
@@ -56,14 +64,14 @@ final class PledgesCheck {
 
     private final SmallClub club;
     private final SplittableRandom random;
-    private final Lockstep lockstep = new Lockstep(Founding.SLOT);
+    private final Lockstep lockstep;
     private final ClubLedger home;
     private final SimulatedTabs tabs;
 
     /** The club, and then the other ledger. */
     private final List<ClubLedger> sides = new ArrayList<>();
 
-    private final Map<Pledge, SimulatedCourier> couriers = new LinkedHashMap<>();
+    private final Set<Pledge> pledges = new LinkedHashSet<>();
 
     /** For each side the times, Unix time, at which the other had been able to answer for {@link #CALM}. */
     private final Map<ClubLedger, NavigableSet<Long>> calm = new HashMap<>();
@@ -75,6 +83,8 @@ final class PledgesCheck {
     PledgesCheck(HistoryRun run) {
         this.club = run.club();
         this.random = club.simulation().random().stream("pledges");
+        LabMail mail = new LabMail(POST_SPEED, NOTICE.multipliedBy(2), club.simulation().random().stream("mail"));
+        this.lockstep = new Lockstep(Founding.SLOT, mail);
         this.home = new ClubLedger(run, lockstep);
         this.tabs = new SimulatedTabs(lockstep, home.ledger(), MEMBERS);
         sides.add(home);
@@ -187,16 +197,19 @@ final class PledgesCheck {
     private void setCut(boolean cut) {
         isCut = cut;
         club.note(cut ? "the post is cut" : "the post works");
-        couriers.values().forEach(courier -> courier.setCut(cut));
+        lockstep.mail().setCut(cut);
     }
 
     private void upgrade(int machine) {
         other();
         ClubLedger side = anyOf(sides);
         side.place(machine).ifPresent(side::upgrade);
+        // One side that can call is enough.
+        PledgeAct.Contact contact = side.equals(home)
+                ? new PledgeAct.Contact(List.of())
+                : home.ledger().contact();
         side.place(machine)
-                .ifPresent(at -> side.administer(
-                        at, Payload.Pledging.of(new PledgeAct.Locate(latest(), new PledgeAct.Contact(List.of())))));
+                .ifPresent(at -> side.administer(at, Payload.Pledging.of(new PledgeAct.Locate(latest(), contact))));
     }
 
     /** With payments under way, a member and then an administrator try to end it, and old letters are offered. */
@@ -210,7 +223,20 @@ final class PledgesCheck {
             side.administer(at, end);
             side.office(at).settle();
         });
-        sides.forEach(any -> couriers.values().forEach(courier -> courier.offerOld(any.ledger(), random.nextDouble())));
+        sides.forEach(this::offerOld);
+    }
+
+    private void offerOld(ClubLedger to) {
+        List<Bytes> letters = lockstep.mail().sentIn(otherThan(to).club().simulation());
+        List<LabPeer> running = to.ledger().running();
+        if (!letters.isEmpty() && !running.isEmpty()) {
+            to.ledger()
+                    .offer(
+                            anyOf(running),
+                            anyOf(letters).toArray(),
+                            /* isOperator= */ random.nextBoolean(),
+                            answer -> {});
+        }
     }
 
     /** With payments under way, the other ledger loses its validators. */
@@ -250,7 +276,7 @@ final class PledgesCheck {
     }
 
     private Pledge latest() {
-        return couriers.keySet().stream().reduce((one, next) -> next).orElse(new Pledge(Hash.ZERO));
+        return pledges.stream().reduce((one, next) -> next).orElse(new Pledge(Hash.ZERO));
     }
 
     private static Stage stage(ClubLedger side, Pledge pledge) {
@@ -266,7 +292,7 @@ final class PledgesCheck {
     /** Both treasuries open a partnership, if both have a running peer. */
     private void open(int machine) {
         boolean isChild = sides.get(1).isChild();
-        Hash password = Hash.sha256(new byte[] {(byte) couriers.size()});
+        Hash password = Hash.sha256(new byte[] {(byte) pledges.size()});
         Map<ClubLedger, Introduction> texts = new HashMap<>();
         for (ClubLedger side : sides) {
             side.place(machine).ifPresent(at -> {
@@ -276,7 +302,7 @@ final class PledgesCheck {
                 }
                 if (SimulatedLedger.state(at).treasury().isPresent()) {
                     Amount limit = isChild ? Founding.UNITS : Amount.of(LIMIT);
-                    texts.put(side, SimulatedLedger.introduction(at, limit, NOTICE, password));
+                    texts.put(side, side.ledger().introduction(at, limit, NOTICE, password));
                 }
             });
         }
@@ -287,15 +313,7 @@ final class PledgesCheck {
                     ? text.accept(own, "other", side.isChild() ? Role.CHILD : Role.PARENT, SILENCE.toMillis())
                     : text.accept(own, "other");
             side.watch(open.pledge().address());
-            couriers.computeIfAbsent(
-                            open.pledge(),
-                            pledge -> new SimulatedCourier(
-                                    lockstep,
-                                    pledge,
-                                    home.ledger(),
-                                    sides.get(1).ledger(),
-                                    SimulatedCourier.Post.unreliable(NOTICE.multipliedBy(2))))
-                    .setCut(isCut);
+            pledges.add(open.pledge());
             side.place(machine).ifPresent(at -> side.administer(at, Payload.Pledging.of(open)));
         }
         lockstep.await(() -> sides.stream().allMatch(side -> stage(side, latest()) == Stage.OPEN), ROUND);
@@ -334,10 +352,11 @@ final class PledgesCheck {
         if (!club.broken().isEmpty()) {
             return;
         }
-        couriers.keySet().forEach(this::expectArrival);
+        pledges.forEach(this::expectArrival);
         boolean isExitAhead = sides.size() > 1 && stage(home, latest()) == Stage.OPEN;
         for (int round = 0; round < ROUNDS && stuck().isPresent(); round++) {
             endAll(round);
+            sides.stream().filter(ClubLedger::isChild).forEach(this::exit);
             lockstep.await(() -> stuck().isEmpty(), ROUND);
         }
         stuck().ifPresent(what -> club.fail(ClubProperty.PLEDGES, what));
@@ -346,9 +365,9 @@ final class PledgesCheck {
         if (home.isTrue() && !home.best().stream().allMatch(tabs::arePaid)) {
             club.fail(ClubProperty.PLEDGES, "a payee has not got what its till has accepted");
         }
-        if (!couriers.isEmpty() && sides.stream().allMatch(ClubLedger::isTrue)) {
+        if (!pledges.isEmpty() && sides.stream().allMatch(ClubLedger::isTrue)) {
             club.count("both-ledgers-compared");
-            couriers.keySet().forEach(pledge -> compare(pledge, isExitAhead));
+            pledges.forEach(pledge -> compare(pledge, isExitAhead));
         }
     }
 
@@ -393,7 +412,7 @@ final class PledgesCheck {
     private void endAll(int round) {
         home.best().ifPresent(at -> tabs.notices(at).forEach(notice -> home.administer(at, notice)));
         for (ClubLedger side : round == 0 ? List.of(anyOf(sides)) : sides) {
-            for (Pledge pledge : couriers.keySet()) {
+            for (Pledge pledge : pledges) {
                 side.best()
                         .filter(at -> !side.isGone() && !hasEnded(side, pledge))
                         .ifPresent(at -> side.administer(at, Payload.Pledging.of(new PledgeAct.End(pledge))));
@@ -401,11 +420,29 @@ final class PledgesCheck {
         }
     }
 
+    /** The accounts choose their payees. Of a child that is gone, an operator carries the letters of its best copy. */
+    private void exit(ClubLedger child) {
+        home.best().ifPresent(at -> {
+            StoredPartner stored = SimulatedLedger.state(at).partner(latest());
+            if (stored.stage() == Stage.DECIDED) {
+                child.choose(latest(), stored.root());
+            }
+            child.best().filter(any -> child.isGone()).ifPresent(copy -> {
+                Consumer<byte[]> back = answer -> home.ledger().offer(at, answer, /* isOperator= */ true, last -> {});
+                home.ledger()
+                        .letter(
+                                at,
+                                latest(),
+                                letter -> child.ledger().offer(copy, letter, /* isOperator= */ true, back));
+            });
+        });
+    }
+
     private Optional<String> stuck() {
         if (!home.best().stream().allMatch(tabs::areClosed)) {
             return Optional.of("a tab is not closed after its notice");
         }
-        return couriers.keySet().stream()
+        return pledges.stream()
                 .filter(pledge -> sides.stream().anyMatch(side -> mustEnd(side, pledge)))
                 .map(pledge -> "units stay in a partnership: " + totals(pledge))
                 .findFirst();

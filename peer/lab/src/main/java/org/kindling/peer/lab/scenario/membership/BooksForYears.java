@@ -13,6 +13,7 @@ import org.kindling.peer.boundary.Limits;
 import org.kindling.peer.boundary.PeerView;
 import org.kindling.peer.core.chain.Fork;
 import org.kindling.peer.core.chain.ForkState;
+import org.kindling.peer.lab.engine.LabClaims;
 import org.kindling.peer.lab.engine.LabPeer;
 import org.kindling.peer.lab.engine.Simulation;
 import org.kindling.peer.lab.model.PeerPlan;
@@ -21,7 +22,6 @@ import org.kindling.peer.lab.scenario.finality.FaultsForMonths;
 import org.kindling.peer.lab.scenario.rules.Bookkeeper;
 import org.kindling.peer.lab.scenario.rules.LedgerAudit;
 import org.kindling.peer.lab.scenario.rules.RuleCommands;
-import org.kindling.peer.lab.scenario.rules.SimulatedCollector;
 import org.kindling.peer.lab.scenario.setup.ConsensusSetup;
 import org.kindling.protocol.crypto.KeyPair;
 import org.kindling.protocol.crypto.PublicKey;
@@ -115,7 +115,7 @@ public final class BooksForYears extends PrivateScenario {
         /** That of the first network, and later that of the fork. */
         private ScenarioRun run;
 
-        private SimulatedCollector collector;
+        private LabClaims<?, ?> collector;
 
         Years(ScenarioRun run) {
             this.report = run;
@@ -128,11 +128,11 @@ public final class BooksForYears extends PrivateScenario {
             this.collector = start();
         }
 
-        private SimulatedCollector start() {
+        private LabClaims<?, ?> start() {
             members.forEach(member -> run.watch(Address.of(member.publicKey())));
             simulation().slowTimers(SLOT.dividedBy(TIMERS_A_SLOT), SLOT);
             run.startPeers(peers());
-            return SimulatedCollector.of(simulation());
+            return LabClaims.ofOrders(simulation());
         }
 
         void pass() {

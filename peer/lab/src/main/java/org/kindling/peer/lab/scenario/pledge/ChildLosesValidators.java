@@ -11,7 +11,6 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
-import org.kindling.peer.core.chain.entry.StateView;
 import org.kindling.peer.lab.scenario.Scenario;
 import org.kindling.peer.lab.scenario.ScenarioRun;
 import org.kindling.peer.lab.scenario.membership.Club;
@@ -34,7 +33,6 @@ import org.kindling.protocol.ledger.PledgeAct;
 import org.kindling.protocol.ledger.Signers;
 import org.kindling.protocol.membership.Invitation;
 import org.kindling.protocol.membership.MemberRole;
-import org.kindling.protocol.proof.Letter;
 
 /** The last peer of the child is a member's, which has the only copy that is left. */
 public final class ChildLosesValidators extends Scenario {
@@ -64,7 +62,7 @@ public final class ChildLosesValidators extends Scenario {
 
     private static final class Family {
         private final ScenarioRun run;
-        private final Lockstep lockstep = new Lockstep(RunningClub.SLOT.dividedBy(2));
+        private final Lockstep lockstep = new Lockstep(RunningClub.SLOT.dividedBy(2), LabMail.reliable());
         private final SplittableRandom random;
         private final RunningClub parent;
         private final RunningClub child;
@@ -72,7 +70,7 @@ public final class ChildLosesValidators extends Scenario {
         private final Map<PublicKey, KeyPair> keys = new HashMap<>();
 
         /** Where the accounts that must sign want their units. */
-        private final Map<PublicKey, Address> payees = new HashMap<>();
+        private final Map<PublicKey, Address> payees = new LinkedHashMap<>();
 
         private int payments;
 
@@ -81,22 +79,20 @@ public final class ChildLosesValidators extends Scenario {
             this.random = run.simulation().random().stream("accounts");
             this.parent = new RunningClub(run, lockstep, 0, 2, 2);
             this.child = new RunningClub(run, lockstep, 1, run.founders() - 1, run.founders());
-            child.ledger().choose(this::choices);
         }
 
         void execute() {
             lockstep.run(RunningClub.SLOT.multipliedBy(10));
             Pledge pledge = open(parent, child, Partnership.Role.PARENT);
             open(child, parent, Partnership.Role.CHILD);
-            SimulatedCourier courier = new SimulatedCourier(
-                    lockstep, pledge, parent.ledger(), child.ledger(), SimulatedCourier.Post.reliable(1));
             await(() -> parent.side(pledge).stage() == Partnership.Stage.OPEN, "the partnership does not open");
             populate(pledge);
             trade(pledge);
             await(() -> parent.side(pledge).underWay() + child.side(pledge).underWay() == 0, "payments do not arrive");
-            Letter old = loseValidators(pledge, courier);
+            byte[] old = loseValidators(pledge);
             Map<Address, Long> due = due(pledge);
-            end(pledge, courier, old);
+            choose(pledge);
+            end(pledge, old);
             await(() -> parent.side(pledge).stage() == Partnership.Stage.ENDED, "the pledge does not become empty");
             due.forEach((payee, units) -> run.expect(
                     parent.view().account(payee).balance().units() == units,
@@ -179,21 +175,15 @@ public final class ChildLosesValidators extends Scenario {
             return payees.getOrDefault(person.publicKey(), address(person));
         }
 
-        /** For each account, also for those that must sign, the choice without a signature is tried first. */
-        private List<PledgeAct.Choice> choices(Pledge pledge, StateView state) {
-            List<PledgeAct.Choice> all = new ArrayList<>();
-            for (KeyPair person : people) {
-                all.add(PledgeAct.Choice.same(person.publicKey()));
-                if (payees.containsKey(person.publicKey())) {
-                    all.add(SimulatedLedger.signedChoice(
+        /** The accounts that must sign give their choices to the last peer. */
+        private void choose(Pledge pledge) {
+            payees.forEach((account, payee) -> child.ledger()
+                    .choose(
                             pledge,
-                            state,
-                            person.publicKey(),
-                            payeeOf(person),
+                            child.view()::account,
+                            account,
+                            payee,
                             key -> Objects.requireNonNull(keys.get(key))));
-                }
-            }
-            return all;
         }
 
         private void trade(Pledge pledge) {
@@ -219,15 +209,14 @@ public final class ChildLosesValidators extends Scenario {
          *
          * @return a letter from before the last payments
          */
-        private Letter loseValidators(Pledge pledge, SimulatedCourier courier) {
+        private byte[] loseValidators(Pledge pledge) {
             long received = child.side(pledge).received();
             trade(pledge);
             await(() -> child.side(pledge).received() > received, "deposits do not arrive");
-            courier.setCut(true);
+            lockstep.mail().setCut(true);
             settle();
-            Letter old = child.ledger()
-                    .letter(child.peer(), pledge, Optional.empty())
-                    .orElseThrow();
+            List<byte[]> old = new ArrayList<>();
+            child.ledger().letter(child.peer(), pledge, old::add);
             trade(pledge);
             payInside();
             trade(pledge);
@@ -235,7 +224,7 @@ public final class ChildLosesValidators extends Scenario {
                     .limit(run.founders() - 1)
                     .forEach(child.run().simulation()::crash);
             lockstep.run(RunningClub.SLOT.multipliedBy(10));
-            return old;
+            return old.get(0);
         }
 
         /** What each payee must have in the parent, from the final blocks of the child. */
@@ -262,20 +251,20 @@ public final class ChildLosesValidators extends Scenario {
         }
 
         /** A member ends it, at first too early. Its old state begins the notice, and the last one comes late. */
-        private void end(Pledge pledge, SimulatedCourier courier, Letter old) {
+        private void end(Pledge pledge, byte[] old) {
             KeyPair member = people.get(0);
             SimulatedLedger.send(parent.peer(), member, Payload.Pledging.of(new PledgeAct.End(pledge)));
             lockstep.run(SILENCE);
             run.expect(!parent.side(pledge).status().hasEnded(), "a member ends a child before its silence");
             parent.send(member, new PledgeAct.End(pledge));
             await(() -> parent.side(pledge).status().hasEnded(), "a member cannot end a silent child");
-            courier.offer(parent.ledger(), old);
+            parent.ledger().offer(parent.peer(), old, /* isOperator= */ true, answer -> {});
             await(() -> parent.side(pledge).dueMillis() > 0, "the old state begins no notice");
             Hash offered = parent.side(pledge).root();
             lockstep.run(NOTICE.dividedBy(4));
-            courier.setCut(false);
+            lockstep.mail().setCut(false);
             await(() -> !parent.side(pledge).root().equals(offered), "the last state does not replace the old one");
-            courier.offer(parent.ledger(), old);
+            parent.ledger().offer(parent.peer(), old, /* isOperator= */ true, answer -> {});
         }
 
         private void settle() {

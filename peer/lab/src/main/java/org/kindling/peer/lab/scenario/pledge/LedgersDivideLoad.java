@@ -27,7 +27,7 @@ import org.kindling.protocol.ledger.Remittance;
 import org.kindling.protocol.ledger.Transaction;
 import org.kindling.protocol.proof.Evidence;
 
-/** Traffic is what the peer that carries all letters of its ledger receives; disk is the size of the blocks. */
+/** Traffic is what the peer with the first URL of its ledger receives; disk is the size of the blocks. */
 public final class LedgersDivideLoad extends Scenario {
     /** Rationale: all peers verify the same signatures. */
     static final int VERDICTS_MAX = 65_536;
@@ -62,7 +62,7 @@ public final class LedgersDivideLoad extends Scenario {
     /** The payments are those of all ledgers; bytes are the mean over the ledgers. All are per second. */
     private record Load(double payments, double trafficBytes, double letterBytes, double diskBytes) {}
 
-    private record Link(RunningClub from, RunningClub to, Pledge pledge, SimulatedCourier courier) {}
+    private record Link(RunningClub from, RunningClub to, Pledge pledge) {}
 
     @Override
     public void execute(ScenarioRun run) {
@@ -89,7 +89,7 @@ public final class LedgersDivideLoad extends Scenario {
     /** Ledgers of which each is a partner of each other. */
     private static final class Federation {
         private final ScenarioRun run;
-        private final Lockstep lockstep = new Lockstep(TICK);
+        private final Lockstep lockstep = new Lockstep(TICK, LabMail.reliable());
         private final List<RunningClub> clubs = new ArrayList<>();
         private final List<Link> links = new ArrayList<>();
         private final SplittableRandom random;
@@ -171,10 +171,8 @@ public final class LedgersDivideLoad extends Scenario {
             Duration notice = Duration.ofMillis(Partnership.NOTICE_MILLIS);
             Pledge pledge = one.open(other, LIMIT, notice, text -> text.accept(one.charter(), "other"));
             other.open(one, LIMIT, notice, text -> text.accept(other.charter(), "one"));
-            SimulatedCourier courier = new SimulatedCourier(
-                    lockstep, pledge, one.ledger(), other.ledger(), SimulatedCourier.Post.reliable(clubs.size() - 1));
-            links.add(new Link(one, other, pledge, courier));
-            links.add(new Link(other, one, pledge, courier));
+            links.add(new Link(one, other, pledge));
+            links.add(new Link(other, one, pledge));
         }
 
         /** From its submission in ledgers that rest. */
@@ -265,8 +263,8 @@ public final class LedgersDivideLoad extends Scenario {
         }
 
         private long letterBytes() {
-            return links.stream()
-                    .mapToLong(link -> link.courier().bytesTo(link.to().ledger()))
+            return clubs.stream()
+                    .mapToLong(club -> lockstep.mail().bytesTo(club.peer()))
                     .sum();
         }
 

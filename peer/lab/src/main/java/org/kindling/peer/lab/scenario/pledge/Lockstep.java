@@ -16,16 +16,22 @@ public final class Lockstep {
     private static final Duration RUNNING_MAX = Duration.ofHours(1);
 
     private final Duration tick;
+    private final LabMail mail;
     private final List<SimulatedLedger> ledgers = new ArrayList<>();
     private final List<Runnable> duties = new ArrayList<>();
     private boolean isBusy;
 
-    public Lockstep(Duration tick) {
+    public Lockstep(Duration tick, LabMail mail) {
         this.tick = tick;
+        this.mail = mail;
+    }
+
+    public LabMail mail() {
+        return mail;
     }
 
     public SimulatedLedger add(Simulation simulation) {
-        SimulatedLedger ledger = new SimulatedLedger(simulation);
+        SimulatedLedger ledger = new SimulatedLedger(simulation, mail);
         ledgers.add(ledger);
         return ledger;
     }
@@ -104,7 +110,8 @@ public final class Lockstep {
             off.forEach(simulation::start);
         }
         duties.forEach(Runnable::run);
-        ledgers.forEach(SimulatedLedger::collect);
+        ledgers.forEach(SimulatedLedger::tick);
+        mail.runTo(time);
         isBusy = false;
     }
 }

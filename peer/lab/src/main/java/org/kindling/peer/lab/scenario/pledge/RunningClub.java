@@ -154,7 +154,7 @@ final class RunningClub {
 
     /** Its side of a partnership with the other club. */
     Pledge open(RunningClub other, Amount limit, Duration notice, Function<Introduction, PledgeAct.Open> accept) {
-        PledgeAct.Open open = accept.apply(SimulatedLedger.introduction(other.peer(), limit, notice, Hash.ZERO));
+        PledgeAct.Open open = accept.apply(other.ledger.introduction(other.peer(), limit, notice, Hash.ZERO));
         run.watch(open.pledge().address());
         send(treasury, open);
         return open.pledge();

@@ -5,23 +5,23 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.BiFunction;
+import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.stream.LongStream;
-import java.util.stream.Stream;
+import java.util.stream.IntStream;
+import org.kindling.api.pledge.ExitChoice;
 import org.kindling.peer.boundary.PeerView;
-import org.kindling.peer.core.chain.StateReplay;
+import org.kindling.peer.club.claims.step.ClaimSource;
+import org.kindling.peer.club.claims.step.EndingPledges;
+import org.kindling.peer.club.claims.step.Submitter;
 import org.kindling.peer.core.chain.entry.StateView;
 import org.kindling.peer.core.chain.register.PledgeRegister;
-import org.kindling.peer.core.chain.trie.StateTrie;
-import org.kindling.peer.core.pledge.ChildExit;
-import org.kindling.peer.core.pledge.Letters;
 import org.kindling.peer.core.pledge.PledgeClaims;
+import org.kindling.peer.lab.engine.LabClaims;
 import org.kindling.peer.lab.engine.LabPeer;
+import org.kindling.peer.lab.engine.LabRegister;
 import org.kindling.peer.lab.engine.Simulation;
 import org.kindling.peer.lab.scenario.ProofFromFounders;
 import org.kindling.peer.lab.scenario.membership.Club;
-import org.kindling.protocol.Check;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.KeyPair;
 import org.kindling.protocol.crypto.PublicKey;
@@ -29,77 +29,82 @@ import org.kindling.protocol.crypto.SignatureRule;
 import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Amount;
 import org.kindling.protocol.ledger.Block;
-import org.kindling.protocol.ledger.BlockHeader;
 import org.kindling.protocol.ledger.Height;
 import org.kindling.protocol.ledger.Payload;
 import org.kindling.protocol.ledger.Pledge;
 import org.kindling.protocol.ledger.PledgeAct;
-import org.kindling.protocol.ledger.Recovery;
-import org.kindling.protocol.ledger.Remittance;
 import org.kindling.protocol.ledger.Signers;
-import org.kindling.protocol.ledger.Transaction;
 import org.kindling.protocol.ledger.TransactionBody;
 import org.kindling.protocol.proof.Charter;
 import org.kindling.protocol.proof.Evidence;
 import org.kindling.protocol.proof.Introduction;
 import org.kindling.protocol.proof.LedgerProof;
-import org.kindling.protocol.proof.Letter;
 import org.kindling.protocol.proof.ProofRefused;
 import org.kindling.protocol.proof.Trust;
-import org.kindling.protocol.proof.ValidatorStep;
 
-/** One of several ledgers, in a simulation of its own, and what the shells of its peers do with pledges. */
-@SuppressWarnings("OptionalUsedAsFieldOrParameterType")
+/** One of several ledgers, in a simulation of its own, whose peers run the services of tabs and partners. */
 public final class SimulatedLedger {
     private static final Duration VALID = Duration.ofDays(7);
-    private static final Duration COLLECTING = Duration.ofSeconds(1);
 
-    private final Map<LabPeer, Reading> readings = new HashMap<>();
-    private final Map<Letter.Wish, Letter> exits = new HashMap<>();
+    private final LabMail mail;
+    private final PledgeAct.Contact contact;
+    private final LabRegister<PledgeRegister> register = new LabRegister<>(PledgeRegister::new, PledgeRegister::add);
+    private final Map<LabPeer, LabPost> posts = new HashMap<>();
     private Simulation simulation;
-    private BiFunction<Pledge, StateView, List<PledgeAct.Choice>> choices = (pledge, state) -> List.of();
+    private List<LabClaims<?, ?>> claims;
     private Duration collected = Duration.ZERO;
 
-    /** What a peer has read of its best chain. */
-    private static final class Reading {
-        private final PledgeRegister register = new PledgeRegister();
-        private Optional<Hash> last = Optional.empty();
-        private long height;
-        private Optional<List<ValidatorStep>> steps = Optional.empty();
+    SimulatedLedger(Simulation first, LabMail mail) {
+        this.simulation = first;
+        this.mail = mail;
+        this.claims = claimsIn(first);
+        this.contact =
+                new PledgeAct.Contact(IntStream.range(0, Math.min(first.peers().size(), PledgeAct.Contact.URLS_MAX))
+                        .mapToObj(index -> mail.listen(() -> listener(index)))
+                        .toList());
     }
 
-    public SimulatedLedger(Simulation simulation) {
-        this.simulation = simulation;
+    private List<LabClaims<?, ?>> claimsIn(Simulation network) {
+        return List.of(
+                new LabClaims<>(network, EndingPledges.TABS, register),
+                new LabClaims<>(network, EndingPledges.PARTNERS, register));
+    }
+
+    private Optional<LabPost> listener(int index) {
+        return simulation.living().stream()
+                .filter(peer -> peer.index() == index)
+                .findFirst()
+                .map(this::post);
+    }
+
+    private LabPost post(LabPeer living) {
+        return posts.compute(
+                living,
+                (peer, last) -> last != null && last.isAlive() ? last : new LabPost(peer, register, mail, last));
     }
 
     public Simulation simulation() {
         return simulation;
     }
 
-    /** From now on this fork is the ledger. */
+    /** The URLs of its first peers. */
+    public PledgeAct.Contact contact() {
+        return contact;
+    }
+
+    /** From now on this fork is the ledger, at the same URLs. */
     public void moveTo(Simulation fork) {
+        posts.values().forEach(LabPost::stop);
         simulation = fork;
+        claims = claimsIn(fork);
     }
 
-    /** What the accounts of this child claim in a decided state. */
-    public void choose(BiFunction<Pledge, StateView, List<PledgeAct.Choice>> chosen) {
-        choices = chosen;
-    }
-
-    /** The choice of an account of a child, signed by as many of its signers as it needs. */
-    public static PledgeAct.Choice signedChoice(
-            Pledge pledge, StateView child, PublicKey account, Address payee, Function<PublicKey, KeyPair> keys) {
-        Signers signers = child.keys(Address.of(account))
-                .map(status -> status.keys().signers())
-                .orElse(Signers.of(account));
-        Hash digest = PledgeAct.Choice.digest(pledge, account, payee);
-        return new PledgeAct.Choice(
-                account,
-                payee,
-                signers.keys().stream()
-                        .limit(signers.needed())
-                        .map(key -> new Recovery.Approval(key, keys.apply(key).sign(digest)))
-                        .toList());
+    void tick() {
+        simulation.living().forEach(peer -> post(peer).tick());
+        if (simulation.elapsed().minus(collected).toMillis() >= Submitter.TICK_MILLIS) {
+            collected = simulation.elapsed();
+            claims.forEach(LabClaims::look);
+        }
     }
 
     /** The peers that run, and have all blocks. */
@@ -116,35 +121,11 @@ public final class SimulatedLedger {
 
     public static List<Block> finalBlocks(LabPeer running) {
         PeerView view = Club.view(running);
-        return LongStream.rangeClosed(1, view.finality().lastHeight().value())
-                .mapToObj(height -> blockAt(view, height))
-                .toList();
-    }
-
-    private static Block blockAt(PeerView view, long height) {
-        return view.headerAt(Height.of(height))
-                .flatMap(header -> view.block(header.id()))
-                .orElseThrow();
+        return LabRegister.blocks(view, 1, view.finality().lastHeight().value());
     }
 
     PledgeRegister register(LabPeer running) {
-        return read(running).register;
-    }
-
-    private Reading read(LabPeer running) {
-        PeerView view = Club.view(running);
-        Reading reading = readings.get(running);
-        if (reading == null || !reading.last.stream().allMatch(view::isOnBestChain)) {
-            reading = new Reading();
-            readings.put(running, reading);
-        }
-        while (reading.height < view.head().height().value()) {
-            Block block = blockAt(view, ++reading.height);
-            reading.register.add(block);
-            reading.last = Optional.of(block.id());
-            reading.steps = Optional.empty();
-        }
-        return reading;
+        return register.of(running).orElseThrow();
     }
 
     // ------------------------------------------------------------------ transactions
@@ -172,47 +153,25 @@ public final class SimulatedLedger {
         send(running, claim.pledge().collector(), Payload.Pledging.free(claim));
     }
 
-    /** Submits a free claim as a shell does; false if it has to wait, or is not allowed. */
-    static boolean claim(LabPeer running, PledgeAct claim) {
-        PeerView view = Club.view(running);
-        Optional<Transaction> next = view.sync().isCaughtUp() && view.unconfirmedTimeMillis() == 0
-                ? PledgeClaims.next(view, claim, running.clockMillis())
-                : Optional.empty();
-        next.ifPresent(transaction -> running.simulation().submit(running, transaction));
-        return next.isPresent();
-    }
-
-    /** Once a second, each validator submits the claims that need no evidence. */
-    void collect() {
-        if (simulation.elapsed().minus(collected).compareTo(COLLECTING) < 0) {
-            return;
-        }
-        collected = simulation.elapsed();
-        for (LabPeer peer : running()) {
-            if (Club.view(peer).ownValidator().share() > 0) {
-                StateView state = state(peer);
-                PledgeRegister register = register(peer);
-                Stream.concat(
-                                register.tabs().stream().map(opened -> PledgeClaims.due(state, opened.tab())),
-                                register.partners().stream().map(partner -> PledgeClaims.due(state, partner)))
-                        .flatMap(Optional::stream)
-                        .toList()
-                        .forEach(due -> claim(peer, due));
-            }
+    /** Submits a free claim, unless it has to wait or is not allowed. */
+    static void claim(LabPeer running, PledgeAct claim) {
+        if (ClaimSource.isCurrent(Club.view(running))) {
+            PledgeClaims.next(Club.view(running), claim, running.clockMillis())
+                    .ifPresent(transaction -> running.simulation().submit(running, transaction));
         }
     }
 
     // ------------------------------------------------------------------ letters
 
     /** What this peer's treasurer gives to the other one; it names the founders while there is no certificate. */
-    public static Introduction introduction(LabPeer running, Amount limit, Duration notice, Hash password) {
+    public Introduction introduction(LabPeer running, Amount limit, Duration notice, Hash password) {
         PeerView view = Club.view(running);
         Address treasury = Address.of(state(running).treasury().orElseThrow());
         return new Introduction(
                 Evidence.of(
                         Charter.of(view.spec()), view.prove(List.of(treasury)).flatMap(LedgerProof::finality)),
                 treasury,
-                new PledgeAct.Contact(List.of()),
+                contact,
                 limit,
                 notice.toMillis(),
                 password);
@@ -234,64 +193,41 @@ public final class SimulatedLedger {
         }
     }
 
-    /** Empty if the peer does not know the partnership, or can prove nothing. */
-    Optional<Letter> letter(LabPeer running, Pledge pledge, Optional<Letter.Wish> wish) {
-        return register(running)
+    /** The operator saves the letter of a peer, if that can write one. */
+    public void letter(LabPeer running, Pledge pledge, Consumer<byte[]> letter) {
+        register(running)
                 .partner(pledge)
-                .flatMap(partner -> wish.filter(given -> given.decided().isPresent())
-                        .flatMap(given -> exit(running, partner, given))
-                        .or(() -> report(running, partner, wish)));
+                .ifPresent(partner -> post(running)
+                        .ask(
+                                post -> post.letter(partner),
+                                result -> result.value().ifPresent(letter)));
     }
 
-    private Optional<Letter> report(LabPeer running, PledgeRegister.Partner partner, Optional<Letter.Wish> wish) {
-        PeerView view = Club.view(running);
-        Optional<LedgerProof> latest = view.prove(Letters.entries(partner.pledge(), List.of()))
-                .filter(proof -> proof.finality().isPresent());
-        if (latest.isEmpty()) {
-            return Optional.empty();
+    /** The operator or a member posts a letter by hand. */
+    public void offer(LabPeer to, byte[] letter, boolean isOperator, Consumer<byte[]> answer) {
+        simulation.faultCounts().count("letter-offered");
+        post(to).ask(
+                        post -> post.exchange(letter, Optional.empty(), isOperator),
+                        result -> result.value().ifPresent(answer));
+    }
+
+    /** Gives each peer of this child the choice of an account, signed by enough of its signers in that state. */
+    public void choose(
+            Pledge pledge, StateView state, PublicKey account, Address payee, Function<PublicKey, KeyPair> keys) {
+        Signers signers = state.keys(Address.of(account))
+                .map(status -> status.keys().signers())
+                .orElse(Signers.of(account));
+        Hash digest = PledgeAct.Choice.digest(pledge, account, payee);
+        List<ExitChoice.Approval> approvals = signers.keys().stream()
+                .limit(signers.needed())
+                .map(key -> new ExitChoice.Approval(
+                        key, keys.apply(key).sign(digest).bytes().hex()))
+                .toList();
+        for (LabPeer peer : running()) {
+            // The ledgers of a scenario have the same prefix.
+            ExitChoice choice =
+                    new ExitChoice(account, payee.text(peer.plan().spec().addressPrefix()), approvals);
+            post(peer).ask(post -> post.choose(choice), result -> {});
         }
-        List<Remittance.Batch> batches =
-                Letters.batches(partner, wish, latest.get().header().height(), Letter.BATCHES_MAX);
-        LedgerProof proof =
-                view.prove(Letters.entries(partner.pledge(), batches)).orElseThrow();
-        List<ValidatorStep> steps = wish.map(given -> Letters.steps(
-                        Charter.of(view.spec()), given, proof.finality().orElseThrow(), () -> steps(running)))
-                .orElse(List.of());
-        return Optional.of(Letters.of(
-                partner,
-                Letters.wish(state(running), partner),
-                proof.with(Optional.empty(), steps, List.of()),
-                batches));
-    }
-
-    private List<ValidatorStep> steps(LabPeer running) {
-        Reading reading = read(running);
-        reading.steps = reading.steps.or(() -> ProofFromFounders.steps(Club.view(running)));
-        return reading.steps.orElseThrow();
-    }
-
-    private Optional<Letter> exit(LabPeer running, PledgeRegister.Partner parent, Letter.Wish wish) {
-        if (!exits.containsKey(wish)) {
-            PeerView view = Club.view(running);
-            LongStream.rangeClosed(1, view.head().height().value())
-                    .filter(height -> view.headerAt(Height.of(height))
-                            .map(BlockHeader::stateRoot)
-                            .equals(wish.decided()))
-                    .findFirst()
-                    .ifPresent(height -> exits.put(wish, exit(running, parent, wish, Height.of(height))));
-        }
-        return Optional.ofNullable(exits.get(wish));
-    }
-
-    private Letter exit(LabPeer running, PledgeRegister.Partner parent, Letter.Wish wish, Height height) {
-        PeerView view = Club.view(running);
-        StateReplay replay = StateReplay.atGenesis(view.spec());
-        while (replay.height() < height.value()) {
-            Check.invariant(replay.apply(blockAt(view, replay.height() + 1)), "a block of the child does not follow");
-        }
-        Pledge pledge = parent.pledge();
-        StateTrie state = replay.accounts();
-        return ChildExit.letter(
-                parent, register(running).sent(pledge), state, height, wish, choices.apply(pledge, state));
     }
 }

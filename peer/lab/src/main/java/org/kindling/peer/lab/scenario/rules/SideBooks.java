@@ -9,6 +9,7 @@ import java.util.function.BiConsumer;
 import java.util.stream.IntStream;
 import org.kindling.peer.boundary.PeerView;
 import org.kindling.peer.core.chain.entry.StateView;
+import org.kindling.peer.lab.engine.LabClaims;
 import org.kindling.peer.lab.engine.LabPeer;
 import org.kindling.peer.lab.scenario.ScenarioRun;
 import org.kindling.protocol.crypto.KeyPair;
@@ -47,7 +48,7 @@ public final class SideBooks {
                         DELAY_SLOTS * slot.toMillis(),
                         random)
                 .using(submits, at -> run.simulation().run(slot.multipliedBy(3).dividedBy(2)));
-        SimulatedCollector.of(run.simulation());
+        LabClaims.ofOrders(run.simulation());
         addresses().forEach(run::watch);
     }
 

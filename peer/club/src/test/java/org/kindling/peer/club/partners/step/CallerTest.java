@@ -20,8 +20,8 @@ final class CallerTest {
     private static final WalletUrl A = new WalletUrl("http://a.invalid");
     private static final WalletUrl B = new WalletUrl("http://b.invalid");
     private static final Hash MARK = Hash.sha256(new byte[1]);
-    private static final Refusal DOWN = new Refusal(502, "");
 
+    private final Refusal down = new Refusal(502, "");
     private final Caller caller = new Caller(START);
     private List<WalletUrl> urls = List.of(A);
     private String words = "";
@@ -68,7 +68,7 @@ final class CallerTest {
 
     private WalletUrl fail() {
         Caller.Call call = next();
-        caller.failed(now, call, DOWN);
+        caller.failed(now, call, down);
         return call.url();
     }
 
@@ -168,7 +168,7 @@ final class CallerTest {
         assertThat(fail()).isEqualTo(A);
         assertThat(caller.problem()).isEmpty();
         assertThat(fail()).isEqualTo(B);
-        assertThat(caller.problem()).contains(new Caller.Failure(A, DOWN));
+        assertThat(caller.problem()).contains(new Caller.Failure(A, down));
         assertThat(fail()).isEqualTo(A);
         assertThat(waitForNext()).isEqualTo(400);
         assertThat(caller.problem()).isEmpty();
@@ -197,7 +197,7 @@ final class CallerTest {
         urls = List.of(B);
         assertThat(poll()).isEmpty();
 
-        caller.failed(now, old, DOWN);
+        caller.failed(now, old, down);
 
         assertThat(waitForNext()).isEqualTo(400);
         assertThat(next().url()).isEqualTo(B);

@@ -4,279 +4,172 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestInfo;
+import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.kindling.cli.support.ExitCode;
-import org.kindling.peer.shell.api.ApiClient;
+import org.kindling.cli.support.ShellWord;
 
-/** Payments from the command line to a real peer. */
+/** Payments from the command line to a real peer. Each test has a new wallet {@code payer}. */
 @Tag("processes")
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Execution(ExecutionMode.SAME_THREAD)
 final class PaymentsIT {
     private static final int PROCESSES = 4;
+    private static final String PAYEE = "~/club/validator-1.wallet";
+    private static final String PAY = "wallet send ~/payer --to " + PAYEE + "=25";
+    private static final String SIGN =
+            "wallet sign ~/payer --to " + PAYEE + "=25 --reference 'Fee class 5b' --network ~/club --nonce 0";
 
-    @TempDir
-    private Path directory;
-
-    private Kindling peer;
+    private TestNetwork club;
     private String payer;
-    private String payee;
 
-    @BeforeEach
-    void startPeer(TestInfo test) throws Exception {
-        String rules = test.getDisplayName().startsWith("underVersion1") ? "1" : "2";
-        Kindling.ask(directory, "network", "create", "shop", "--rules", rules, "--out", "shop", "--json");
-        peer = Kindling.start(
-                directory,
-                "peer",
-                "--network",
-                "shop",
-                "--data",
-                "p",
-                "--validator",
-                "shop/validator-1.wallet",
-                "--json");
-        peer.ready();
-        payer = address("shop/founder.wallet");
-        payee = address("shop/validator-1.wallet");
+    @BeforeAll
+    void found(@TempDir Path directory) throws IOException {
+        club = Networks.withOneValidator(directory, "--rules 2");
     }
 
-    @AfterEach
-    void stopPeer() {
-        peer.close();
+    @AfterAll
+    void close() {
+        club.close();
+    }
+
+    @BeforeEach
+    void fundPayer() throws IOException {
+        Files.deleteIfExists(club.directory().resolve("payer"));
+        payer = club.run("wallet new ~/payer --json").json().path("address").asText();
+        club.play("me$ wallet send ~/club/founder.wallet --to %s=1000 --wait available:1", payer);
     }
 
     @Test
     void simultaneousPaymentsFromOneWalletGetDifferentNonces() throws Exception {
+        String[] line = club.words(PAY + " --data ~/me").toArray(String[]::new);
         List<Kindling> payments = new ArrayList<>();
         for (int i = 0; i < PROCESSES; i++) {
-            payments.add(Kindling.start(
-                    directory, "wallet", "send", "shop/founder.wallet", "--to", payee + "=1", "--data", "p"));
+            payments.add(Kindling.start(club.directory(), line));
         }
+
         for (Kindling payment : payments) {
             Kindling.Said said = payment.end();
             assertThat(said.exitCode()).as(said.err()).isZero();
         }
-
         assertThat(nextNonce()).isEqualTo(PROCESSES);
     }
 
     @Test
-    void payerAndPayeeReadWhatAPaymentIsFor() throws Exception {
-        JsonNode paid = Kindling.ask(
-                directory,
-                "wallet",
-                "send",
-                "shop/founder.wallet",
-                "--to",
-                payee + "=25",
-                "--reference",
-                "Fee class 5b",
-                "--data",
-                "p",
-                "--wait",
-                "final",
-                "--json");
+    void payerAndPayeeReadWhatAPaymentIsFor() throws IOException {
+        JsonNode paid = club.me()
+                .run(PAY + " --reference 'Fee class 5b' --wait final --json")
+                .json();
 
-        assertThat(paid.path("transaction").path("reference").asText()).isEqualTo("Fee class 5b");
+        assertThat(paid.at("/transaction/reference").asText()).isEqualTo("Fee class 5b");
         assertThat(nextNonce()).isEqualTo(1);
-        for (String side : List.of(payer, payee)) {
-            assertThat(history(side)).contains(paid.path("id").asText() + "  Fee class 5b");
+        for (String side : List.of(payer, PAYEE)) {
+            assertThat(club.me()
+                            .run("wallet history " + side + " --kind transaction")
+                            .text()
+                            .lines())
+                    .anyMatch(line -> line.endsWith("  " + paid.path("id").asText() + "  Fee class 5b"));
         }
     }
 
     @Test
-    void aReferenceCanBeAddedOnceToAnEarlierPayment() throws Exception {
-        String id = Kindling.ask(
-                        directory,
-                        "wallet",
-                        "send",
-                        "shop/founder.wallet",
-                        "--to",
-                        payee + "=25",
-                        "--data",
-                        "p",
-                        "--json")
-                .path("id")
-                .asText();
+    void aReferenceCanBeAddedOnceToAnEarlierPayment() throws IOException {
+        String id = club.me().run(PAY).text();
 
-        Kindling.Said added = refer(id, "Fee class 5b");
-        Kindling.Said again = refer(id, "Fee class 6a");
+        String added = refer(id, "Fee class 5b").text();
+        CommandOutput again = refer(id, "Fee class 6a");
 
-        assertThat(added.exitCode()).as(added.err()).isZero();
         assertThat(again.exitCode()).isEqualTo(ExitCode.REFUSED.code());
         assertThat(again.err()).contains("already has the reference 'Fee class 5b'", "nothing was sent");
-        assertThat(refer(added.out().strip(), "Fee class 6a").err()).contains("is no payment by this wallet");
+        assertThat(refer(added, "Fee class 6a").err()).contains("is no payment by this wallet");
         assertThat(refer("0".repeat(64), "Fee class 6a").err()).contains("does not know transaction");
         assertThat(nextNonce()).isEqualTo(2);
     }
 
     @Test
-    void aPaymentWhoseReferenceIsRefusedIsNotMadeTwice() throws Exception {
-        String[] sign = {
-            "wallet",
-            "sign",
-            "shop/founder.wallet",
-            "--to",
-            payee + "=25",
-            "--reference",
-            "Fee class 5b",
-            "--network",
-            "shop",
-            "--nonce",
-            "0",
-            "--save",
-            "payment.tx"
-        };
-        assertThat(Kindling.run(directory, sign).exitCode()).isZero();
-        Kindling.ask(
-                directory,
-                "wallet",
-                "send",
-                "shop/founder.wallet",
-                "--notarise",
-                "payment.tx",
-                "--nonce",
-                "1",
-                "--data",
-                "p",
-                "--json");
+    void aPaymentWhoseReferenceIsRefusedIsNotMadeTwice() {
+        club.run(SIGN + " --save ~/rival.tx").ok();
+        club.play("me$ wallet send ~/payer --notarise ~/rival.tx --nonce 1");
 
-        Kindling.Said said = Kindling.run(directory, "wallet", "submit", "payment.tx", "--data", "p");
+        CommandOutput said = club.me().run("wallet submit ~/rival.tx");
 
         String id = said.out().strip();
         assertThat(said.exitCode()).isEqualTo(ExitCode.REFUSED.code());
         assertThat(said.err()).contains("but not its reference", "do not pay again", "--payment " + id);
-        assertThat(refer(id, "Fee class 5b").exitCode()).isZero();
+        refer(id, "Fee class 5b").ok();
     }
 
     @Test
-    void underVersion1ABalanceThatCoversOnlyThePaymentIsRefusedBeforeThePayment() throws Exception {
-        long balance = Kindling.api(directory.resolve("p"))
-                .read("/v1/accounts/" + payer)
-                .path("balance")
-                .asLong();
+    void underVersion1ABalanceThatCoversOnlyThePaymentIsRefusedBeforeThePayment(@TempDir Path directory)
+            throws IOException {
+        try (TestNetwork first = TestNetwork.found(directory, "club", "--rules 1")) {
+            TestPeer peer = first.startFounder();
+            String account = "/v1/accounts/"
+                    + first.run("wallet address ~/club/founder.wallet").text();
+            long balance = peer.read(account).path("balance").asLong();
 
-        Kindling.Said said = Kindling.run(
-                directory,
-                "wallet",
-                "send",
-                "shop/founder.wallet",
-                "--to",
-                payee + "=" + (balance - 1),
-                "--reference",
-                "everything",
-                "--data",
-                "p");
+            CommandOutput said = peer.run(
+                    "wallet send ~/club/founder.wallet --to " + PAYEE + "=%s --reference everything", balance - 1);
 
-        assertThat(said.exitCode()).isEqualTo(ExitCode.REFUSED.code());
-        assertThat(said.err()).contains("cost " + (balance + 1) + " units", "nothing was sent");
-        assertThat(nextNonce()).isZero();
-    }
-
-    private Kindling.Said refer(String payment, String text) throws Exception {
-        return Kindling.run(
-                directory,
-                "wallet",
-                "send",
-                "shop/founder.wallet",
-                "--payment",
-                payment,
-                "--reference",
-                text,
-                "--data",
-                "p");
-    }
-
-    private List<String> history(String address) throws Exception {
-        Kindling.Said said =
-                Kindling.run(directory, "wallet", "history", address, "--kind", "transaction", "--data", "p");
-        return said.out()
-                .lines()
-                .map(line -> line.replaceAll("^.*  ([0-9a-f]{64})", "$1"))
-                .toList();
+            assertThat(said.exitCode()).isEqualTo(ExitCode.REFUSED.code());
+            assertThat(said.err()).contains("cost " + (balance + 1) + " units", "nothing was sent");
+            assertThat(peer.read(account).path("nextNonce").asInt()).isZero();
+        }
     }
 
     @Test
-    void aTransactionSignedWithoutAPeerIsSubmittedFromAnotherMachine() throws Exception {
-        Kindling.Said signed = Kindling.run(
-                directory,
-                "wallet",
-                "sign",
-                "shop/founder.wallet",
-                "--to",
-                payee + "=25",
-                "--network",
-                "shop",
-                "--nonce",
-                Integer.toString(nextNonce()),
-                "--reference",
-                "Fee class 5b",
-                "--save",
-                "payment.tx");
-        assertThat(signed.exitCode()).as(signed.err()).isZero();
-        assertThat(signed.err()).contains("kindling wallet submit payment.tx");
+    void aTransactionSignedWithoutAPeerIsSubmittedFromAnotherMachine() throws IOException {
+        assertThat(club.run(SIGN + " --save ~/payment.tx").ok().err())
+                .contains("kindling wallet submit " + ShellWord.of(club.path("payment.tx")));
 
         JsonNode paid =
-                Kindling.ask(directory, "wallet", "submit", "payment.tx", "--data", "p", "--wait", "final", "--json");
+                club.me().run("wallet submit ~/payment.tx --wait final --json").json();
 
-        assertThat(paid.path("transaction").path("status").asText()).isEqualTo("final");
-        assertThat(paid.path("transaction").path("reference").asText()).isEqualTo("Fee class 5b");
-        Kindling.Said again = Kindling.run(directory, "wallet", "submit", "payment.tx", "--data", "p");
-        assertThat(again.exitCode()).as(again.err()).isZero();
-        assertThat(again.out().strip()).isEqualTo(paid.path("id").asText());
+        assertThat(paid.at("/transaction/status").asText()).isEqualTo("final");
+        assertThat(paid.at("/transaction/reference").asText()).isEqualTo("Fee class 5b");
+        assertThat(club.me().run("wallet submit ~/payment.tx").text())
+                .isEqualTo(paid.path("id").asText());
         assertThat(nextNonce()).as("a second submission pays nothing").isEqualTo(2);
-        Files.writeString(directory.resolve("note.tx"), "no transaction", StandardCharsets.UTF_8);
-        Kindling.Said wrong = Kindling.run(directory, "wallet", "submit", "note.tx", "--data", "p");
-        assertThat(wrong.exitCode()).isEqualTo(ExitCode.REFUSED.code());
-        assertThat(wrong.err()).contains("'note.tx' is not a signed transaction");
+
+        Files.writeString(club.directory().resolve("note.tx"), "no transaction");
+        club.play("""
+                me$ wallet submit ~/note.tx
+                exit: 4
+                err: note.tx' is not a signed transaction
+                """);
     }
 
     @Test
-    void aWaitingPaymentIsCancelledForAHigherFee() throws Exception {
-        String wallet = "shop/founder.wallet";
-        String payment = Kindling.ask(
-                        directory,
-                        "wallet",
-                        "send",
-                        wallet,
-                        "--to",
-                        payee + "=25",
-                        "--nonce",
-                        "1",
-                        "--fee",
-                        "50",
-                        "--data",
-                        "p",
-                        "--json")
+    void aWaitingPaymentIsCancelledForAHigherFee() throws IOException {
+        String payment = club.me().run(PAY + " --nonce 1 --fee 50").text();
+
+        String cancellation = club.me()
+                .run("wallet cancel ~/payer %s --json", payment)
+                .json()
                 .path("id")
                 .asText();
 
-        String cancellation = Kindling.ask(directory, "wallet", "cancel", wallet, payment, "--data", "p", "--json")
-                .path("id")
-                .asText();
-
-        ApiClient api = Kindling.api(directory.resolve("p"));
-        assertThat(api.read("/v1/txs/" + payment).path("status").asText()).isEqualTo("dropped");
-        assertThat(api.read("/v1/txs/" + cancellation).path("fee").asLong()).isEqualTo(55);
+        assertThat(club.me().read("/v1/txs/" + payment).path("status").asText()).isEqualTo("dropped");
+        assertThat(club.me().read("/v1/txs/" + cancellation).path("fee").asLong())
+                .isEqualTo(55);
     }
 
-    private String address(String wallet) throws Exception {
-        return Kindling.run(directory, "wallet", "address", wallet).out().strip();
+    private CommandOutput refer(String payment, String text) {
+        return club.me().run("wallet send ~/payer --payment %s --reference %s", payment, text);
     }
 
     private int nextNonce() throws IOException {
-        return Kindling.api(directory.resolve("p"))
-                .read("/v1/accounts/" + payer)
-                .path("nextNonce")
-                .asInt();
+        return club.me().read("/v1/accounts/" + payer).path("nextNonce").asInt();
     }
 }

@@ -38,6 +38,8 @@ final class ShopIT {
     private Path directory;
 
     private Process shop;
+    private long bookBytes;
+    private List<String> booked = List.of();
 
     @AfterEach
     void killShop() {
@@ -48,7 +50,7 @@ final class ShopIT {
 
     @Test
     void booksEveryPaymentOnceAcrossThreeKillsAndTheLossOfItsPeer() throws Exception {
-        try (TestNetwork club = Networks.forWalletsAsProcesses(directory, "127.0.0.1")) {
+        try (TestNetwork club = Networks.forWalletsWithProcess("second", directory, "127.0.0.1")) {
             String words = club.run("wallet new ~/shop.wallet --words --json")
                     .json()
                     .path("words")
@@ -170,10 +172,15 @@ final class ShopIT {
 
     private List<String> booked() throws IOException {
         assertThat(shop.isAlive()).as(log("shop")).isTrue();
-        return Pattern.compile("\"id\":\"(\\w{64})\".*\\n")
-                .matcher(Files.readString(directory.resolve("book.jsonl")))
-                .results()
-                .map(found -> found.group(1))
-                .toList();
+        Path book = directory.resolve("book.jsonl");
+        if (Files.size(book) != bookBytes) {
+            bookBytes = Files.size(book);
+            booked = Pattern.compile("\"id\":\"(\\w{64})\".*\\n")
+                    .matcher(Files.readString(book))
+                    .results()
+                    .map(found -> found.group(1))
+                    .toList();
+        }
+        return booked;
     }
 }

@@ -3,118 +3,108 @@ package org.kindling.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
 import java.nio.file.Path;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.kindling.cli.support.ExitCode;
+import org.kindling.cli.support.ShellWord;
 import org.kindling.localnet.spec.StakeNetwork;
 import org.kindling.tracker.Patience;
 
 /** Staking, unstaking and withdrawing units through a peer that is the only validator. */
 @Tag("processes")
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Execution(ExecutionMode.SAME_THREAD)
 final class StakeIT {
     private static final long LEAST = 10_000_000;
 
-    @TempDir
-    private Path directory;
+    private TestNetwork club;
 
-    private Kindling peer;
-
-    @BeforeEach
-    void startPeerAndFundWallet() throws Exception {
-        ask("network", "create", "village", "--out", "v", "--slot", "500ms", "--unstake-delay", "3s", "--json");
-        peer = Kindling.start(
-                directory, "peer", "--network", "v", "--data", "me", "--validator", "v/validator-1.wallet", "--json");
-        peer.ready();
-        String alice = ask("wallet", "new", "alice", "--json").path("address").asText();
-        ask("wallet", "send", "v/founder.wallet", "--to", alice + "=" + 3 * LEAST, "--data", "me", "--json");
-        Patience.until("alice has her units", () -> balance() == 3 * LEAST);
+    @BeforeAll
+    void foundAndFund(@TempDir Path directory) throws IOException {
+        club = Networks.withOneValidator(directory, "--unstake-delay 3s");
+        club.play("""
+                $ wallet new ~/alice
+                $ wallet new ~/bob
+                me$ wallet send ~/club/founder.wallet --to ~/alice=%s --to ~/bob=%s --wait available:1
+                """, 3 * LEAST, 3 * LEAST);
     }
 
-    @AfterEach
+    @AfterAll
     void close() {
-        peer.close();
+        club.close();
     }
 
     @Test
-    void unstakedUnitsReturnMinusFees() throws Exception {
-        ask("wallet", "stake", "alice", "" + 2 * LEAST, "--data", "me", "--wait", "final", "--json");
-        assertThat(balance()).isEqualTo(LEAST - 1);
-        assertThat(ask("wallet", "balance", "alice", "--data", "me", "--json")
-                        .path("staked")
-                        .asLong())
-                .isEqualTo(2 * LEAST);
-        assertRefused("less than the least stake", "unstake", "alice", "" + (LEAST + 1));
-        assertRefused("only " + 2 * LEAST + " units", "unstake", "alice", "" + 3 * LEAST);
-        assertRefused("has no unstaked units", "withdraw", "alice");
+    void unstakedUnitsReturnMinusFees() throws IOException {
+        club.play("me$ wallet stake ~/alice %s --wait final", 2 * LEAST);
+        assertThat(ofAlice("balance")).isEqualTo(LEAST - 1);
+        assertThat(ofAlice("staked")).isEqualTo(2 * LEAST);
 
-        Kindling.Said unstaked =
-                Kindling.run(directory, "wallet", "unstake", "alice", "all", "--data", "me", "--wait", "available:1");
-        assertThat(unstaked.err()).contains("ends about 3 s after", "kindling wallet withdraw alice", ", in block ");
+        assertRefused("less than the least stake", "unstake ~/alice " + (LEAST + 1));
+        assertRefused("only " + 2 * LEAST + " units", "unstake ~/alice " + 3 * LEAST);
+        assertRefused("has no unstaked units", "withdraw ~/alice");
+        assertThat(club.me()
+                        .run("wallet unstake ~/alice all --wait available:1")
+                        .err())
+                .contains(
+                        "ends about 3 s after",
+                        "kindling wallet withdraw " + ShellWord.of(club.path("alice")),
+                        ", in block ");
+
         Patience.until(
                 "the units are free",
-                () -> Kindling.run(directory, "wallet", "withdraw", "alice", "--data", "me")
-                                .exitCode()
-                        == 0);
-
-        Patience.until("alice has them again", () -> balance() == 3 * LEAST - 3);
+                () -> club.me().run("wallet withdraw ~/alice").exitCode() == 0);
+        Patience.until("alice has them again", () -> ofAlice("balance") == 3 * LEAST - 3);
     }
 
     @Test
-    void stakeOnAnotherValidatorNeedsTheMinimumStake() throws Exception {
-        assertRefused("the least stake in this network is " + LEAST, "stake", "alice", "" + (LEAST - 1));
+    void stakeOnAnotherValidatorNeedsTheMinimumStake() throws IOException {
+        assertRefused("the least stake in this network is " + LEAST, "stake ~/bob " + (LEAST - 1));
 
-        JsonNode staked =
-                ask("wallet", "stake", "alice", "" + LEAST, "--on", "v/validator-1.wallet", "--data", "me", "--json");
-        String validator = staked.path("validator").asText();
+        JsonNode staked = club.me()
+                .run("wallet stake ~/bob %s --on ~/club/validator-1.wallet --json", LEAST)
+                .json();
+
         Patience.until(
                 "it counts",
-                () -> Kindling.api(directory.resolve("me"))
-                        .read("/v1/finality")
+                () -> club.me()
+                        .finality()
                         .path("validators")
                         .findValuesAsText("stake")
                         .contains(Long.toString(StakeNetwork.STAKE_UNITS + LEAST)));
-
-        assertRefused("nothing of this wallet is staked", "unstake", "alice", "all");
-        ask("wallet", "unstake", "alice", "all", "--on", validator, "--data", "me", "--json");
+        assertRefused("nothing of this wallet is staked", "unstake ~/bob all");
+        club.me()
+                .run(
+                        "wallet unstake ~/bob all --on %s --json",
+                        staked.path("validator").asText())
+                .json();
     }
 
     @Test
-    void txWithABlockIdSuggestsTheBlockCommand() throws Exception {
-        String block = Kindling.api(directory.resolve("me"))
-                .read("/v1/blocks/1")
-                .path("id")
-                .asText();
+    void txWithABlockIdSuggestsTheBlockCommand() throws IOException {
+        String block = club.me().block(1);
 
-        Kindling.Said said = Kindling.run(directory, "tx", block, "--data", "me");
+        CommandOutput said = club.me().run("tx %s", block);
 
         assertThat(said.exitCode()).isEqualTo(ExitCode.REFUSED.code());
         assertThat(said.err()).contains("kindling block " + block);
     }
 
-    private void assertRefused(String words, String... order) throws Exception {
-        String[] line = new String[order.length + 3];
-        line[0] = "wallet";
-        System.arraycopy(order, 0, line, 1, order.length);
-        line[order.length + 1] = "--data";
-        line[order.length + 2] = "me";
-
-        Kindling.Said said = Kindling.run(directory, line);
-
+    private void assertRefused(String words, String order) {
+        CommandOutput said = club.me().run("wallet " + order);
         assertThat(said.exitCode()).as(said.err()).isEqualTo(ExitCode.REFUSED.code());
         assertThat(said.err()).contains(words);
     }
 
-    private long balance() throws Exception {
-        return ask("wallet", "balance", "alice", "--data", "me", "--json")
-                .path("balance")
-                .asLong();
-    }
-
-    private JsonNode ask(String... line) throws Exception {
-        return Kindling.ask(directory, line);
+    private long ofAlice(String field) throws IOException {
+        return club.me().run("wallet balance ~/alice --json").json().path(field).asLong();
     }
 }

@@ -39,6 +39,7 @@ final class Cluster implements AutoCloseable {
     private final List<Member> members;
     private final Map<String, List<Judge.Entry>> ledger = new HashMap<>();
     private long readHeight;
+    private volatile boolean isLastRound;
     private KindlingClient client;
     private Wallet bank;
     private WalletLink link;
@@ -79,8 +80,11 @@ final class Cluster implements AutoCloseable {
         private void start() throws Exception {
             String all = options + " --public-listen 127.0.0.1:" + publicPort
                     + " --public-proxy 127.0.0.1 --public-url http://127.0.0.1:" + publicPort;
-            if (hasProcesses) {
-                peer.spawn(all + " --no-punch --listen 127.0.0.1:" + port);
+            String door = " --no-punch --listen 127.0.0.1:" + port;
+            if (hasProcesses && isLastRound) {
+                peer.serve(all + door);
+            } else if (hasProcesses) {
+                peer.spawn(all + door);
             } else {
                 peer.start(all);
             }
@@ -190,6 +194,11 @@ final class Cluster implements AutoCloseable {
     void awaitFunds() throws IOException {
         awaitIdle(bank());
         awaitFinality();
+    }
+
+    /** A killed peer returns in this JVM from now on, which is cheaper once no further kill is due. */
+    void beginLastRound() {
+        isLastRound = true;
     }
 
     /** Kills each peer once, and brings the third back from a backup. The step lets payments go on in between. */

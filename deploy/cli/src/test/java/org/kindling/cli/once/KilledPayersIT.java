@@ -32,6 +32,9 @@ final class KilledPayersIT {
             for (long seed = seeds.first();
                     seed <= seeds.last() || Instant.now().isBefore(end);
                     seed++) {
+                if (seed >= seeds.last() && !Instant.now().isBefore(end)) {
+                    cluster.beginLastRound();
+                }
                 checker.round(seed, seed);
                 if (Instant.now().isBefore(end)) {
                     Cluster.pause(REST_MILLIS);

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.kindling.cli.CommandOutput;
+import org.kindling.cli.JavaCommand;
 import org.kindling.cli.Main;
 
 /** Runs one program at a time, in this JVM or as a process that can be killed. */
@@ -43,7 +44,12 @@ final class Machine implements AutoCloseable {
         } else if (program.kind().needsNode()) {
             complete(node("payer.mjs"));
         } else if (hasProcesses) {
-            complete(java(JavaPayer.class, List.of(program.directory())));
+            CommandOutput output = execute(JavaCommand.of(JavaPayer.class, List.of(program.directory())));
+            if (output.exitCode() == KILLED) {
+                run(program, member);
+            } else {
+                output.ok();
+            }
         } else {
             LOADERS.computeIfAbsent(program.kind(), kind -> new OwnClient())
                     .loadClass(JavaPayer.class.getName())
@@ -53,7 +59,9 @@ final class Machine implements AutoCloseable {
     }
 
     CommandOutput command(List<String> words) throws Exception {
-        return hasProcesses ? execute(java(Main.class, words)) : CommandOutput.by(words.toArray(String[]::new));
+        return hasProcesses
+                ? execute(JavaCommand.of(Main.class, words))
+                : CommandOutput.by(words.toArray(String[]::new));
     }
 
     /** Starts a process again after each kill, and returns what the last one prints. */
@@ -63,21 +71,6 @@ final class Machine implements AutoCloseable {
             output = execute(line);
         } while (output.exitCode() == KILLED);
         return output.text();
-    }
-
-    static List<String> java(Class<?> main, List<String> arguments) {
-        String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
-        return Stream.concat(
-                        Stream.of(
-                                java,
-                                "-XX:+UseSerialGC",
-                                "-XX:TieredStopAtLevel=1",
-                                "-XX:-UsePerfData",
-                                "-cp",
-                                System.getProperty("java.class.path"),
-                                main.getName()),
-                        arguments.stream())
-                .toList();
     }
 
     static List<String> node(String script, String... arguments) {

@@ -112,6 +112,9 @@ final class Scenario implements AutoCloseable {
                 if (machine.kills() < KILLS_MAX) {
                     machine.kill();
                 }
+                if (machine.kills() == KILLS_MAX) {
+                    machine.useThisJvm();
+                }
             }));
         }
         return urls;

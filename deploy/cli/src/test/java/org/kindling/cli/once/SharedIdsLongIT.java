@@ -16,6 +16,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.kindling.cli.JavaCommand;
 import org.kindling.client.wallet.Wallet;
 
 /** Three {@link PayoutJob}s pay the same ids from one account, each through its own peer, and are killed. */
@@ -58,7 +59,7 @@ final class SharedIdsLongIT {
             Checker.together(
                     () -> Checker.inParallel(
                             List.copyOf(jobs.keySet()),
-                            job -> jobs.get(job).complete(Machine.java(PayoutJob.class, List.of(job.directory())))),
+                            job -> jobs.get(job).complete(JavaCommand.of(PayoutJob.class, List.of(job.directory())))),
                     this::killAlongTheWay);
             cluster.awaitIdle(account);
             cluster.awaitFinality();

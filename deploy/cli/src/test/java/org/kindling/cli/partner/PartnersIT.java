@@ -76,6 +76,7 @@ class PartnersIT {
 
             Ledgers.await(chess.me(), "partner list", "owe each other nothing");
             Ledgers.await(rowing.me(), "partner list", "owe each other nothing");
+            assertAVerifyingClientPaysByName(chess, rowing);
         }
     }
 
@@ -167,28 +168,21 @@ class PartnersIT {
         }
     }
 
-    @Test
-    @Tag("processes")
-    void aVerifyingClientPaysAMemberOfThePartnerByName() throws Exception {
-        try (TestNetwork chess = Ledgers.club(directory, "chess", LISTENING, "Anna");
-                TestNetwork rowing = Ledgers.club(directory, "rowing", LISTENING, "Ben")) {
-            introduce(chess, rowing, "--limit 50");
-            Wallet anna = Wallet.of(chess.keyPair("anna.wallet"));
-            VerifiedClient client = VerifiedClient.connect(
-                    WalletLink.parse(chess.me().run("wallet link").text()), anna);
-            Partners partners = client.partners();
+    private static void assertAVerifyingClientPaysByName(TestNetwork chess, TestNetwork rowing) throws Exception {
+        Wallet anna = Wallet.of(chess.keyPair("anna.wallet"));
+        VerifiedClient client = VerifiedClient.connect(
+                WalletLink.parse(chess.me().run("wallet link").text()), anna);
+        Partners partners = client.partners();
 
-            Hash id = client.send(partners.pay(anna.address(), "Ben@rowing", 700, ""));
+        Hash id = client.send(partners.pay(anna.address(), "Ben@rowing", 700, ""));
 
-            assertThat(partners.awaitArrival("rowing", id, Duration.ofMinutes(2))
-                            .payeeName())
-                    .contains("Ben");
-            assertThat(partners.payee("treasury@rowing").address())
-                    .isEqualTo(Wallet.open(Path.of(rowing.founder())).address());
-            rowing.play("""
-                    me$ wallet history Ben
-                    out: +7.00 … Anna@chess
-                    """);
-        }
+        assertThat(partners.awaitArrival("rowing", id, Duration.ofMinutes(2)).payeeName())
+                .contains("Ben");
+        assertThat(partners.payee("treasury@rowing").address())
+                .isEqualTo(Wallet.open(Path.of(rowing.founder())).address());
+        rowing.play("""
+                me$ wallet history Ben --count 1
+                out: +7.00 … Anna@chess
+                """);
     }
 }

@@ -4,12 +4,12 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
+import java.io.InputStream;
+import java.net.HttpURLConnection;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.Proxy;
 import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.util.List;
 import java.util.Map;
@@ -21,6 +21,7 @@ import org.kindling.cli.TestNetwork;
 import org.kindling.protocol.MalformedException;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.ledger.LedgerReader;
+import org.shredzone.acme4j.toolbox.JSON;
 
 /** A gateway on loopback that breaks at chosen submissions, and then answers nothing until the next command. */
 final class BreakingGateway implements AutoCloseable {
@@ -30,9 +31,10 @@ final class BreakingGateway implements AutoCloseable {
         ANSWER_LOST
     }
 
+    private static final ObjectMapper JSON = new ObjectMapper();
+
     private final HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-    private final HttpClient client =
-            HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+
     private final Map<Hash, Integer> submissions = new ConcurrentHashMap<>();
     private final Set<Hash> forwarded = ConcurrentHashMap.newKeySet();
     private final TestNetwork network;
@@ -78,10 +80,8 @@ final class BreakingGateway implements AutoCloseable {
             if (!isBroken
                     && body.length > 0
                     && exchange.getRequestURI().getPath().startsWith("/v1/txs")) {
-                id = Optional.of(LedgerReader.transaction(new ObjectMapper()
-                                .readTree(body)
-                                .findValue("transaction")
-                                .binaryValue())
+                id = Optional.of(LedgerReader.transaction(
+                                JSON.readTree(body).findValue("transaction").binaryValue())
                         .id());
             }
             Fate fate = id.map(each -> submissions.merge(each, 1, Integer::sum) - 1)
@@ -90,33 +90,44 @@ final class BreakingGateway implements AutoCloseable {
                     .orElse(isBroken ? Fate.REQUEST_LOST : Fate.PASSES);
             isBroken = fate != Fate.PASSES;
             if (fate != Fate.REQUEST_LOST) {
-                HttpResponse<byte[]> answer = forward(exchange, body);
+                HttpURLConnection peer = forward(exchange, body);
+                int status = peer.getResponseCode();
+                byte[] answer;
+                try (InputStream in = status < 400 ? peer.getInputStream() : peer.getErrorStream()) {
+                    answer = in == null ? new byte[0] : in.readAllBytes();
+                }
                 id.ifPresent(forwarded::add);
                 if (fate == Fate.PASSES) {
-                    answer.headers()
-                            .firstValue("Content-Type")
+                    Optional.ofNullable(peer.getContentType())
                             .ifPresent(type -> exchange.getResponseHeaders().set("Content-Type", type));
                     exchange.getResponseHeaders().set("Connection", "close");
-                    exchange.sendResponseHeaders(
-                            answer.statusCode(), answer.body().length == 0 ? -1 : answer.body().length);
-                    exchange.getResponseBody().write(answer.body());
+                    exchange.sendResponseHeaders(status, answer.length == 0 ? -1 : answer.length);
+                    exchange.getResponseBody().write(answer);
                 }
             }
 
-        } catch (MalformedException | InterruptedException e) {
+        } catch (MalformedException e) {
             throw new IOException(e);
         }
     }
 
-    private HttpResponse<byte[]> forward(HttpExchange exchange, byte[] body) throws IOException, InterruptedException {
-        String peer =
+    private HttpURLConnection forward(HttpExchange exchange, byte[] body) throws IOException {
+        String url =
                 Files.readString(network.me().directory().resolve("api.url")).strip();
-        HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(peer + exchange.getRequestURI()))
-                .method(exchange.getRequestMethod(), HttpRequest.BodyPublishers.ofByteArray(body));
+        HttpURLConnection peer = (HttpURLConnection)
+                URI.create(url + exchange.getRequestURI()).toURL().openConnection(Proxy.NO_PROXY);
+        peer.setRequestMethod(exchange.getRequestMethod());
+        peer.setRequestProperty("Accept", "*/*");
         for (String name : List.of("Authorization", "Content-Type", "Accept")) {
-            exchange.getRequestHeaders().getOrDefault(name, List.of()).forEach(value -> request.header(name, value));
+            exchange.getRequestHeaders()
+                    .getOrDefault(name, List.of())
+                    .forEach(value -> peer.setRequestProperty(name, value));
         }
-        return client.send(request.build(), HttpResponse.BodyHandlers.ofByteArray());
+        if (body.length > 0) {
+            peer.setDoOutput(true);
+            peer.getOutputStream().write(body);
+        }
+        return peer;
     }
 
     @Override

@@ -27,6 +27,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.kindling.cli.CommandOutput;
+import org.kindling.cli.InJvm;
 import org.kindling.cli.Kindling;
 import org.kindling.cli.TestNetwork;
 import org.kindling.cli.books.Clubs;
@@ -164,12 +165,12 @@ final class ContinuationIT {
     void theSameWalletInAnotherFolderContinuesButAJournalFromABackupDoesNot() throws Exception {
         String here = PAY.replace("~/", "");
         String there = PAY.replace("~/", "moved/") + " --data me --json";
-        Kindling.run(
+        InJvm.run(
                 club.directory(),
                 (here + gateway.with(Fate.ANSWER_LOST).options())
                         .replace("~/", "")
                         .split(" ", -1));
-        assertThat(Kindling.run(club.directory(), there.split(" ", -1)).err()).contains("\"unknown\"");
+        assertThat(InJvm.run(club.directory(), there.split(" ", -1)).err()).contains("\"unknown\"");
         Files.copy(
                 club.directory().resolve("anna.wallet"),
                 Files.createDirectory(club.directory().resolve("moved")).resolve("anna.wallet"));
@@ -177,11 +178,11 @@ final class ContinuationIT {
         Path journal = journals().get(0);
         byte[] backup = Files.readAllBytes(journal);
 
-        assertThat(Kindling.run(club.directory(), there.split(" ", -1)).out()).contains("continues");
+        assertThat(InJvm.run(club.directory(), there.split(" ", -1)).out()).contains("continues");
         assertPaid(1);
 
         Files.write(journal, backup);
-        Kindling.run(club.directory(), (here + " --data me").split(" ", -1));
+        InJvm.run(club.directory(), (here + " --data me").split(" ", -1));
         Files.deleteIfExists(journal);
         assertPaid(2);
     }
@@ -228,7 +229,7 @@ final class ContinuationIT {
                     me$ network fork next --out ~/next
                     """);
             other.me().stop();
-            other.peer("fork").spawn("--network ~/next --validator ~/next/validator-1.wallet");
+            other.peer("fork").serve("--network ~/next --validator ~/next/validator-1.wallet");
             Patience.until(
                     "the fork has its inheritance",
                     () -> other.peer("fork")
@@ -282,6 +283,25 @@ final class ContinuationIT {
 
         assertThat(lost.err()).contains("\"unknown\"").doesNotContain("not-made");
         club.play("me$ tab settle ~/cleo.wallet");
+    }
+
+    @Test
+    void whatWasSentAloneIsNotPassedOnToLaterSigners() throws IOException {
+        String line = PAY.replace("anna", "dora");
+        club.play("""
+                $ wallet new ~/dora.wallet
+                admin@me$ member promote ~/dora.wallet --role member --wait available:1
+                me$ treasury deposit ~/club/founder.wallet --to ~/dora.wallet=1 --wait available:1
+                """);
+        JsonNode first = gateway.with(Fate.ANSWER_LOST).run(line).failure();
+
+        club.play(
+                "me$ wallet set-keys ~/dora.wallet --signer ~/dora.wallet --signer Ben --needed 2 --wait available:1");
+
+        assertThat(club.me().run(line).text())
+                .isEqualTo(first.at("/transactions/0").asText());
+        assertThat(club.me().run(line).text()).startsWith("kindling-transaction:");
+        assertPaid(1);
     }
 
     @Test

@@ -83,7 +83,7 @@
   </dependencies>
 
   <profiles>
-    <!-- The rules of the ledger and of finality, with their own tests. A random search is too slow for each mutant. -->
+    <!-- The steps of the services, with their own tests. -->
     <profile>
       <id>mutation</id>
       <properties>

@@ -58,7 +58,7 @@
       <id>mutation</id>
       <properties>
         <targetClasses>*.core.chain.payload.*,*.core.chain.state.*,*.core.chain.entry.*,*.core.consensus.finality.*</targetClasses>
-        <targetTests>*.core.chain.state.*Test,*.core.chain.ForkTest,*.core.books.*Test,*.core.pledge.*Test,*.core.consensus.finality.*Test</targetTests>
+        <targetTests>*.core.chain.state.*Test,*.core.chain.ForkTest,*.core.books.*Test,*.core.consensus.finality.*Test</targetTests>
         <excludedTestClasses>*.FinalitySafetyTest</excludedTestClasses>
       </properties>
       <build>

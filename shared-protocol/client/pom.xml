@@ -46,7 +46,7 @@
   </dependencies>
 
   <profiles>
-    <!-- The rules of the ledger and of finality, with their own tests. A random search is too slow for each mutant. -->
+    <!-- The plans, with their own tests. -->
     <profile>
       <id>mutation</id>
       <properties>

@@ -29,12 +29,11 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.kindling.api.ledger.PayloadSummary;
-import org.kindling.cli.wallet.TxCommand;
+import org.kindling.cli.transaction.TransactionWords;
 import org.kindling.client.PeerClient;
 import org.kindling.peer.boundary.Instruction;
 import org.kindling.protocol.Bytes;
@@ -207,12 +206,10 @@ final class ArchitectureTest {
                         .hasSizeLessThan(2));
     }
 
-    /** A summary is a promised type and has no visitor. The listed ones get no line of their own. */
+    /** A summary is a promised type and has no visitor. */
     @Test
     void txDescribesEveryKindOfPayload() {
-        Stream<String> plain = Stream.of("Transfer", "Join", "ChangeMember", "Ready", "RenewSecret", "Unknown");
-
-        assertThat(Stream.concat(plain, testedKinds(KINDLING.get(TxCommand.class), PayloadSummary.class).stream()))
+        assertThat(testedKinds(KINDLING.get(TransactionWords.class), PayloadSummary.class))
                 .containsExactlyInAnyOrderElementsOf(Arrays.stream(PayloadSummary.class.getPermittedSubclasses())
                         .map(Class::getSimpleName)
                         .toList());

@@ -15,12 +15,12 @@ import org.kindling.client.wallet.WalletFile;
 import org.kindling.localnet.process.Leftovers;
 import org.kindling.localnet.process.PeerProcess;
 import org.kindling.localnet.process.StartFailed;
-import org.kindling.localnet.process.Stopper;
 import org.kindling.localnet.spec.DevKeys;
 import org.kindling.localnet.spec.NetworkDirectory;
 import org.kindling.localnet.spec.StakeNetwork;
 import org.kindling.peer.lab.scenario.measure.Distribution;
 import org.kindling.protocol.crypto.KeyPair;
+import org.kindling.protocol.internal.Wait;
 import org.kindling.protocol.ledger.Address;
 
 /**
@@ -35,7 +35,7 @@ public final class CommandBench {
     private static final String WALLET = "payer.wallet";
     private static final String EMPTY = "emptyJava";
     private static final long SLOT_MILLIS = 1_000;
-    private static final long POLL_MILLIS = 500;
+    private static final Duration POLL = Duration.ofMillis(500);
     private static final Duration START_TIMEOUT = Duration.ofMinutes(2);
 
     private final Path launcher;
@@ -130,10 +130,9 @@ public final class CommandBench {
     }
 
     private void awaitSuccess(List<String> command, PeerProcess peer) throws IOException {
-        long deadline = System.nanoTime() + START_TIMEOUT.toNanos();
-        Stopper stopper = new Stopper();
+        Wait wait = Wait.upTo(START_TIMEOUT, POLL, POLL);
         while (!succeeds(command)) {
-            if (!peer.process().isAlive() || System.nanoTime() - deadline > 0 || stopper.pause(POLL_MILLIS)) {
+            if (!peer.process().isAlive() || !wait.again()) {
                 throw failure(command);
             }
         }

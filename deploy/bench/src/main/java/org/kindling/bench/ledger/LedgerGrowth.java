@@ -38,7 +38,7 @@ import org.kindling.protocol.ledger.TransactionBody;
  */
 final class LedgerGrowth {
     private static final int PER_BLOCK = 1_000;
-    private static final int TIMED_BLOCKS = 21;
+    private static final int TIMED_BLOCKS_MAX = 21;
     private static final Height EXPIRY = Height.of(1_000_000);
     private static final KeyPair PAYER = KeyPair.fromSeed(Hash.sha256().bytes());
     private static final Signature UNSIGNED = new Signature(Bytes.wrap(new byte[Signature.SIZE]));
@@ -87,7 +87,7 @@ final class LedgerGrowth {
      * them. Each part is the median of these blocks, except for the index: it is written in batches, so its part is the
      * mean of all blocks of this call.
      */
-    Micros measure(int count) {
+    Micros measure(int count, int blocks) {
         List<Micros> all = new ArrayList<>();
         while (accounts < count) {
             List<Transaction> payments = new ArrayList<>();
@@ -97,7 +97,7 @@ final class LedgerGrowth {
             all.add(append(payments, 0));
         }
         List<Micros> timed = new ArrayList<>();
-        for (int i = 0; i < TIMED_BLOCKS; i++) {
+        for (int i = 0; i < Math.min(blocks, TIMED_BLOCKS_MAX); i++) {
             List<Transaction> payments = new ArrayList<>();
             while (payments.size() < PER_BLOCK) {
                 payments.add(payment(random.nextInt(count), body -> body.sign(PAYER)));

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -15,34 +16,20 @@ import org.kindling.files.TextFile;
 import org.kindling.localnet.process.PeerProcess;
 import org.kindling.localnet.process.RunningPeer;
 import org.kindling.localnet.process.StartFailed;
-import org.kindling.localnet.process.Stopper;
 import org.kindling.localnet.spec.NetworkDirectory;
 import org.kindling.peer.lab.scenario.measure.Distribution;
+import org.kindling.protocol.internal.Wait;
 
 /**
  * Measures how long a peer with a long ledger takes to start: after a clean stop and after {@code kill -9}. It is ready
  * when its API answers and its index has all blocks. The limit is the start of a JVM that does nothing.
+ *
+ * @param starts number of starts of each kind
+ * @param directory directory for the data of the peer; not deleted
  */
-public final class StartupBench {
+public record StartupBench(int transactions, int starts, Path directory, Consumer<String> progress) {
     private static final String MAIN_CLASS = "org.kindling.cli.Main";
-    private static final long POLL_MILLIS = 10;
-
-    private final int transactions;
-    private final int starts;
-    private final Path directory;
-    private final Consumer<String> progress;
-    private final Stopper stopper = new Stopper();
-
-    /**
-     * @param starts number of starts of each kind
-     * @param directory directory for the data of the peer; not deleted
-     */
-    public StartupBench(int transactions, int starts, Path directory, Consumer<String> progress) {
-        this.transactions = transactions;
-        this.starts = starts;
-        this.directory = directory;
-        this.progress = progress;
-    }
+    private static final Duration POLL = Duration.ofMillis(10);
 
     /** The figures. */
     public record Result(
@@ -87,7 +74,7 @@ public final class StartupBench {
             if (!peer.process().isAlive()) {
                 throw new StartFailed("the peer ended before it was ready; its log is " + data().resolve("peer.log"));
             }
-            stopper.pause(POLL_MILLIS);
+            Wait.pause(POLL);
         }
         seconds.add((System.nanoTime() - startNanos) / 1e9);
         return peer;

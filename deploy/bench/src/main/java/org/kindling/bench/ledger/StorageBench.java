@@ -67,9 +67,9 @@ public final class StorageBench {
         int count = blocks.size();
         blocks.clear();
         progress.accept("warming up");
-        grow("warm-up", growth -> growth.measure(Math.min(accountsMax, WARM_UP_ACCOUNTS)));
+        grow("warm-up", growth -> growth.measure(Math.min(accountsMax, WARM_UP_ACCOUNTS), count));
         Map<String, Parts> inAll = new LinkedHashMap<>();
-        grow("growth", growth -> measureGrowth(growth, inAll));
+        grow("growth", growth -> measureGrowth(growth, count, inAll));
         Map<String, Double> toApply = new LinkedHashMap<>();
         inAll.forEach((accounts, parts) -> toApply.put(accounts, parts.apply()));
         return new Result(
@@ -86,11 +86,11 @@ public final class StorageBench {
         withStore(name, LedgerGrowth.SPEC, store -> work.accept(new LedgerGrowth(store)));
     }
 
-    private void measureGrowth(LedgerGrowth growth, Map<String, Parts> results) {
+    private void measureGrowth(LedgerGrowth growth, int blocks, Map<String, Parts> results) {
         for (int accounts : ACCOUNTS) {
             if (accounts <= accountsMax) {
                 progress.accept("timing payments with " + accounts + " accounts and transactions");
-                LedgerGrowth.Micros micros = growth.measure(accounts);
+                LedgerGrowth.Micros micros = growth.measure(accounts, blocks);
                 results.put(
                         accounts + "Accounts",
                         new Parts(

@@ -18,7 +18,7 @@ import org.kindling.bench.ServerUse;
 import org.kindling.localnet.load.PaymentLoad;
 import org.kindling.localnet.process.Leftovers;
 import org.kindling.localnet.process.StartFailed;
-import org.kindling.localnet.process.Stopper;
+import org.kindling.protocol.internal.Wait;
 
 /**
  * Sends as many payments to anvil, the development node of Foundry, as to Kindling's peers: signed before, between as
@@ -26,7 +26,7 @@ import org.kindling.localnet.process.Stopper;
  */
 public final class AnvilBench {
     private static final long TRANSFER_GAS = 21_000;
-    private static final long POLL_MILLIS = 20;
+    private static final Duration POLL = Duration.ofMillis(20);
     private static final Duration START_MAX = Duration.ofSeconds(20);
     private static final Duration MINED_MAX = Duration.ofMinutes(10);
 
@@ -34,7 +34,6 @@ public final class AnvilBench {
     private final RequestLoad load;
     private final Path directoryPath;
     private final Consumer<String> progress;
-    private final Stopper stopper = new Stopper();
 
     private URI url = URI.create("http://127.0.0.1/");
 
@@ -144,18 +143,17 @@ public final class AnvilBench {
     }
 
     private void awaitAnswer(Process anvil) {
-        long end = System.nanoTime() + START_MAX.toNanos();
+        Wait wait = Wait.upTo(START_MAX, POLL, POLL);
         while (true) {
             try {
                 number("eth_blockNumber");
                 return;
             } catch (StartFailed notYet) {
-                if (System.nanoTime() > end || !anvil.isAlive()) {
+                if (!anvil.isAlive() || !wait.again()) {
                     stop(anvil);
                     throw new StartFailed(
                             "anvil does not answer; its output is in " + directoryPath.resolve("anvil.log"));
                 }
-                stopper.pause(POLL_MILLIS);
             }
         }
     }
@@ -190,18 +188,15 @@ public final class AnvilBench {
     }
 
     private void awaitMined() {
-        long end = System.nanoTime() + MINED_MAX.toNanos();
+        Wait wait = Wait.upTo(MINED_MAX, POLL, POLL);
         long counted = 0;
         long next = 1;
         while (counted < load.transactions()) {
-            if (number("eth_blockNumber") < next) {
-                if (System.nanoTime() > end) {
-                    throw new StartFailed("anvil included " + counted + " of " + load.transactions() + " payments");
-                }
-                stopper.pause(POLL_MILLIS);
-                continue;
+            if (number("eth_blockNumber") >= next) {
+                counted += number("eth_getBlockTransactionCountByNumber", hex(next++));
+            } else if (!wait.again()) {
+                throw new StartFailed("anvil included " + counted + " of " + load.transactions() + " payments");
             }
-            counted += number("eth_getBlockTransactionCountByNumber", hex(next++));
         }
     }
 

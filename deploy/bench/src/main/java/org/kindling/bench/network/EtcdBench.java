@@ -19,7 +19,7 @@ import org.kindling.bench.Rounding;
 import org.kindling.bench.ServerUse;
 import org.kindling.localnet.process.Leftovers;
 import org.kindling.localnet.process.StartFailed;
-import org.kindling.localnet.process.Stopper;
+import org.kindling.protocol.internal.Wait;
 
 /**
  * Writes as many values to etcd as payments are sent to Kindling's peer, each of the size of a payment and under a key
@@ -28,7 +28,7 @@ import org.kindling.localnet.process.Stopper;
  */
 public final class EtcdBench {
     private static final int PAYMENT_BYTES = 173;
-    private static final long POLL_MILLIS = 20;
+    private static final Duration POLL = Duration.ofMillis(20);
     private static final Duration START_MAX = Duration.ofSeconds(20);
 
     private final String program;
@@ -126,17 +126,15 @@ public final class EtcdBench {
     }
 
     private void awaitAnswer(Process etcd, URI url) throws IOException {
-        long end = System.nanoTime() + START_MAX.toNanos();
-        Stopper stopper = new Stopper();
+        Wait wait = Wait.upTo(START_MAX, POLL, POLL);
         while (!takesWrites(url)) {
-            if (System.nanoTime() > end || !etcd.isAlive()) {
+            if (!etcd.isAlive() || !wait.again()) {
                 throw notStarted(new String(Files.readAllBytes(log()), UTF_8)
                         .strip()
                         .lines()
                         .reduce((earlier, later) -> later)
                         .orElse("'" + program + "' does not answer"));
             }
-            stopper.pause(POLL_MILLIS);
         }
     }
 

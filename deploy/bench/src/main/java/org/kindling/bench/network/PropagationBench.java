@@ -29,6 +29,7 @@ import org.kindling.localnet.process.Stopper;
 import org.kindling.peer.lab.scenario.measure.Distribution;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.KeyPair;
+import org.kindling.protocol.internal.Wait;
 import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Transaction;
 
@@ -49,7 +50,7 @@ public final class PropagationBench {
 
     private static final long POLL_MILLIS = 5;
     private static final long STATUS_MILLIS = 50;
-    private static final long TIMEOUT_MILLIS = 60_000;
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
     /** The accounts that a block changes. */
     private static final int ACCOUNTS = 400;
     /** The first accounts, which pay the others. */
@@ -78,7 +79,7 @@ public final class PropagationBench {
      * @param payments payments that are timed, one after another
      * @param blockPayments payments that wait for each timed block
      * @param blocks blocks that are timed
-     * @param warmUpSlots slots in which the peers get payments before anything is timed
+     * @param warmUpSlots slots in which the peers get payments before anything is timed; 0 for no warm-up
      * @param slot empty for one that suits the machine
      */
     public record Load(
@@ -121,8 +122,9 @@ public final class PropagationBench {
             listen(network, EventDetails.AcceptedBlock.NAME);
             List<Double> blocks = new ArrayList<>();
             List<Double> sizes = new ArrayList<>();
-            for (int i = 0; i < WARM_UP_BLOCKS; i++) {
-                progress.accept("filling block " + (i + 1) + " of " + WARM_UP_BLOCKS + " to warm up");
+            int warmUpBlocks = load.warmUpSlots() == 0 ? 0 : WARM_UP_BLOCKS;
+            for (int i = 0; i < warmUpBlocks; i++) {
+                progress.accept("filling block " + (i + 1) + " of " + warmUpBlocks + " to warm up");
                 fillBlock(network);
             }
             for (int i = 0; i < load.blocks(); i++) {
@@ -155,12 +157,12 @@ public final class PropagationBench {
     private void warmUp(LocalNetwork network, long slotMillis) {
         long startNanos = System.nanoTime();
         long slots = 0;
-        do {
+        while (slots < load.warmUpSlots()) {
             progress.accept("sending payments to warm up, slot " + slots + " of " + load.warmUpSlots());
             payOneByOne(network, WARM_UP);
             arrivals.clear();
             slots = (System.nanoTime() - startNanos) / 1_000_000 / slotMillis;
-        } while (slots < load.warmUpSlots());
+        }
     }
 
     /** Notes when each peer reports events of this name, until others are timed. */
@@ -321,12 +323,11 @@ public final class PropagationBench {
     }
 
     private void await(String what, long pollMillis, BooleanSupplier isDone) {
-        long end = System.nanoTime() + TIMEOUT_MILLIS * 1_000_000;
+        Wait wait = Wait.upTo(TIMEOUT, Duration.ofMillis(pollMillis), Duration.ofMillis(pollMillis));
         while (!isDone.getAsBoolean()) {
-            if (System.nanoTime() > end) {
+            if (!wait.again()) {
                 throw new StartFailed("gave up waiting for " + what);
             }
-            stopper.pause(pollMillis);
         }
     }
 

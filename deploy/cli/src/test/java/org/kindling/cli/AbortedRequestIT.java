@@ -20,8 +20,8 @@ final class AbortedRequestIT {
 
     @Test
     void anAbortedRequestIsNoErrorOfThePeer() throws Exception {
-        Kindling.ask(directory, "network", "create", "shop", "--out", "shop", "--json");
-        try (Kindling peer = Kindling.start(directory, "peer", "--network", "shop", "--data", "p", "--json")) {
+        InJvm.ask(directory, "network", "create", "shop", "--out", "shop", "--json");
+        try (Kindling peer = InJvm.start(directory, "peer", "--network", "shop", "--data", "p", "--json")) {
             URI api = URI.create(peer.ready().path("api").asText());
             String token = Files.readString(directory.resolve("p/api.token")).strip();
             for (int i = 0; i < 20; i++) {

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.kindling.tracker.Patience;
 
-/** The commands in the first page of the documentation, each run as its own process. */
+/** The commands in the first page of the documentation. */
 @Tag("processes")
 final class ByHandIT {
     @TempDir
@@ -30,7 +30,8 @@ final class ByHandIT {
     @Test
     void networkSurvivesItsTracker() throws Exception {
         JsonNode network = ask("network", "create", "village", "--out", "village", "--json");
-        Kindling tracker = start("tracker", "--listen", "127.0.0.1:0", "--json");
+        Kindling tracker = Kindling.start(directory, "tracker", "--listen", "127.0.0.1:0", "--json");
+        running.add(tracker);
         String url = tracker.ready().path("tracker").asText();
         String alice =
                 ask("wallet", "new", "alice.wallet", "--json").path("address").asText();
@@ -107,7 +108,8 @@ final class ByHandIT {
     @Test
     void peersRelinkWithoutTheirTracker() throws Exception {
         ask("network", "create", "village", "--out", "village", "--json");
-        Kindling tracker = start("tracker", "--listen", "127.0.0.1:0", "--json");
+        Kindling tracker = Kindling.start(directory, "tracker", "--listen", "127.0.0.1:0", "--json");
+        running.add(tracker);
         String url = tracker.ready().path("tracker").asText();
         Kindling first = start("peer", "--network", "village", "--tracker", url, "--data", "a", "--json");
         Kindling second = start("peer", "--network", "village", "--tracker", url, "--data", "b", "--json");
@@ -137,12 +139,12 @@ final class ByHandIT {
     }
 
     private Kindling start(String... line) throws Exception {
-        Kindling process = Kindling.start(directory, line);
+        Kindling process = InJvm.start(directory, line);
         running.add(process);
         return process;
     }
 
     private JsonNode ask(String... line) throws Exception {
-        return Kindling.ask(directory, line);
+        return InJvm.ask(directory, line);
     }
 }

@@ -20,7 +20,7 @@ final class ClockAheadIT {
 
     @Test
     void everyCommandSaysUntilWhenTheChainPausesAndWhatToDo() throws Exception {
-        Kindling.ask(directory, "network", "create", "village", "--out", "village", "--json");
+        InJvm.ask(directory, "network", "create", "village", "--out", "village", "--json");
         try (Kindling first = start()) {
             first.ready();
         }
@@ -36,15 +36,15 @@ final class ClockAheadIT {
             peer.ready();
 
             JsonNode pause =
-                    Kindling.ask(directory, "status", "--data", "me", "--json").path("pause");
+                    InJvm.ask(directory, "status", "--data", "me", "--json").path("pause");
             assertThat(Instant.parse(pause.path("until").asText()))
                     .isAfter(Instant.now().plus(Duration.ofMinutes(30)));
             String words = pause.path("words").asText();
             assertThat(words).contains("in the future", pause.path("until").asText());
-            assertThat(Kindling.run(directory, "status", "--data", "me").out())
+            assertThat(InJvm.run(directory, "status", "--data", "me").out())
                     .contains(words, "correct it", "wait", " min in the future");
-            assertThat(Kindling.run(directory, "doctor", "--data", "me").out()).contains("! " + words);
-            assertThat(Kindling.run(directory, "status", "--data", "me", "--ready", "--timeout", "0")
+            assertThat(InJvm.run(directory, "doctor", "--data", "me").out()).contains("! " + words);
+            assertThat(InJvm.run(directory, "status", "--data", "me", "--ready", "--timeout", "0")
                             .err())
                     .contains(words);
             assertThat(Kindling.api(directory.resolve("me"))
@@ -56,7 +56,7 @@ final class ClockAheadIT {
     }
 
     private Kindling start() throws Exception {
-        return Kindling.start(
+        return InJvm.start(
                 directory,
                 "peer",
                 "--network",

@@ -211,6 +211,8 @@ final class CommandsFitTogetherIT {
             Map.entry("wallet withdraw", "~/ben.wallet"),
             Map.entry("watch", "--after 0 --count 1"));
 
+    private static final CommandSpec ROOT = Main.commandLine().getCommandSpec();
+
     @TempDir
     private static Path directory;
 
@@ -287,7 +289,8 @@ final class CommandsFitTogetherIT {
             String line = argument.substring(0, argument.lastIndexOf(' ') + 1) + rest;
             CommandOutput usual = run(line.formatted(key, "Ben"));
             ways.forEach((way, account) -> {
-                CommandOutput output = run(line.formatted(way, account.equals(ben) ? "Ben" : "Cleo"));
+                CommandOutput output =
+                        way.equals(key) ? usual : run(line.formatted(way, account.equals(ben) ? "Ben" : "Cleo"));
                 String said = output.out() + output.err();
                 softly.assertThat(output.exitCode())
                         .as("%s as %s: %s", argument, way, said)
@@ -411,7 +414,7 @@ final class CommandsFitTogetherIT {
     }
 
     private static Stream<CommandSpec> commands() {
-        return tree(Main.commandLine().getCommandSpec());
+        return tree(ROOT);
     }
 
     private static Stream<CommandSpec> tree(CommandSpec command) {

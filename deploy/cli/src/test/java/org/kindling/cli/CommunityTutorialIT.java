@@ -22,8 +22,6 @@ final class CommunityTutorialIT {
     private static final Pattern STEP =
             Pattern.compile("(?m)^(?:\\$ )?(kindling .*)\\n((?:(?!```|\\$ |kindling ).*\\n)*)");
 
-    private static final List<String> ALL_TO_LOG = List.of("sh", "-c", "exec \"$@\" >&2", "sh");
-
     @TempDir
     private Path directory;
 
@@ -40,7 +38,7 @@ final class CommunityTutorialIT {
         for (MatchResult step : STEP.matcher(onLoopback()).results().toList()) {
             List<String> words = new ArrayList<>(Tutorial.words(step.group(1).replace("LINK", link)));
 
-            String printed = run(words);
+            String printed = run(words).replace(directory + "/", "");
 
             step.group(2)
                     .lines()
@@ -70,7 +68,7 @@ final class CommunityTutorialIT {
     private String run(List<String> words) throws Exception {
         if (!List.of("tracker", "peer", "join").contains(words.get(0))) {
             Kindling.Said said =
-                    Kindling.start(directory, words.toArray(String[]::new)).end();
+                    InJvm.start(directory, words.toArray(String[]::new)).end();
             assertThat(said.exitCode()).as("%s", said).isZero();
             return said.out() + said.err();
         }
@@ -81,7 +79,7 @@ final class CommunityTutorialIT {
         if (!isJoin) {
             words.add("--json");
         }
-        Kindling service = Kindling.start(isJoin ? ALL_TO_LOG : List.of(), directory, words.toArray(String[]::new));
+        Kindling service = start(words);
         running.add(service);
         if (isJoin) {
             Patience.until("the next steps are printed", () -> service.story().contains("pay a member"));
@@ -89,5 +87,15 @@ final class CommunityTutorialIT {
             service.ready();
         }
         return service.story();
+    }
+
+    /** The tracker is killed, and the founder's first peer gets {@code kindling stop}; they are processes. */
+    private Kindling start(List<String> words) throws IOException {
+        String[] line = words.toArray(String[]::new);
+        if (words.contains("join")) {
+            return InJvm.startWithOneOutput(directory, line);
+        }
+        boolean isFounder = words.contains("me") && !Files.exists(directory.resolve("me"));
+        return isFounder || running.isEmpty() ? Kindling.start(directory, line) : InJvm.start(directory, line);
     }
 }

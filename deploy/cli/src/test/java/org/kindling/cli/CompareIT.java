@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code kindling compare}: simulates networks of different designs and writes a report. */
@@ -45,12 +46,20 @@ final class CompareIT {
 
     @Test
     @Tag("processes")
-    void realProcessesAreMeasuredLikeSimulatedPeers() throws Exception {
-        Files.writeString(
-                directory.resolve("plan.yaml"),
-                "title: Calibration\nseconds: 20\nevents: [{at: 2, newcomers: 1}, {at: 15, kill: servers}]\n");
+    @ExtendWith(InstalledPeers.class)
+    void realProcessesAreMeasuredLikeSimulatedPeersInASplitAndWithALyingTracker() throws Exception {
+        Files.writeString(directory.resolve("plan.yaml"), """
+                seconds: 45
+                events:
+                  - {at: 1, split: 50%}
+                  - {at: 5, spend: twice}
+                  - {at: 8, restore: all}
+                  - {at: 10, lie: tracker}
+                  - {at: 11, newcomers: 1}
+                  - {at: 43, kill: servers}
+                """);
 
-        JsonNode figures = Kindling.ask(
+        JsonNode figures = InJvm.ask(
                         directory, "compare", "plan.yaml", "--calibrate", "--peers", "4", "--seeds", "1..1", "--json")
                 .path("figures");
 
@@ -60,27 +69,7 @@ final class CompareIT {
                     .isZero();
             assertThat(figures.path(figure).path("remark").asText()).isEqualTo("agree");
         }
-        assertThat(figures.path("promptlyFinalPercent").path("processes").asDouble())
-                .isPositive();
-    }
-
-    @Test
-    @Tag("processes")
-    void realProcessesAcceptADoubleSpendInASplitAndAreMisledByALyingTracker() throws Exception {
-        Files.writeString(directory.resolve("plan.yaml"), """
-                seconds: 45
-                events:
-                  - {at: 1, split: 50%}
-                  - {at: 5, spend: twice}
-                  - {at: 8, restore: all}
-                  - {at: 10, lie: tracker}
-                  - {at: 11, newcomers: 1}
-                """);
-
-        JsonNode figures = Kindling.ask(
-                        directory, "compare", "plan.yaml", "--calibrate", "--peers", "4", "--seeds", "1..1", "--json")
-                .path("figures");
-
+        assertThat(figures.at("/promptlyFinalPercent/processes").asDouble()).isPositive();
         assertThat(figures.at("/doubleSpendsAccepted/processes").asDouble()).isOne();
         assertThat(figures.at("/paymentsUndone/processes").asDouble()).isOne();
         assertThat(figures.at("/membersMisled/processes").asDouble()).isPositive();
@@ -89,7 +78,7 @@ final class CompareIT {
     @Test
     @Tag("processes")
     void aServerSendsACopyOfAFileToEachMemberAndPeersOneInAll() throws Exception {
-        JsonNode result = Kindling.ask(directory, "compare", "one-file", "--peers", "4", "--seeds", "1..1", "--json");
+        JsonNode result = InJvm.ask(directory, "compare", "one-file", "--peers", "4", "--seeds", "1..1", "--json");
 
         assertThat(result.at("/designs/client-server/originCopiesWith4").asDouble())
                 .isEqualTo(3);
@@ -114,6 +103,7 @@ final class CompareIT {
                 .contains("it must be 4 to 50");
     }
 
+    /** As a process, because each JVM iterates over sets in another order. */
     private JsonNode compare(String out) throws Exception {
         return Kindling.ask(
                 directory, "compare", "plan.yaml", "--peers", "4", "--seeds", "1..2", "--out", out, "--json");

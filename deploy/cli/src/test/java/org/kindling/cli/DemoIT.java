@@ -40,7 +40,7 @@ final class DemoIT {
 
     @Test
     void theTrackerIsKilledAndNothingStops() throws Exception {
-        Kindling.Said said = Kindling.run(directory, "demo", "--peers", "4", "--duration", "6s", "--json");
+        Kindling.Said said = InJvm.run(directory, "demo", "--peers", "4", "--duration", "6s", "--json");
 
         assertThat(said.exitCode()).as(said.err() + said.out()).isZero();
         assertThat(said.err()).contains("the tracker is killed at height", "is back from its own disk");
@@ -53,7 +53,7 @@ final class DemoIT {
     @Test
     @Tag("processes")
     void withoutATrackerAtAnyTimeItIsTheSameStory() throws Exception {
-        Kindling.Said said = Kindling.run(
+        Kindling.Said said = InJvm.run(
                 directory, "demo", "--peers", "3", "--duration", "3s", "--seed", "2", "--mode", "pure", "--json");
 
         assertThat(said.exitCode()).as(said.err() + said.out()).isZero();
@@ -65,7 +65,6 @@ final class DemoIT {
 
     @Test
     @Tag("long")
-    @Tag("alone")
     void fiftyPeersRunOnASmallMachine() throws Exception {
         Kindling.Said said = Kindling.run(directory, "demo", "--peers", "50", "--json");
 

@@ -24,14 +24,13 @@ final class EncryptedKeysIT {
     @Test
     void onePassphraseOpensBothKeysOfAValidator() throws Exception {
         Files.writeString(directory.resolve("secret"), "correct horse");
-        Kindling.run(directory, "network", "create", "village", "--out", "village");
+        InJvm.run(directory, "network", "create", "village", "--out", "village");
         try (PeerFiles data = PeerFiles.open(directory.resolve("me"), report -> {})) {
             data.nodeKey(new SecureRandom());
         }
         String node = PeerFiles.nodeId(directory.resolve("me")).orElseThrow().hex();
         for (String key : List.of("me", "village/validator-1.wallet")) {
-            Kindling.Said said =
-                    Kindling.run(directory, "wallet", "passphrase", key, "--new-passphrase-file", "secret");
+            Kindling.Said said = InJvm.run(directory, "wallet", "passphrase", key, "--new-passphrase-file", "secret");
             assertThat(said.exitCode()).as(said.err()).isZero();
         }
 
@@ -52,7 +51,7 @@ final class EncryptedKeysIT {
 
             assertThat(started.path("node").asText()).isEqualTo(node);
             assertThat(started.path("validator").path("share").asDouble()).isEqualTo(1);
-            assertThat(Kindling.ask(directory, "status", "--data", "me", "--json")
+            assertThat(InJvm.ask(directory, "status", "--data", "me", "--json")
                             .path("node")
                             .asText())
                     .isEqualTo(node);

@@ -48,8 +48,20 @@ public final class InJvm {
 
     /** Starts a command, and does not wait. */
     public static Kindling start(Path directory, String... arguments) throws IOException {
-        Path out = Files.createTempFile(directory, "stdout-", ".txt");
-        Path err = Files.createTempFile(directory, "stderr-", ".txt");
+        return start(
+                directory,
+                Files.createTempFile(directory, "stdout-", ".txt"),
+                Files.createTempFile(directory, "stderr-", ".txt"),
+                arguments);
+    }
+
+    /** The same as on a terminal: {@link Kindling#story} has stdout too. */
+    public static Kindling startWithOneOutput(Path directory, String... arguments) throws IOException {
+        Path both = Files.createTempFile(directory, "output-", ".txt");
+        return start(directory, both, both, arguments);
+    }
+
+    private static Kindling start(Path directory, Path out, Path err, String... arguments) throws IOException {
         List<String> words = placedIn(directory, List.of(arguments));
         Map<String, String> environment = new HashMap<>();
         environment.put("XDG_DATA_HOME", directory.toAbsolutePath().toString());
@@ -60,8 +72,9 @@ public final class InJvm {
         CommandLine command = Main.commandLineFor(words)
                 .setDefaultValueProvider(new Settings(environment, new Properties()))
                 .registerConverter(Path.class, directory::resolve)
-                .setOut(new PrintWriter(new FileWriter(out.toFile(), StandardCharsets.UTF_8), true))
-                .setErr(new PrintWriter(new FileWriter(err.toFile(), StandardCharsets.UTF_8), true));
+                .setOut(new PrintWriter(new FileWriter(out.toFile(), StandardCharsets.UTF_8, /* append= */ true), true))
+                .setErr(new PrintWriter(
+                        new FileWriter(err.toFile(), StandardCharsets.UTF_8, /* append= */ true), true));
         CommandThread running = new CommandThread(command, words);
         running.thread.start();
         return new Kindling(running, "kindling " + String.join(" ", arguments), out, err);

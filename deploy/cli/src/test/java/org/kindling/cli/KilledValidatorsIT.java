@@ -3,14 +3,14 @@ package org.kindling.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.SplittableRandom;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.kindling.protocol.internal.Wait;
 
 /**
  * Kills one of four validators (SIGKILL) at random moments under steady payments, and in every fourth round all four at
@@ -46,7 +46,7 @@ final class KilledValidatorsIT {
                 SteadyPayments payments = new SteadyPayments(network, VALIDATORS)) {
             for (int round = 1; round <= rounds; round++) {
                 List<Integer> killed = round % ALL_EVERY == 0 ? all : List.of(1 + random.nextInt(VALIDATORS));
-                new CountDownLatch(1).await(random.nextInt(PAUSE_MILLIS_MAX), TimeUnit.MILLISECONDS);
+                Wait.pause(Duration.ofMillis(random.nextInt(PAUSE_MILLIS_MAX)));
                 killed.forEach(number -> network.peer(number).kill());
                 Networks.spawnTogether(network, killed);
                 if (round % CHECK_EVERY == 0 || round == rounds) {

@@ -56,19 +56,14 @@ final class LongBreakIT {
         runInThePast("me", founded);
 
         try (Kindling peer =
-                Kindling.start(directory, "peer", "--data", "me", "--validator", "validator-1.wallet", "--json")) {
+                InJvm.start(directory, "peer", "--data", "me", "--validator", "validator-1.wallet", "--json")) {
             peer.ready();
             long height = finalHeight();
             assertThat(command("status").out()).contains("kindling confirm date YYYY-MM-DD");
             assertThat(command("confirm", "date", "tomorrow").err()).contains("is no date");
             assertThat(command("confirm", "date", "2020-01-01").err()).contains("nothing was confirmed");
 
-            assertThat(command(
-                                    "confirm",
-                                    "date",
-                                    LocalDate.now(ZoneId.systemDefault()).toString())
-                            .exitCode())
-                    .isZero();
+            confirmToday().ok();
 
             Patience.until("a new block is final", () -> finalHeight() > height);
         }
@@ -81,11 +76,11 @@ final class LongBreakIT {
                 directory.resolve("copy.wallet"),
                 StandardCopyOption.COPY_ATTRIBUTES);
 
-        try (Kindling peer = Kindling.start(
+        try (Kindling peer = InJvm.start(
                 directory, "peer", "--network", ".", "--data", "me", "--validator", "copy.wallet", "--json")) {
             peer.ready();
             assertThat(command("status").out()).contains("no block yet", "kindling confirm date");
-            command("confirm", "date", LocalDate.now(ZoneId.systemDefault()).toString());
+            confirmToday().ok();
             assertThat(command("status").out()).contains("no block yet", "kindling confirm first-start");
 
             assertThat(command("confirm", "first-start").out()).startsWith("confirmed");
@@ -108,13 +103,20 @@ final class LongBreakIT {
     }
 
     private void runInThePast(String data, Instant since) throws Exception {
-        try (Kindling empty = Kindling.start(directory, "peer", "--network", ".", "--data", data, "--json")) {
+        try (Kindling empty = InJvm.start(directory, "peer", "--network", ".", "--data", data, "--json")) {
             empty.ready();
         }
         try (Backdating past = new Backdating(since)) {
             past.join(directory.resolve(data), Endpoint.parse("127.0.0.1:4711"), keys.get(0));
             past.run(Duration.ofSeconds(20));
         }
+    }
+
+    /** Once more if midnight has come between. */
+    private CommandOutput confirmToday() {
+        LocalDate today = LocalDate.now(ZoneId.systemDefault());
+        CommandOutput output = command("confirm", "date", today.toString());
+        return output.exitCode() == 0 || today.equals(LocalDate.now(ZoneId.systemDefault())) ? output : confirmToday();
     }
 
     private CommandOutput command(String... words) {

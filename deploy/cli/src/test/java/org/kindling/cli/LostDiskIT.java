@@ -19,8 +19,8 @@ final class LostDiskIT {
 
     @Test
     void aSecondHistoryNeedsAConfirmation() throws Exception {
-        Kindling.ask(directory, "network", "create", "shop", "--slot", "500ms", "--out", "shop", "--json");
-        try (Kindling peer = validator("a")) {
+        InJvm.ask(directory, "network", "create", "shop", "--slot", "500ms", "--out", "shop", "--json");
+        try (Kindling peer = InJvm.start(directory, validator("a"))) {
             peer.ready();
             Patience.until(
                     "a block is final",
@@ -32,24 +32,24 @@ final class LostDiskIT {
                             > 0);
         }
 
-        Kindling.Said refused = validator("b").end();
+        Kindling.Said refused = InJvm.run(directory, validator("b"));
 
         assertThat(refused.exitCode()).isEqualTo(ExitCode.REFUSED.code());
         assertThat(refused.err())
                 .contains("has voted with this key", "--take-over")
                 .contains("/a'");
-        try (Kindling confirmed = validator("b", "--take-over")) {
+        try (Kindling confirmed = Kindling.start(directory, validator("b", "--take-over"))) {
             confirmed.ready();
         }
-        assertThat(validator("b").end().err())
+        assertThat(InJvm.run(directory, validator("b")).err())
                 .as("a take-over that was broken off before it signed")
                 .contains("has voted with this key", "--take-over");
     }
 
-    private Kindling validator(String data, String... more) throws Exception {
+    private static String[] validator(String data, String... more) {
         List<String> line = new ArrayList<>(List.of(
                 "peer", "--network", "shop", "--data", data, "--validator", "shop/validator-1.wallet", "--json"));
         line.addAll(List.of(more));
-        return Kindling.start(directory, line.toArray(String[]::new));
+        return line.toArray(String[]::new);
     }
 }

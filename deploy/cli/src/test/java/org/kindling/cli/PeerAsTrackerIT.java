@@ -11,7 +11,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.kindling.protocol.identity.Capsule;
 import org.kindling.tracker.Patience;
 
-/** Peers that serve the tracker's API at their own port, as processes. */
+/** Peers that serve the tracker's API at their own port. */
 @Tag("processes")
 class PeerAsTrackerIT {
     @TempDir
@@ -20,17 +20,17 @@ class PeerAsTrackerIT {
     @Test
     void newPeerJoinsThroughAPeerThatServesAsTracker() throws Exception {
         try (TestNetwork network = Networks.mined(directory)) {
-            Kindling tracker = network.spawnTracker();
-            network.peer("miner").spawnAsNew("--mine");
+            network.startTracker();
+            network.peer("miner").serve(network.entrance() + " --mine");
             TestPeer keeper = network.peer("keeper")
-                    .spawn("--network hamlet --tracker %s --serve-tracker active", network.tracker());
+                    .serve("--network hamlet --tracker %s --serve-tracker active", network.tracker());
             Patience.until(
                     "the keeper has the chain", () -> network.peer("keeper").height() >= 1);
-            tracker.kill();
+            network.killTracker();
 
             Patience.until("its invitation names it as a tracker", () -> namedAsTracker(network, keeper));
             long height = network.peer("miner").height();
-            network.peer("newcomer").spawn("--network hamlet --tracker %s", url(keeper));
+            network.peer("newcomer").serve("--network hamlet --tracker %s", url(keeper));
             Patience.until(
                     "the newcomer follows the chain",
                     () -> network.peer("newcomer").height() > height);
@@ -46,9 +46,9 @@ class PeerAsTrackerIT {
     @Test
     void standbyPeerRefusesAnnouncesWhileATrackerRuns() throws Exception {
         try (TestNetwork network = Networks.mined(directory)) {
-            network.spawnTracker();
-            TestPeer bystander = network.peer("bystander").spawnAsNew("--mine");
-            network.peer("newcomer").spawn("--network hamlet --tracker %s", url(bystander));
+            network.startTracker();
+            TestPeer bystander = network.peer("bystander").serve(network.entrance() + " --mine");
+            network.peer("newcomer").serve("--network hamlet --tracker %s", url(bystander));
 
             Patience.until(
                     "the newcomer was refused",

@@ -36,7 +36,7 @@ final class PeerClassesIT {
                 directory.resolve("village").toString());
         Map<String, String> logClasses = Map.of("JDK_JAVA_OPTIONS", "-Xlog:class+load:file=classes.txt");
 
-        try (Kindling tracker = Kindling.start(directory, "tracker", "--listen", "127.0.0.1:0", "--json");
+        try (Kindling tracker = InJvm.start(directory, "tracker", "--listen", "127.0.0.1:0", "--json");
                 Kindling peer = Kindling.start(
                         directory,
                         logClasses,

@@ -41,7 +41,7 @@ import org.kindling.protocol.identity.VouchedBlock;
 import org.kindling.protocol.ledger.Height;
 import org.kindling.tracker.Patience;
 
-/** Options of {@code kindling peer}, with the peer as a process. */
+/** Options of {@code kindling peer}. */
 @Tag("processes")
 final class PeerIT {
     @TempDir
@@ -51,7 +51,7 @@ final class PeerIT {
 
     @BeforeEach
     void createNetwork() throws Exception {
-        Kindling.ask(
+        InJvm.ask(
                 directory,
                 "network",
                 "create",
@@ -77,7 +77,7 @@ final class PeerIT {
         JsonNode ready = startPeer("--api-listen", "0.0.0.0:0", "--api-host", "village.example")
                 .ready();
 
-        assertThat(Kindling.ask(directory, "status", "--data", "me", "--json").path("node"))
+        assertThat(InJvm.ask(directory, "status", "--data", "me", "--json").path("node"))
                 .isEqualTo(ready.path("node"));
         int port = URI.create(ready.path("api").asText()).getPort();
         assertThat(answerTo(port, "village.example")).startsWith("HTTP/1.1 200");
@@ -99,7 +99,7 @@ final class PeerIT {
 
     @Test
     void resumedPeerAcceptsRewardAddressWithCustomPrefix() throws Exception {
-        String alice = Kindling.ask(directory, "wallet", "new", "alice.wallet", "--prefix", "vi", "--json")
+        String alice = InJvm.ask(directory, "wallet", "new", "alice.wallet", "--prefix", "vi", "--json")
                 .path("address")
                 .asText();
         Kindling first = startPeer();
@@ -130,7 +130,7 @@ final class PeerIT {
         assertThat(asking.path("mining").asBoolean()).isTrue();
         assertThat(resumed.path("trackers")).isEmpty();
         assertThat(resumed.path("mining").asBoolean(true)).isFalse();
-        assertThat(Kindling.ask(directory, "status", "--data", "me", "--json")
+        assertThat(InJvm.ask(directory, "status", "--data", "me", "--json")
                         .path("mining")
                         .asBoolean(true))
                 .isFalse();
@@ -138,7 +138,7 @@ final class PeerIT {
 
     @Test
     void stoppedPeerLeavesNoApiUrl() throws Exception {
-        Kindling peer = startPeer();
+        Kindling peer = spawn("peer", "--network", "village", "--data", "me", "--json");
         peer.ready();
         assertThat(directory.resolve("me").resolve("api.url")).exists();
 
@@ -160,7 +160,7 @@ final class PeerIT {
                     List.of(),
                     List.of(door),
                     new VouchedBlock(Height.GENESIS, Hash.ZERO));
-            Kindling joining = start("peer", "--join", capsule.text(), "--data", "guest");
+            Kindling joining = spawn("peer", "--join", capsule.text(), "--data", "guest");
             Patience.until("it asks", () -> joining.story().contains("asks the peers and trackers of the capsule"));
 
             Kindling.Said said = joining.interrupt();
@@ -174,7 +174,7 @@ final class PeerIT {
     void anotherPeerOnTheSamePortDoesNotReceiveTheToken() throws Exception {
         Kindling peer = startPeer();
         peer.ready();
-        peer.kill();
+        peer.interrupt();
         AtomicReference<String> sent = new AtomicReference<>("");
         HttpServer otherPeer = stranger(sent);
         try {
@@ -182,7 +182,7 @@ final class PeerIT {
                     directory.resolve("me").resolve("api.url"),
                     "http://127.0.0.1:" + otherPeer.getAddress().getPort());
 
-            Kindling.Said said = Kindling.run(
+            Kindling.Said said = InJvm.run(
                     directory, "wallet", "send", "village/founder.wallet", "--notarise", "me/api.url", "--data", "me");
 
             assertThat(said.exitCode()).as(said.err()).isEqualTo(ExitCode.NOT_READY.code());
@@ -232,6 +232,13 @@ final class PeerIT {
     }
 
     private Kindling start(String... line) throws IOException {
+        Kindling process = InJvm.start(directory, line);
+        running.add(process);
+        return process;
+    }
+
+    /** For signals. */
+    private Kindling spawn(String... line) throws IOException {
         Kindling process = Kindling.start(directory, line);
         running.add(process);
         return process;

@@ -21,11 +21,10 @@ final class PeersIT {
     private Path directory;
 
     private final List<Kindling> running = new ArrayList<>();
-    private JsonNode friend;
 
     @BeforeEach
-    void startTwoUnconnectedPeers() throws Exception {
-        Kindling.ask(
+    void startMiner() throws Exception {
+        InJvm.ask(
                 directory,
                 "network",
                 "create",
@@ -37,10 +36,7 @@ final class PeersIT {
                 "--interval",
                 "1",
                 "--json");
-        Kindling first = startPeer("me", "--mine", "--advertise", "127.0.0.1:4711");
-        Kindling second = startPeer("friend");
-        first.ready();
-        friend = second.ready();
+        startPeer("me", "--mine", "--advertise", "127.0.0.1:4711").ready();
     }
 
     @AfterEach
@@ -50,6 +46,7 @@ final class PeersIT {
 
     @Test
     void addReportsTheResultOfTheFirstDial() throws Exception {
+        JsonNode friend = startPeer("friend").ready();
         String endpoint = friend.path("endpoint").asText();
 
         JsonNode linked = outcome(endpoint);
@@ -66,7 +63,7 @@ final class PeersIT {
     private JsonNode outcome(String endpoint) throws Exception {
         List<JsonNode> outcomes = new ArrayList<>();
         Patience.until("the dial to " + endpoint + " has a result", () -> {
-            outcomes.add(Kindling.ask(directory, "peers", "add", endpoint, "--data", "me", "--json"));
+            outcomes.add(InJvm.ask(directory, "peers", "add", endpoint, "--data", "me", "--json"));
             return !outcomes.get(outcomes.size() - 1).path("state").asText().equals("calling");
         });
         return outcomes.get(outcomes.size() - 1);
@@ -129,7 +126,7 @@ final class PeersIT {
     private Kindling startPeer(String data, String... more) throws Exception {
         List<String> line = new ArrayList<>(List.of("peer", "--network", "village", "--data", data, "--json"));
         line.addAll(List.of(more));
-        Kindling process = Kindling.start(directory, line.toArray(String[]::new));
+        Kindling process = InJvm.start(directory, line.toArray(String[]::new));
         running.add(process);
         return process;
     }

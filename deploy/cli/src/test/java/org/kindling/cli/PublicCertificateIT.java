@@ -168,7 +168,7 @@ final class PublicCertificateIT {
                 "--public-listen=127.0.0.1:" + port,
                 "--public-certificate=fullchain.pem",
                 "--json");
-        return Kindling.start(directory, Namespaces.concat(line, more).toArray(String[]::new));
+        return InJvm.start(directory, Namespaces.concat(line, more).toArray(String[]::new));
     }
 
     private String path(String name) {

@@ -29,16 +29,27 @@ final class PublicClassesIT {
         Path source = Path.of(getClass().getResource("Program.java").toURI());
         Path classes = Files.createDirectory(directory.resolve("classes"));
         int errors = ToolProvider.getSystemJavaCompiler()
-                .run(null, null, null, "-cp", ClassArchive.JAR.toString(), "-d", classes.toString(), source.toString());
+                .run(
+                        null,
+                        null,
+                        null,
+                        "-proc:none",
+                        "-cp",
+                        ClassArchive.JAR.toString(),
+                        "-d",
+                        classes.toString(),
+                        source.toString());
         assertThat(errors).as("compiler errors are on stderr").isZero();
 
-        try (Kindling peer = Kindling.start(directory, "up", "--peers", "1", "--data", "net", "--json")) {
+        try (Kindling peer = InJvm.start(directory, "up", "--peers", "1", "--data", "net", "--json")) {
             Path data = directory.resolve(
                     peer.ready().path("peers").path(0).path("data").asText());
             Path out = directory.resolve("out.txt");
             Process program = new ProcessBuilder(
                             Path.of(System.getProperty("java.home"), "bin", "java")
                                     .toString(),
+                            "-XX:TieredStopAtLevel=1",
+                            "-XX:+UseSerialGC",
                             "-cp",
                             classes + File.pathSeparator + ClassArchive.JAR,
                             "Program",

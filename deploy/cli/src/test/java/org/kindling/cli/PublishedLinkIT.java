@@ -147,7 +147,7 @@ final class PublishedLinkIT {
 
     private Kindling.Said join(String link, int exitCode) throws Exception {
         Kindling.Said said =
-                Kindling.run(directory, "join", link, "--data", "anna", "--listen", "127.0.0.1:0", "--then-stop");
+                InJvm.run(directory, "join", link, "--data", "anna", "--listen", "127.0.0.1:0", "--then-stop");
         assertThat(said.exitCode()).as("%s", said).isEqualTo(exitCode);
         return said;
     }

@@ -74,7 +74,7 @@ final class ReleasedDataIT {
     })
     void everythingIsStillThere(String data, int height, String head) throws Exception {
         unpack("e0c625c");
-        try (Kindling peer = Kindling.start(directory, "peer", "--data", data, "--json")) {
+        try (Kindling peer = InJvm.start(directory, "peer", "--data", data, "--json")) {
             peer.ready();
             ApiClient api = Kindling.api(directory.resolve(data));
 
@@ -98,7 +98,7 @@ final class ReleasedDataIT {
     void bothValidatorsContinueTheirChain() throws Exception {
         unpack("e0c625c");
         try (Kindling tracker =
-                        Kindling.start(directory, "tracker", "--data", "tracker", "--listen", "127.0.0.1:0", "--json");
+                        InJvm.start(directory, "tracker", "--data", "tracker", "--listen", "127.0.0.1:0", "--json");
                 Kindling closed = validator("closed", 1, tracker);
                 Kindling killed = validator("killed", 2, tracker)) {
             closed.ready();
@@ -120,7 +120,7 @@ final class ReleasedDataIT {
     @Test
     void anOpenNetworkKeepsItsFrozenBlocksAndWhatIsInThem() throws Exception {
         unpack("9e8d7a8");
-        try (Kindling peer = Kindling.start(directory, "peer", "--data", "open", "--json")) {
+        try (Kindling peer = InJvm.start(directory, "peer", "--data", "open", "--json")) {
             peer.ready();
             ApiClient api = Kindling.api(directory.resolve("open"));
 
@@ -142,7 +142,7 @@ final class ReleasedDataIT {
     @Test
     void aPrivateNetworkContinuesWithItsMembersAndEncryptedKeys() throws Exception {
         unpack("9e8d7a8");
-        try (Kindling peer = Kindling.start(
+        try (Kindling peer = InJvm.start(
                 directory,
                 "peer",
                 "--data",
@@ -210,7 +210,7 @@ final class ReleasedDataIT {
                     .isZero();
             Patience.until(
                     "Anna has her name and balance",
-                    () -> run(nextDay, "wallet balance Anna --data fork").out().contains("5.00"));
+                    () -> command("wallet balance Anna --data ~/fork").out().contains("5.00"));
             String refusal = run(nextDay, "wallet send anna.wallet --to founder=5 --data fork")
                     .err()
                     .strip();
@@ -229,7 +229,7 @@ final class ReleasedDataIT {
     @Test
     void aClubContinuesWithItsNamesSharedAccountSecretAndOptions() throws Exception {
         unpack("e06d6fb");
-        try (Kindling peer = Kindling.start(directory, "peer", "--data", "me", "--json")) {
+        try (Kindling peer = InJvm.start(directory, "peer", "--data", "me", "--json")) {
             peer.ready();
             ApiClient api = Kindling.api(directory.resolve("me"));
 
@@ -287,7 +287,7 @@ final class ReleasedDataIT {
     @Test
     void aClubContinuesWithItsBooksFileTabAndPartner() throws Exception {
         unpack("a34d8bc");
-        try (Kindling peer = Kindling.start(directory, "peer", "--data", "me", "--json")) {
+        try (Kindling peer = InJvm.start(directory, "peer", "--data", "me", "--json")) {
             peer.ready();
             ApiClient api = Kindling.api(directory.resolve("me"));
             Patience.until(
@@ -353,7 +353,7 @@ final class ReleasedDataIT {
     }
 
     private Kindling validator(String data, int number, Kindling tracker) throws Exception {
-        return Kindling.start(
+        return InJvm.start(
                 directory,
                 "peer",
                 "--data",

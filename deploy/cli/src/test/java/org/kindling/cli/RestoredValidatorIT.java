@@ -27,7 +27,7 @@ final class RestoredValidatorIT {
 
     @Test
     void itSignsNothingAloneAndNeverContradictsItself() throws Exception {
-        try (TestNetwork network = Networks.validators(2, directory, "--slot 1s")) {
+        try (TestNetwork network = Networks.validatorsInJvm(2, directory, "--slot 1s")) {
             network.peer(2).awaitNewFinalBlock();
             network.play("peer-2$ backup ~/copy");
             copy(WALLET, "copy.wallet");
@@ -41,13 +41,13 @@ final class RestoredValidatorIT {
             Files.move(directory.resolve("copy"), directory.resolve("peer-2"));
             copy("copy.wallet", WALLET);
             copy("copy.wallet.peer", WALLET + ".peer");
-            network.peer(2).spawn();
+            network.peer(2).serve("");
             Instant isolatedUntil = Instant.now().plus(ISOLATION);
             Patience.until("it was alone for long", () -> Instant.now().isAfter(isolatedUntil));
             assertThat(directory.resolve(WALLET + ".peer"))
                     .hasSameTextualContentAs(directory.resolve("copy.wallet.peer"));
 
-            network.peer(1).spawn("--tracker %s", network.tracker());
+            network.peer(1).serve("--tracker %s", network.tracker());
             network.peer(1).awaitNewFinalBlock();
             network.peer(2).awaitNewFinalBlock();
             assertThat(network.story()).doesNotContain("guilty-validator", "finality-conflict");

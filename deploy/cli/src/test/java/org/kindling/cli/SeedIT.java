@@ -24,10 +24,10 @@ final class SeedIT {
     }
 
     private JsonNode startPeer(String... more) throws Exception {
-        Kindling.ask(directory, "network", "create", "village", "--out", "village", "--prefix", "vi", "--json");
+        InJvm.ask(directory, "network", "create", "village", "--out", "village", "--prefix", "vi", "--json");
         List<String> arguments = new ArrayList<>(List.of("peer", "--network", "village", "--data", "me", "--json"));
         arguments.addAll(List.of(more));
-        Kindling peer = Kindling.start(directory, arguments.toArray(String[]::new));
+        Kindling peer = InJvm.start(directory, arguments.toArray(String[]::new));
         running.add(peer);
         return peer.ready();
     }
@@ -36,7 +36,7 @@ final class SeedIT {
     void capsuleCommandPrintsZoneFileLines() throws Exception {
         startPeer();
 
-        JsonNode zone = Kindling.ask(directory, "capsule", "--data", "me", "--dns-zone", "seed.example", "--json")
+        JsonNode zone = InJvm.ask(directory, "capsule", "--data", "me", "--dns-zone", "seed.example", "--json")
                 .path("zone");
 
         assertThat(zone).hasSize(1);

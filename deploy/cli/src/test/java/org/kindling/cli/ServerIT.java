@@ -67,7 +67,7 @@ final class ServerIT {
                 .map(text -> RecoveryWords.parse(text).key())
                 .toList();
         assertThat(admins).hasSize(2).allSatisfy(this::isNotOnServer);
-        start("peer --data server/peer").ready();
+        startInJvm("peer --data server/peer").ready();
         KeyPair treasury = admins.get(0);
         assertThat(member("server/peer", "club")
                         .map(member -> member.path("key").asText()))
@@ -91,11 +91,11 @@ final class ServerIT {
     void theLaptopMayBeClosedWhenTheMoveReturns() throws Exception {
         Kindling laptop = foundOnLaptop();
         succeed("invite create --name Ben --save ben.txt --admin-key " + FOUNDER + " --data laptop");
-        start("join ben.txt --data ben --listen 127.0.0.1:0").ready();
+        startInJvm("join ben.txt --data ben --listen 127.0.0.1:0").ready();
         awaitRole("Ben", "member");
         String move = move();
 
-        Kindling moving = start(move);
+        Kindling moving = startInJvm(move);
         Kindling server = start(commandForServer(moving));
         Kindling.Said moved = moving.end();
         laptop.kill();
@@ -106,9 +106,9 @@ final class ServerIT {
         for (String wallet : List.of(FOUNDER, "club/admin-2.wallet", "club/validator-1.wallet")) {
             isNotOnServer(WalletFile.read(directory.resolve(wallet)));
         }
-        start("peer --data server").ready();
+        startInJvm("peer --data server").ready();
         succeed("wallet send ben --to club=10 --wait final --timeout 200 --data ben");
-        start("peer --data laptop").ready();
+        startInJvm("peer --data laptop").ready();
         succeed("wallet send " + FOUNDER + " --to Ben=1 --wait final --timeout 200 --data laptop");
         assertThat(succeed(move + " --json").json()).isEqualTo(moved.json());
         assertThat(moved.json().path("validators")).containsExactly(moved.json().path("server"));
@@ -129,7 +129,7 @@ final class ServerIT {
         second.kill();
         laptop.kill();
         server.kill();
-        start("peer --data server").ready();
+        startInJvm("peer --data server").ready();
         laptop = start("peer --data laptop");
         laptop.ready();
         JsonNode moved = succeed(move + " --json").json();
@@ -204,8 +204,14 @@ final class ServerIT {
         return started.get(started.size() - 1);
     }
 
+    /** For a command that is not killed. */
+    private Kindling startInJvm(String line) throws IOException {
+        started.add(InJvm.start(directory, (line + " --json").split(" ", -1)));
+        return started.get(started.size() - 1);
+    }
+
     private Kindling.Said run(String line) throws Exception {
-        return Kindling.run(directory, line.split(" ", -1));
+        return InJvm.run(directory, line.split(" ", -1));
     }
 
     private Kindling.Said succeed(String line) throws Exception {

@@ -47,7 +47,7 @@ final class ShortCommandClassesIT {
                 .out()
                 .strip();
 
-        try (Kindling peer = Kindling.start(
+        try (Kindling peer = InJvm.start(
                 directory,
                 "peer",
                 "--network",

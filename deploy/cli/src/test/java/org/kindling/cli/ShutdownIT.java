@@ -46,7 +46,7 @@ final class ShutdownIT {
 
     @Test
     void aKilledPeerLeavesNoTemporaryFiles() throws Exception {
-        Kindling.run(directory, "network", "create", "village", "--out", "village");
+        InJvm.run(directory, "network", "create", "village", "--out", "village");
         try (Kindling peer =
                 Kindling.start(directory, environment, "peer", "--data", "me", "--network", "village", "--json")) {
             peer.ready();

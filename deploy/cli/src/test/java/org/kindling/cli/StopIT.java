@@ -30,21 +30,19 @@ final class StopIT {
                 directory, "peer", "--network", "v", "--validator", "v/validator-1.wallet", "--remember", "--json")) {
             first = peer.ready();
 
-            assertThat(Kindling.ask(directory, "stop", "--json")
-                            .path("wasRunning")
-                            .asBoolean())
+            assertThat(InJvm.ask(directory, "stop", "--json").path("wasRunning").asBoolean())
                     .isTrue();
             assertThat(peer.end().exitCode()).isZero();
         }
         assertThat(stop(data).out()).contains("nothing is running");
         Files.createFile(data.resolve("stop.request"));
 
-        try (Kindling peer = Kindling.start(directory, "peer", "--json")) {
+        try (Kindling peer = InJvm.start(directory, "peer", "--json")) {
             JsonNode again = peer.ready();
 
             assertThat(again.path("validator").path("key"))
                     .isEqualTo(first.path("validator").path("key"));
-            assertThat(Kindling.ask(directory, "status", "--json").path("node")).isEqualTo(first.path("node"));
+            assertThat(InJvm.ask(directory, "status", "--json").path("node")).isEqualTo(first.path("node"));
         }
     }
 
@@ -101,7 +99,7 @@ final class StopIT {
                 running.put(service, Kindling.start(directory, line.strip().split(" ", -1)));
                 if (service == TopCommand.INIT) {
                     running.get(service).ready();
-                    Kindling.ask(
+                    InJvm.ask(
                             directory,
                             "invite create --admin-key club/founder.wallet --data init --save ben.txt --json"
                                     .split(" ", -1));

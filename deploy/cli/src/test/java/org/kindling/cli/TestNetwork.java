@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Iterator;
@@ -11,6 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.kindling.cli.option.CapsuleArgument;
@@ -37,17 +40,20 @@ public final class TestNetwork implements AutoCloseable {
     private static final Pattern PLACEHOLDER = Pattern.compile("~/|%s");
 
     private final Path directory;
+    private final AtomicLong skippedMillis = new AtomicLong();
     private final Facilities facilities;
     private final LocalNetwork local;
     private final Map<String, TestPeer> peers = new LinkedHashMap<>();
     private Optional<NetworkNamespaces> namespaces = Optional.empty();
     private Optional<Kindling> trackerProcess = Optional.empty();
     private String tracker = "";
+    private volatile int serviceSpeed = 1;
 
     private TestNetwork(Path directory, String name, String options) {
         this.directory = directory;
         // First, because the first start of a validator must follow the founding closely.
-        facilities = Facilities.open();
+        facilities = Facilities.open()
+                .withTime(() -> Instant.now().plusMillis(skippedMillis.get()), delay -> delay / serviceSpeed);
         run("network create %s --out ~/%s " + options, name, name).ok();
         local = LocalNetwork.builder(directory.resolve(name))
                 .facilities(facilities)
@@ -65,6 +71,16 @@ public final class TestNetwork implements AutoCloseable {
 
     public NetworkSpec spec() {
         return local.spec();
+    }
+
+    /** Moves the clock of all peers from {@link TestPeer#start} ahead. They notice it at their next timer. */
+    public void skip(Duration time) {
+        skippedMillis.addAndGet(time.toMillis());
+    }
+
+    /** Shortens the pauses of services, such as the pace of letters. */
+    public void speedUpServices(int times) {
+        serviceSpeed = times;
     }
 
     // ------------------------------------------------------------------ files and commands

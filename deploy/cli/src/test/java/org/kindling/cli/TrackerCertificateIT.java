@@ -31,7 +31,7 @@ final class TrackerCertificateIT {
     void aRenewedCertificateIsUsedWithoutARestart() throws Exception {
         PrivateAuthority authority = PrivateAuthority.create();
         authority.issue(directory, Period.lasting(Duration.ofDays(10)), "localhost", "127.0.0.1");
-        try (Kindling tracker = Kindling.start(directory, options("fullchain.pem", "privkey.pem", "--json"))) {
+        try (Kindling tracker = InJvm.start(directory, options("fullchain.pem", "privkey.pem", "--json"))) {
             URI url = URI.create(tracker.ready().path("tracker").asText());
             SSLContext client = authority.trusting();
             Instant first = end(client, url);
@@ -52,7 +52,7 @@ final class TrackerCertificateIT {
                 "village",
                 "--out",
                 directory.resolve("village").toString());
-        try (Kindling peer = Kindling.start(
+        try (Kindling peer = InJvm.start(
                 directory,
                 "peer",
                 "--network",
@@ -93,7 +93,7 @@ final class TrackerCertificateIT {
                 "--out",
                 directory.resolve("village").toString());
 
-        try (Kindling tracker = Kindling.start(directory, options("fullchain.pem", "privkey.pem", "--json"));
+        try (Kindling tracker = InJvm.start(directory, options("fullchain.pem", "privkey.pem", "--json"));
                 Kindling first = trustingPeer("first", tracker);
                 Kindling second = trustingPeer("second", tracker)) {
             first.ready();
@@ -119,7 +119,7 @@ final class TrackerCertificateIT {
 
     @Test
     void aMissingFileIsNamed() throws Exception {
-        Kindling.Said output = Kindling.run(directory, options("missing.pem", "privkey.pem"));
+        Kindling.Said output = InJvm.run(directory, options("missing.pem", "privkey.pem"));
 
         assertThat(output.exitCode()).isEqualTo(1);
         assertThat(output.err()).contains("missing.pem' does not exist");

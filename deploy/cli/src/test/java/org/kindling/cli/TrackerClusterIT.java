@@ -29,7 +29,7 @@ import org.kindling.protocol.identity.Endpoint;
 import org.kindling.tracker.FreePort;
 import org.kindling.tracker.Patience;
 
-/** Trackers that share one directory, each in its own process. */
+/** Trackers that share one directory. */
 @Tag("processes")
 final class TrackerClusterIT {
     private static final HttpClient CLIENT = HttpClient.newHttpClient();
@@ -52,7 +52,8 @@ final class TrackerClusterIT {
         List<Kindling> trackers = new ArrayList<>();
         List<String> urls = new ArrayList<>();
         for (int i = 0; i < 3; i++) {
-            Kindling tracker = tracker(Map.of(), "--cluster", String.join(",", places), "--cluster-secret", "secret");
+            String[] options = {"--cluster", String.join(",", places), "--cluster-secret", "secret"};
+            Kindling tracker = i == 0 ? tracker(Map.of(), options) : inJvm(options);
             trackers.add(tracker);
             urls.add(tracker.ready().path("tracker").asText());
         }
@@ -78,7 +79,8 @@ final class TrackerClusterIT {
 
     @Test
     void trackerThatFindsNoOtherStartsAlone() throws Exception {
-        Kindling tracker = tracker(Map.of(), "--cluster", String.join(",", freePlaces(2)));
+        Path classes = directory.resolve("cluster.txt");
+        Kindling tracker = tracker(logging(classes), "--cluster", String.join(",", freePlaces(2)));
 
         String url = tracker.ready().path("tracker").asText();
 
@@ -86,6 +88,7 @@ final class TrackerClusterIT {
         announce(url, 7001, "started");
         assertThat(leechers(url)).isEqualTo(1);
         assertThat(tracker.interrupt().exitCode()).isZero();
+        assertThat(Files.readString(classes)).contains("com.hazelcast.core.Hazelcast ");
     }
 
     @Test
@@ -93,7 +96,7 @@ final class TrackerClusterIT {
         try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             String address = "127.0.0.1:" + taken.getLocalPort();
 
-            Kindling.Said said = tracker(Map.of(), "--cluster", address).end();
+            Kindling.Said said = inJvm("--cluster", address).end();
 
             assertThat(said.exitCode()).isEqualTo(ExitCode.FAILED.code());
             assertThat(said.err())
@@ -104,8 +107,7 @@ final class TrackerClusterIT {
 
     @Test
     void trackerOutsideTheMemberListIsRejected() throws Exception {
-        Kindling.Said said =
-                tracker(Map.of(), "--cluster", "203.0.113.77,203.0.113.78").end();
+        Kindling.Said said = inJvm("--cluster", "203.0.113.77,203.0.113.78").end();
 
         assertThat(said.exitCode()).isEqualTo(ExitCode.FAILED.code());
         assertThat(said.err()).contains("none of 203.0.113.77:5701, 203.0.113.78:5701 is an address of this machine");
@@ -115,9 +117,9 @@ final class TrackerClusterIT {
     void shortSecretIsRejected() throws Exception {
         secret("hello\n", "rw-------");
 
-        Kindling.Said said = tracker(Map.of(), "--cluster", "127.0.0.1", "--cluster-secret", "secret")
-                .end();
-        Kindling.Said single = tracker(Map.of(), "--cluster-secret", "secret").end();
+        Kindling.Said said =
+                inJvm("--cluster", "127.0.0.1", "--cluster-secret", "secret").end();
+        Kindling.Said single = inJvm("--cluster-secret", "secret").end();
 
         assertThat(said.exitCode()).isEqualTo(ExitCode.USAGE.code());
         assertThat(said.err()).contains("holds 5 bytes", "openssl rand");
@@ -128,11 +130,11 @@ final class TrackerClusterIT {
     void secretReadableByOthersIsRejected() throws Exception {
         secret("only these three know\n", "rw-r--r--");
 
-        Kindling.Said said = tracker(Map.of(), "--cluster", "127.0.0.1", "--cluster-secret", "secret")
-                .end();
+        Kindling.Said said =
+                inJvm("--cluster", "127.0.0.1", "--cluster-secret", "secret").end();
 
         assertThat(said.exitCode()).isEqualTo(ExitCode.USAGE.code());
-        assertThat(said.err()).contains("secret can be read by others; run: chmod 600 secret");
+        assertThat(said.err()).contains("secret can be read by others; run: chmod 600 " + directory.resolve("secret"));
     }
 
     private void secret(String content, String permissions) throws IOException {
@@ -143,29 +145,33 @@ final class TrackerClusterIT {
     @Test
     void trackerWithoutClusterLoadsNoHazelcastClass() throws Exception {
         Path singleClasses = directory.resolve("alone.txt");
-        Path clusterClasses = directory.resolve("cluster.txt");
 
         Kindling single = tracker(logging(singleClasses));
         announce(single.ready().path("tracker").asText(), 7001, "started");
         assertThat(single.interrupt().exitCode()).isZero();
-        Kindling shared = tracker(logging(clusterClasses), "--cluster", String.join(",", freePlaces(1)));
-        shared.ready();
-        assertThat(shared.interrupt().exitCode()).isZero();
 
         assertThat(Files.readString(singleClasses))
                 .contains("org.kindling.tracker.directory.service.Directory ")
                 .doesNotContain("com.hazelcast");
-        assertThat(Files.readString(clusterClasses)).contains("com.hazelcast.core.Hazelcast ");
     }
 
     private static Map<String, String> logging(Path classes) {
         return Map.of("JAVA_TOOL_OPTIONS", "-Xlog:class+load:file=" + classes);
     }
 
+    private Kindling inJvm(String... more) throws IOException {
+        Kindling tracker = InJvm.start(directory, line(more));
+        running.add(tracker);
+        return tracker;
+    }
+
+    private static String[] line(String... more) {
+        return Stream.concat(Stream.of("tracker", "--listen", "127.0.0.1:0", "--json"), Stream.of(more))
+                .toArray(String[]::new);
+    }
+
     private Kindling tracker(Map<String, String> environment, String... more) throws IOException {
-        List<String> line = new ArrayList<>(List.of("tracker", "--listen", "127.0.0.1:0", "--json"));
-        line.addAll(List.of(more));
-        Kindling tracker = Kindling.start(directory, environment, line.toArray(String[]::new));
+        Kindling tracker = Kindling.start(directory, environment, line(more));
         running.add(tracker);
         return tracker;
     }

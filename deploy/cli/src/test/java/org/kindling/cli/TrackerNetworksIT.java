@@ -180,16 +180,16 @@ final class TrackerNetworksIT {
             Path storedNetworks = directoryPath.resolve("t/networks");
 
             List<Kindling.Said> refused = List.of(
-                    start("--data", data, "--only", OTHER.hex(), "--cluster-secret", "s")
+                    inJvm("--data", data, "--only", OTHER.hex(), "--cluster-secret", "s")
                             .end(),
-                    start("--data", data, "--only", OTHER.hex(), "--admin", address)
+                    inJvm("--data", data, "--only", OTHER.hex(), "--admin", address)
                             .end(),
-                    Kindling.run(directoryPath, "tracker", "--listen", address, "--data", data, "--only", OTHER.hex()));
+                    InJvm.run(directoryPath, "tracker", "--listen", address, "--data", data, "--only", OTHER.hex()));
 
             assertThat(refused).allSatisfy(said -> assertThat(said.exitCode()).isNotZero());
             assertThat(refused.get(2).err()).contains("--listen");
             assertThat(storedNetworks).doesNotExist();
-            try (Kindling tracker = start("--data", data, "--only", OTHER.hex())) {
+            try (Kindling tracker = inJvm("--data", data, "--only", OTHER.hex())) {
                 tracker.ready();
                 assertThat(storedNetworks).content().contains(OTHER.hex());
             }
@@ -202,7 +202,7 @@ final class TrackerNetworksIT {
         try (Kindling tracker = start("--data", data)) {
             tracker.ready();
 
-            Kindling.Said second = start("--data", data).end();
+            Kindling.Said second = inJvm("--data", data).end();
 
             assertThat(second.exitCode()).isEqualTo(ExitCode.REFUSED.code());
             assertThat(second.err())
@@ -295,15 +295,23 @@ final class TrackerNetworksIT {
     }
 
     private Kindling start(String... more) throws Exception {
+        return Kindling.start(directoryPath, line(more));
+    }
+
+    private Kindling inJvm(String... more) throws Exception {
+        return InJvm.start(directoryPath, line(more));
+    }
+
+    private static String[] line(String... more) {
         String[] line = new String[more.length + 4];
         System.arraycopy(new String[] {"tracker", "--listen", "127.0.0.1:0", "--json"}, 0, line, 0, 4);
         System.arraycopy(more, 0, line, 4, more.length);
-        return Kindling.start(directoryPath, line);
+        return line;
     }
 
     private NetworkSpec village() {
         NetworkSpec village = MinedNetwork.spec(new MinedNetwork.Plan(
-                "village", "kd", 1_800_000_000_000L, 10_000, 3_600_000, 100, 50, DevKeys.allocations("v", 1, 1)));
+                "village", "kd", 1_700_000_000_000L, 10_000, 3_600_000, 100, 50, DevKeys.allocations("v", 1, 1)));
         NetworkFiles.write(directoryPath.resolve("village"), village);
         return village;
     }

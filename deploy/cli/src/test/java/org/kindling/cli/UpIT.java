@@ -43,7 +43,7 @@ final class UpIT {
             assertThat(said.err()).doesNotContain("Exception");
             said.json();
         }
-        try (Kindling up = Kindling.start(directory, "up", "--peers", "2", "--data", "net", "--no-tracker", "--json")) {
+        try (Kindling up = InJvm.start(directory, "up", "--peers", "2", "--data", "net", "--no-tracker", "--json")) {
             JsonNode again = up.ready();
 
             assertThat(again.has("tracker")).isFalse();
@@ -60,11 +60,10 @@ final class UpIT {
             assertThat(up.ready().findValuesAsText("name")).containsExactly("rowing", "chess");
             payBenAt("chess", 101_200);
 
-            assertThat(Kindling.run(directory, "stop", "--data", "net").exitCode())
-                    .isZero();
+            assertThat(InJvm.run(directory, "stop", "--data", "net").exitCode()).isZero();
             assertThat(up.end().exitCode()).isZero();
         }
-        try (Kindling up = Kindling.start(directory, "up", "--ledgers", "3", "--data", "net", "--json")) {
+        try (Kindling up = InJvm.start(directory, "up", "--ledgers", "3", "--data", "net", "--json")) {
             assertThat(up.ready().path("ledgers")).hasSize(3);
             payBenAt("chess", 102_400);
             payBenAt("choir", 101_200);
@@ -74,7 +73,7 @@ final class UpIT {
     }
 
     private void payBenAt(String club, long balance) throws Exception {
-        Kindling.ask(
+        InJvm.ask(
                 directory,
                 "wallet",
                 "send",

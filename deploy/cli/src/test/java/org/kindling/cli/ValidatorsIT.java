@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.kindling.tracker.Patience;
 
-/** Validators as processes that are killed with {@code kill -9} and restarted. */
+/** Validators that fail. Those that start again are processes, and get {@code kill -9}. */
 @Tag("processes")
 final class ValidatorsIT {
     @TempDir
@@ -24,7 +24,7 @@ final class ValidatorsIT {
 
     @Test
     void killedValidatorResumesWithoutDoubleVotes() throws Exception {
-        try (TestNetwork network = Networks.validators(4, directoryPath, "--slot 1s")) {
+        try (TestNetwork network = Networks.validatorsInJvm(4, directoryPath, "--slot 500ms", 2)) {
             network.peer(1).awaitNewFinalBlock();
             network.killTracker();
 
@@ -41,7 +41,7 @@ final class ValidatorsIT {
 
     @Test
     void validatorWithoutStakeLearnsWhenItMayStop() throws Exception {
-        try (TestNetwork network = Networks.validators(2, directoryPath, "--slot 500ms")) {
+        try (TestNetwork network = Networks.validatorsInJvm(2, directoryPath, "--slot 500ms")) {
             network.peer(1).awaitNewFinalBlock();
 
             network.play("""
@@ -61,7 +61,7 @@ final class ValidatorsIT {
     /** Long slots, because a copy that has no link within two slots cannot detect the original. */
     @Test
     void copyOfAKeyVotesOnlyAfterTakeOver() throws Exception {
-        try (TestNetwork network = Networks.validators(1, directoryPath, "--slot 3s")) {
+        try (TestNetwork network = Networks.validatorsInJvm(1, directoryPath, "--slot 3s")) {
             network.peer(1).awaitNewFinalBlock();
             network.shell("cp -a " + network.validator(1) + " " + network.validator(2));
 
@@ -70,7 +70,7 @@ final class ValidatorsIT {
             network.peer(1).awaitNewFinalBlock();
             network.peer(1).kill();
             network.peer(2).kill();
-            network.peer(2).spawn("--take-over");
+            network.peer(2).serve("--take-over");
 
             network.peer(2).awaitNewFinalBlock();
         }
@@ -79,7 +79,8 @@ final class ValidatorsIT {
     @Test
     void operatorsRecoverANetworkThatLostMostValidators() throws Exception {
 
-        try (TestNetwork network = Networks.validators(5, directoryPath, "--slot 500ms --when-stalled operators")) {
+        try (TestNetwork network =
+                Networks.validatorsInJvm(5, directoryPath, "--slot 500ms --when-stalled operators")) {
             network.peer(1).awaitNewFinalBlock();
             assertThat(network.peer(1)
                             .run("network go-on --operator ~/village/operator-1.wallet")

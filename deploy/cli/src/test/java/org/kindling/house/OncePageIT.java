@@ -2,6 +2,7 @@ package org.kindling.house;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -11,6 +12,7 @@ import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import javax.tools.ToolProvider;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -25,6 +27,8 @@ import org.kindling.localnet.LocalNetwork;
 @Tag("processes")
 @Timeout(300)
 final class OncePageIT {
+    private static final String JAR = System.getProperty("kindling.jar");
+
     @TempDir
     private Path directory;
 
@@ -42,7 +46,11 @@ final class OncePageIT {
                 .matcher(page)
                 .results()
                 .toList()) {
-            Files.writeString(directory.resolve(block.group(2) + ".java"), block.group(1));
+            Path source = Files.writeString(directory.resolve(block.group(2) + ".java"), block.group(1));
+            assertThat(ToolProvider.getSystemJavaCompiler()
+                            .run(null, null, null, "-proc:none", "-cp", JAR, source.toString()))
+                    .as("compiler errors are on stderr")
+                    .isZero();
         }
         try (LocalNetwork network = LocalNetwork.builder(directory.resolve("network"))
                 .peers(1)
@@ -59,13 +67,13 @@ final class OncePageIT {
                             .mapToObj(i -> "refund-" + i + " " + address + " 2")
                             .toList());
 
-            Process job = java("Payout.java", data, "payer.wallet", "refunds.txt");
-            Process shop = java("Shop.java", data, address);
+            Process job = java("Payout", data, "payer.wallet", "refunds.txt");
+            Process shop = java("Shop", data, address);
             String firstReceipt = job.inputReader(StandardCharsets.UTF_8).readLine();
             job.destroyForcibly().waitFor();
             assertThat(shop.inputReader(StandardCharsets.UTF_8).readLine()).startsWith("received ");
             shop.destroyForcibly().waitFor();
-            List<String> receipts = java("Payout.java", data, "payer.wallet", "refunds.txt")
+            List<String> receipts = java("Payout", data, "payer.wallet", "refunds.txt")
                     .inputReader(StandardCharsets.UTF_8)
                     .lines()
                     .toList();
@@ -73,7 +81,7 @@ final class OncePageIT {
 
             assertThat(receipts).hasSize(1_000).startsWith(firstReceipt);
             assertThat(client.balance(address)).isEqualTo(2_001);
-            assertThat(java("Shop.java", data, address)
+            assertThat(java("Shop", data, address)
                             .inputReader(StandardCharsets.UTF_8)
                             .lines()
                             .filter(line -> line.matches(".*[13579]"))
@@ -88,8 +96,9 @@ final class OncePageIT {
         List<String> command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-XX:TieredStopAtLevel=1",
+                "-XX:+UseSerialGC",
                 "-cp",
-                System.getProperty("java.class.path")));
+                "." + File.pathSeparator + JAR));
         command.addAll(List.of(arguments));
         Process process = new ProcessBuilder(command)
                 .directory(directory.toFile())

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.time.Duration;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -38,6 +39,8 @@ final class TakeOverIT {
             club.peer("copy").stop();
 
             club.peer("copy").start(KEY + " --take-over");
+            // It waits a minute for a first link.
+            club.skip(Duration.ofSeconds(55));
             club.peer("copy").awaitNewFinalBlock();
             club.peer("copy").stop();
             club.peer("copy").start(KEY);
@@ -153,7 +156,8 @@ final class TakeOverIT {
     private static void awaitAdviceToTakeOver(TestNetwork club, String peer) throws IOException {
         Patience.until(
                 "status asks for --take-over",
-                () -> club.peer(peer).run("status").out().contains("--take-over"));
+                () -> club.peer(peer).status().toString().contains("--take-over")
+                        && club.peer(peer).run("status").out().contains("--take-over"));
     }
 
     private static void copy(Path from, Path to) throws IOException {

@@ -21,14 +21,14 @@ class InvitationIT {
     @Test
     void capsuleOfAPeerWithoutOutboundLinksOutlivesIt() throws Exception {
         try (TestNetwork network = Networks.mined(directory)) {
-            TestPeer host = network.peer("host").spawn("--network hamlet");
-            network.peer("first").spawn("--join %s", network.peer("host").capsule());
-            network.peer("second").spawn("--join %s", network.peer("host").capsule());
+            TestPeer host = network.peer("host").start("--network ~/hamlet");
+            network.peer("first").start("--join %s", network.peer("host").capsule());
+            network.peer("second").start("--join %s", network.peer("host").capsule());
             Patience.until("both called it and are known", () -> doors(network, "host") == 3);
             String invitation = network.peer("host").capsule();
             host.kill();
 
-            network.peer("late").spawn("--network hamlet --join %s", invitation);
+            network.peer("late").start("--network ~/hamlet --join %s", invitation);
 
             Patience.until("the latecomer is linked to both", () -> links(network, "late") == 2);
             assertThat(Capsule.parse(invitation).trackers()).isEmpty();

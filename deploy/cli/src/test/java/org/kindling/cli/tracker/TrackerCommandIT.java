@@ -10,6 +10,7 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.kindling.cli.InJvm;
 import org.kindling.cli.Kindling;
 
 class TrackerCommandIT {
@@ -20,14 +21,14 @@ class TrackerCommandIT {
         String[] line = new String[more.length + 4];
         System.arraycopy(new String[] {"tracker", "--listen", "127.0.0.1:0", "--json"}, 0, line, 0, 4);
         System.arraycopy(more, 0, line, 4, more.length);
-        try (Kindling tracker = Kindling.start(directory, line)) {
+        try (Kindling tracker = InJvm.start(directory, line)) {
             return tracker.ready();
         }
     }
 
     @Test
     void theFirstForwardedHeaderOfAnUntrustedLocalProxyIsAnsweredWithTheOptionInTheLog() throws Exception {
-        try (Kindling tracker = Kindling.start(directory, "tracker", "--listen", "127.0.0.1:0", "--json")) {
+        try (Kindling tracker = InJvm.start(directory, "tracker", "--listen", "127.0.0.1:0", "--json")) {
             URI announce = URI.create(tracker.ready().path("tracker").asText() + "/announce?port=7000&left=1&info_hash="
                     + "h".repeat(20) + "&peer_id=" + "p".repeat(20));
             HttpRequest forwarded = HttpRequest.newBuilder(announce)

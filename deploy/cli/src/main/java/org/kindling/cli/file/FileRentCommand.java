@@ -1,7 +1,5 @@
 package org.kindling.cli.file;
 
-import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -13,14 +11,10 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
-import java.util.stream.Stream;
+import org.kindling.api.ApiRoute;
 import org.kindling.api.PeerRoutes;
-import org.kindling.api.file.FileAnswer;
 import org.kindling.api.file.RentRequest;
-import org.kindling.api.ledger.TransactionAnswer;
-import org.kindling.api.member.MemberAnswer;
 import org.kindling.api.pledge.TabAnswer;
 import org.kindling.cli.lifecycle.ShutdownSignal;
 import org.kindling.cli.option.PeerOption;
@@ -29,24 +23,23 @@ import org.kindling.cli.support.Count;
 import org.kindling.cli.support.Durations;
 import org.kindling.cli.support.ExitCode;
 import org.kindling.cli.support.Printer;
+import org.kindling.cli.tab.TabAccount;
 import org.kindling.cli.transaction.ActorOption;
 import org.kindling.cli.transaction.Club;
 import org.kindling.cli.transaction.FeeOption;
-import org.kindling.cli.transaction.Sending;
+import org.kindling.cli.transaction.Sender;
 import org.kindling.cli.transaction.journal.Continuation;
 import org.kindling.client.KindlingClient;
 import org.kindling.client.file.FileQuery;
 import org.kindling.client.wallet.NodeKey;
 import org.kindling.client.wallet.Wallet;
-import org.kindling.client.wallet.WalletFile;
-import org.kindling.protocol.Bytes;
-import org.kindling.protocol.MalformedException;
+import org.kindling.club.Plan;
+import org.kindling.club.rent.RentPlan;
+import org.kindling.club.rent.RentPlan.Holder;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.KeyPair;
 import org.kindling.protocol.crypto.PublicKey;
-import org.kindling.protocol.identity.NodeId;
 import org.kindling.protocol.internal.EntryKind;
-import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Amount;
 import org.kindling.protocol.ledger.Cheque;
 import org.kindling.protocol.ledger.Payload;
@@ -74,9 +67,6 @@ final class FileRentCommand implements Runnable {
 
     /** Rationale: a holder settles weekly, and a tab has a limited number of free claims. */
     private static final int YEARS_MAX = 4;
-
-    /** Marks the tabs of rent, also those of an earlier wallet of the account; others have a random one. */
-    private static final long SERIAL = 0;
 
     @Mixin
     private ActorOption actor;
@@ -136,36 +126,32 @@ final class FileRentCommand implements Runnable {
             boolean sent,
             boolean closed) {}
 
-    private record Holder(NodeId node, PublicKey account, int audits) {}
-
-    /** @param signer of the cheques; the same wallet always derives the same key */
-    private record Terms(Wallet wallet, PublicKey payer, KeyPair signer, long perAudit, Amount budget, long endMillis) {
-        /** Rationale: the same command finds the same tab again, and the ledger opens none twice. */
-        Tab tab(Holder holder) {
-            return new Tab(
-                    payer,
-                    Address.of(holder.account()),
-                    signer.publicKey(),
-                    budget,
-                    endMillis,
-                    Tab.NOTICE_MILLIS,
-                    SERIAL);
-        }
-    }
-
     @Override
     public void run() {
         long endMillis = endMillis();
-        Terms terms = terms(Club.of(session.peer(), "rent"), endMillis);
+        Club club = Club.of(session.peer(), "rent");
+        Amount price = club.positive(perAudit);
+        Amount most = club.positive(budget);
+        if (most.isLessThan(price) || most.units() > Pledge.TOTAL_MAX) {
+            throw new CommandFailed(
+                    ExitCode.USAGE,
+                    "--budget is " + budget + "; it must be from --per-audit to " + club.text(Pledge.TOTAL_MAX));
+        }
+        Wallet wallet = actor.signer(session.peer());
+        PublicKey payer =
+                club.firstKey(wallet.address().text(club.words().prefix())).orElse(wallet.publicKey());
+        KeyPair signer = RentPlan.signerOf(wallet.key(), club.network().id());
+        RentPlan plan = new RentPlan(payer, signer, price.units(), most, endMillis);
+        Sender sender = fee.sender(actor.wallet().file(), wallet, session.peer());
         session.requireToken();
-        boolean goesOn = round(terms, /* isFirst= */ true);
+        boolean goesOn = round(plan, sender, /* isFirst= */ true);
         if (!keepsRunning) {
             return;
         }
         ShutdownSignal.prepare();
         while (goesOn && !ShutdownSignal.isRequestedWithin(PAUSE.toMillis())) {
             try {
-                goesOn = round(terms, /* isFirst= */ false);
+                goesOn = round(plan, sender, /* isFirst= */ false);
             } catch (CommandFailed e) {
                 session.printer()
                         .message("warning: " + e.getMessage() + "; trying again in " + Durations.approximate(PAUSE));
@@ -186,40 +172,30 @@ final class FileRentCommand implements Runnable {
         }
     }
 
-    private Terms terms(Club club, long endMillis) {
-        Amount price = club.positive(perAudit);
-        Amount most = club.positive(budget);
-        if (most.isLessThan(price) || most.units() > Pledge.TOTAL_MAX) {
-            throw new CommandFailed(
-                    ExitCode.USAGE,
-                    "--budget is " + budget + "; it must be from --per-audit to " + club.text(Pledge.TOTAL_MAX));
-        }
-        Wallet wallet = actor.signer(session.peer());
-        PublicKey payer =
-                club.firstKey(wallet.address().text(club.words().prefix())).orElse(wallet.publicKey());
-        // A key of its own keeps 'kindling tab' from spending these tabs.
-        byte[] label = ("kindling/rent/" + club.network().id().hex()).getBytes(StandardCharsets.US_ASCII);
-        KeyPair signer =
-                KeyPair.fromSeed(Hash.sha256(wallet.key().sign(label).toArray()).bytes());
-        return new Terms(wallet, payer, signer, price.units(), most, endMillis);
-    }
-
     /** Returns whether the rent goes on. A tab that cannot be opened does not keep the others from being paid. */
-    private boolean round(Terms terms, boolean isFirst) {
+    private boolean round(RentPlan plan, Sender sender, boolean isFirst) {
         Club club = Club.of(session.peer(), "rent");
-        club.awaitBlock(terms.payer());
-        Instant now = now(club);
-        boolean isOver = now.toEpochMilli() >= terms.endMillis();
+        club.awaitBlock(plan.payer());
+        long nowMillis = RentPlan.nowMillis(
+                session.peer().read(PeerRoutes.STATUS).head().time().toEpochMilli(),
+                club.state().number(EntryKind.IDLE.at()),
+                System.currentTimeMillis());
+        boolean isOver = plan.isOver(nowMillis);
+        FileQuery own = FileQuery.PRESENT.ownedBy(club.address(plan.payer()));
         List<Paid> paid = new ArrayList<>();
         List<CommandFailed> failures = new ArrayList<>();
-        for (Holder holder : isOver ? List.<Holder>of() : holders(club, terms.payer())) {
+        for (Holder holder : isOver ? List.<Holder>of() : plan.holders(session.list(own), club.people())) {
             try {
-                paid.add(pay(club, terms, holder, LocalDate.ofInstant(now, ZoneOffset.UTC)));
+                TabAnswer tab = opened(club, plan, holder, sender);
+                paid.add(sender.exclusively(() -> pay(club, plan, holder, tab, nowMillis)));
             } catch (CommandFailed e) {
-                failures.add(Sending.withFunds(e, terms.payer(), session.peer()));
+                failures.add(e);
             }
         }
-        Result result = new Result(paid, giveNotice(club, terms));
+        List<PledgeAct.Notice> notices = plan.notices(tabs(club, plan));
+        notices.forEach(notice -> sender.send(Payload.Pledging.of(notice)));
+        Result result = new Result(
+                paid, notices.stream().map(notice -> notice.tab().id()).toList());
         if (!failures.isEmpty() && paid.isEmpty()) {
             throw failures.get(0);
         }
@@ -237,146 +213,68 @@ final class FileRentCommand implements Runnable {
         return !isOver;
     }
 
-    /**
-     * The time of the newest block; the clock of this machine counts only for as long as the ledger may rest after it.
-     *
-     * <p>Rationale: a day that a wrong clock had booked would block all days before it.
-     */
-    private Instant now(Club club) {
-        Instant head = session.peer().read(PeerRoutes.STATUS).head().time();
-        long idleMillis = club.state().account(EntryKind.IDLE.at()).nonce();
-        return head.plusMillis(Math.max(0, Math.min(idleMillis, System.currentTimeMillis() - head.toEpochMilli())));
-    }
-
-    /** Files with the same bytes have one audit. The club's own machines get no rent, and an account gets it once. */
-    private List<Holder> holders(Club club, PublicKey payer) {
-        Map<NodeId, Set<Hash>> passed = new LinkedHashMap<>();
-        for (FileAnswer file : session.list(FileQuery.PRESENT.ownedBy(club.address(payer)))) {
-            if (file.size() > 0) {
-                file.holders()
-                        .forEach(node -> passed.computeIfAbsent(node, first -> new HashSet<>())
-                                .add(file.root()));
-            }
-        }
-        List<Holder> holders = new ArrayList<>();
-        for (MemberAnswer member : club.people()) {
-            Stream.concat(
-                            member.presence().flatMap(MemberAnswer.Presence::carrier).map(NodeId::of).stream(),
-                            Stream.of(member.node()))
-                    .filter(node -> !member.key().equals(payer) && passed.containsKey(node))
-                    .findFirst()
-                    .ifPresent(node -> holders.add(new Holder(
-                            node,
-                            member.key(),
-                            Objects.requireNonNull(passed.remove(node)).size())));
-        }
-        return holders;
-    }
-
-    private Paid pay(Club club, Terms terms, Holder holder, LocalDate today) {
+    private TabAnswer opened(Club club, RentPlan plan, Holder holder, Sender sender) {
         PeerOption peer = session.peer();
-        Tab tab = terms.tab(holder);
-        TabAnswer known = peer.query(
-                        client -> client.find(PeerRoutes.TAB.at(tab.id().hex())))
-                .orElseGet(() -> {
-                    requireFirst(club, terms, holder);
-                    session.printer()
-                            .message("reserving " + club.text(tab.amount().units()) + " for "
-                                    + club.name(holder.account()));
-                    Hash id = send(terms, new PledgeAct.OpenTab(tab));
-                    TransactionAnswer unused =
-                            peer.query(client -> KindlingClient.connect(client).awaitFinal(id));
-                    return peer.answer(PeerRoutes.TAB.at(tab.id().hex())).value();
-                });
-        Path wallet = NodeKey.file(actor.wallet().file());
-        Path file = wallet.resolveSibling(wallet.getFileName() + ".rent");
-        return WalletFile.exclusively(wallet, () -> {
-            RentBook book = RentBook.read(file);
-            RentBook.Entry before = book.of(known);
-            boolean isOpen = known.state() == TabAnswer.State.OPEN;
-            long units = isOpen ? tab.amount().units() : before.total();
-            RentBook.Entry now = before.after(holder.audits(), today.toEpochDay(), terms.perAudit(), units);
-            if (!now.equals(before)) {
-                book.write(file, now);
-            }
-            boolean isSent = !isOpen || now.total() == known.paid() || handOver(terms, holder, now);
-            return new Paid(
-                    club.address(holder.account()),
-                    club.name(holder.account()),
-                    tab.id(),
-                    holder.audits(),
-                    now.total() - before.total(),
-                    now.total(),
-                    units - now.total(),
-                    isSent,
-                    known.state() == TabAnswer.State.CLOSED);
+        ApiRoute.Target<Void, TabAnswer> tab =
+                PeerRoutes.TAB.at(plan.tab(holder).id().hex());
+        return peer.query(client -> client.find(tab)).orElseGet(() -> {
+            String name = club.name(holder.account());
+            Plan<RentPlan.RentExists> opening = plan.open(tabs(club, plan), holder, continuation.isAnother());
+            opening.refusal().ifPresent(exists -> refuse(name, exists.running(), club, plan));
+            session.printer().message("reserving " + club.text(plan.budget().units()) + " for " + name);
+            Hash id = sender.send(opening.payloads().get(0)).id();
+            peer.query(client -> KindlingClient.connect(client).awaitFinal(id));
+            return peer.answer(tab).value();
         });
     }
 
-    /** Rationale: other terms, or another wallet of the account, would reserve again and pay the day twice. */
-    private void requireFirst(Club club, Terms terms, Holder holder) {
-        for (Tab running : continuation.isAnother() ? List.<Tab>of() : rentTabs(club, terms, TabAnswer.State.OPEN)) {
-            if (running.payee().equals(Address.of(holder.account()))) {
-                throw new CommandFailed(
-                                ExitCode.REFUSED,
-                                club.name(holder.account()) + " already has a tab for rent, of "
-                                        + club.text(running.amount().units()) + " until "
-                                        + LocalDate.ofInstant(
-                                                Instant.ofEpochMilli(running.untilMillis() - 1), ZoneOffset.UTC)
-                                        + (running.signer()
-                                                        .equals(terms.signer().publicKey())
-                                                ? "; go on with that budget and date"
-                                                : ", from which only the wallet that has opened it can pay")
-                                        + "; nothing was reserved for this holder; --another reserves a second budget,"
-                                        + " and may pay today twice")
-                        .because("rent-exists");
-            }
-        }
+    private static void refuse(String holder, Tab running, Club club, RentPlan plan) {
+        LocalDate last = LocalDate.ofInstant(Instant.ofEpochMilli(running.untilMillis() - 1), ZoneOffset.UTC);
+        String remedy = running.signer().equals(plan.signer().publicKey())
+                ? "; go on with that budget and date"
+                : ", from which only the wallet that has opened it can pay";
+        String message = holder + " already has a tab for rent, of "
+                + club.text(running.amount().units()) + " until " + last + remedy
+                + "; nothing was reserved for this holder; --another reserves a second budget, and may pay today twice";
+        throw new CommandFailed(ExitCode.REFUSED, message).because("rent-exists");
     }
 
-    private boolean handOver(Terms terms, Holder holder, RentBook.Entry entry) {
-        Cheque cheque = Cheque.sign(entry.tab(), Amount.of(entry.total()), Amount.of(entry.amount()), terms.signer());
-        RentRequest request = new RentRequest(
-                holder.node(), Bytes.wrap(terms.tab(holder).encoded()).hex(), cheque.text());
+    private Paid pay(Club club, RentPlan plan, Holder holder, TabAnswer tab, long nowMillis) {
+        Path file = Path.of(NodeKey.file(actor.wallet().file()) + ".rent");
+        RentBook book = RentBook.read(file);
+        RentPlan.Instalment due = plan.pay(tab, book.tabs(), holder, nowMillis);
+        if (due.added() > 0) {
+            book.write(file, due.entry());
+        }
+        boolean isSent =
+                due.cheque().isEmpty() || handOver(holder, tab, due.cheque().get());
+        return new Paid(
+                club.address(holder.account()),
+                club.name(holder.account()),
+                tab.id(),
+                holder.audits(),
+                due.added(),
+                due.entry().total(),
+                due.left(),
+                isSent,
+                tab.state() == TabAnswer.State.CLOSED);
+    }
+
+    private boolean handOver(Holder holder, TabAnswer tab, Cheque cheque) {
+        RentRequest request = new RentRequest(holder.node(), tab.termsHex(), cheque.text());
         continuation.writesOutside();
         return session.peer()
                 .query(client -> client.call(PeerRoutes.RENT.at(), request))
                 .sent();
     }
 
-    private List<Tab> rentTabs(Club club, Terms terms, TabAnswer.State state) {
-        return session.peer().query(client -> {
-            List<Tab> found = new ArrayList<>();
-            for (TabAnswer tab :
-                    KindlingClient.connect(client).tabs().list(club.address(terms.payer()), /* isOnlyAlive= */ true)) {
-                try {
-                    if (tab.state() == state
-                            && tab.terms().serial() == SERIAL
-                            && tab.terms().payer().equals(terms.payer())) {
-                        found.add(tab.terms());
-                    }
-                } catch (MalformedException e) {
-                    throw new IOException("the peer has sent a damaged tab: " + e.getMessage(), e);
-                }
-            }
-            return found;
-        });
-    }
-
-    /** Also for the tabs of an earlier rent of this account. */
-    private List<Hash> giveNotice(Club club, Terms terms) {
-        List<Tab> over = rentTabs(club, terms, TabAnswer.State.OVER);
-        for (Tab tab : over) {
-            Hash unused = send(terms, new PledgeAct.Notice(tab));
-        }
-        return over.stream().map(Tab::id).toList();
-    }
-
-    private Hash send(Terms terms, PledgeAct act) {
-        PeerOption peer = session.peer();
-        return WalletFile.exclusively(
-                NodeKey.file(actor.wallet().file()),
-                () -> fee.send(terms.wallet(), Payload.Pledging.of(act), peer).id());
+    private Map<Tab, TabAnswer.State> tabs(Club club, RentPlan plan) {
+        Map<Tab, TabAnswer.State> states = new LinkedHashMap<>();
+        String payer = club.address(plan.payer());
+        session.peer()
+                .query(client -> KindlingClient.connect(client).tabs().list(payer, /* isOnlyAlive= */ true))
+                .forEach(tab -> states.put(TabAccount.terms(tab), tab.state()));
+        return states;
     }
 
     private void print(Result result, Club club, boolean isOver) {

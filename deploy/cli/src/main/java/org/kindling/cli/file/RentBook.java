@@ -6,12 +6,11 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 import org.kindling.api.json.Json;
-import org.kindling.api.pledge.TabAnswer;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.ExitCode;
+import org.kindling.club.rent.RentPlan.Entry;
 import org.kindling.files.FileFailure;
 import org.kindling.files.PrivateFiles;
-import org.kindling.protocol.crypto.Hash;
 
 /**
  * What an owner of files has paid on each tab for rent, in a file beside the wallet.
@@ -20,23 +19,6 @@ import org.kindling.protocol.crypto.Hash;
  * settled, and the owner pays one day twice at most.
  */
 record RentBook(List<Entry> tabs) {
-
-    /**
-     * The latest cheque of a tab.
-     *
-     * @param day since 1970, in UTC
-     * @param audits that were paid on that day
-     */
-    record Entry(Hash tab, long total, long amount, long day, int audits) {
-
-        /** With the audits that this day has not paid yet, as far as the tab has units. */
-        Entry after(int passed, long today, long perAudit, long budget) {
-            int paid = today > day ? 0 : audits;
-            long added =
-                    Math.min(budget - total, Math.min(Math.max(0, passed - paid), budget / perAudit + 1) * perAudit);
-            return added == 0 ? this : new Entry(tab, total + added, added, Math.max(day, today), passed);
-        }
-    }
 
     static RentBook read(Path file) {
         try {
@@ -50,14 +32,6 @@ record RentBook(List<Entry> tabs) {
                             + "; if it is damaged, delete it, and rent continues from what the ledger has paid",
                     e);
         }
-    }
-
-    /** Never less than the ledger has paid. */
-    Entry of(TabAnswer tab) {
-        return tabs.stream()
-                .filter(entry -> entry.tab().equals(tab.id()) && entry.total() >= tab.paid())
-                .findFirst()
-                .orElse(new Entry(tab.id(), tab.paid(), 0, 0, 0));
     }
 
     /** Returns when it is on disk. */

@@ -8,6 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.kindling.api.PeerRoutes;
@@ -29,8 +30,10 @@ import org.kindling.cli.transaction.journal.Continuation;
 import org.kindling.client.KindlingClient;
 import org.kindling.client.WaitTarget;
 import org.kindling.client.partner.Partners;
+import org.kindling.club.exit.ExitPlan;
+import org.kindling.club.exit.ExitPlan.Reason;
+import org.kindling.club.exit.ExitPlan.Unpaid;
 import org.kindling.peer.core.chain.entry.ChildAccount;
-import org.kindling.peer.core.chain.entry.StateView;
 import org.kindling.peer.core.chain.entry.StoredPartner;
 import org.kindling.peer.core.pledge.ChildExit;
 import org.kindling.protocol.Bytes;
@@ -103,15 +106,39 @@ final class ChildExitCommand implements Runnable {
     /** @param paid what this run has brought into the parent */
     private record Output(PartnerAnswer child, long paid, List<Unpaid> unpaid) {}
 
-    /** @param key empty if neither ledger knows it; the name is then its address in the child */
-    @SuppressWarnings("OptionalUsedAsFieldOrParameterType")
-    private record Unpaid(Optional<PublicKey> key, String name, long balance, Reason reason) {}
+    /** Reads both ledgers through their peers. */
+    private record Family(Side parent, Side child, Hash id) implements ExitPlan.Accounts {
+        StoredPartner stored() {
+            return parent.state().partner(new Pledge(id));
+        }
 
-    private enum Reason {
-        KEYS_CHANGED,
-        NO_MEMBER,
-        NOT_IN_DECIDED_STATE,
-        NOT_COVERED
+        @Override
+        public Optional<ExitPlan.Account> account(PublicKey key) {
+            if (child.state().account(Address.of(key)).balance().isZero()) {
+                return Optional.empty();
+            }
+            ChildAccount found = ChildAccount.in(child.state(), key);
+            boolean needsNoChoice = found.hasMade(PledgeAct.Choice.same(key), parent.state());
+            return Optional.of(new ExitPlan.Account(
+                    key, found.balance().units(), found.keys(), needsNoChoice, stored().hasExited(key)));
+        }
+
+        boolean isFork() {
+            return !parent.network()
+                    .fingerprint()
+                    .equals(Optional.of(child.other(id).fingerprint()));
+        }
+
+        ExitPlan.Copy copy() {
+            return new ExitPlan.Copy(isFork(), LedgerLists.hasEnded(child.other(id)), this::gone);
+        }
+
+        private Instant gone() {
+            long blockMillis =
+                    child.letter(id).evidence().header().orElseThrow().timeMillis();
+            return Instant.ofEpochMilli(
+                    ChildExit.goneMillis(blockMillis, child.state().number(EntryKind.IDLE.at())));
+        }
     }
 
     @Override
@@ -143,108 +170,68 @@ final class ChildExitCommand implements Runnable {
                         "'" + copy + "' has the ledger of another network, '"
                                 + child.network().name() + "'; nothing was signed");
             }
-            requireStopped(parent, child, before);
-            payee.ifPresent(address -> choose(
-                    child,
-                    parent.state().partner(new Pledge(before.id())),
-                    keys,
-                    address.text(club.network().addressPrefix()),
-                    club));
+            Family family = new Family(parent, child, before.id());
+            ExitPlan.begin(family.copy(), before, Instant.now()).ifPresent(runs -> refuse(before.name(), runs));
+            payee.ifPresent(
+                    address -> choose(family, keys, address.text(club.words().prefix()), club));
             if (!LedgerLists.hasEnded(before)) {
                 end(before, keys, club);
             }
             exchange(parent, child, before.id());
             requireDecided(parent.other(before.id()), payee.isPresent() && peer.isTemporary());
-            claim(parent, child, before, keys, club);
+            List<Unpaid> unpaid = claim(family, before, keys);
+            print(before, parent.other(before.id()), unpaid, club);
         }
     }
 
-    /**
-     * A child freezes when it learns of the end, which this command tells it. It does not believe a fork. During the
-     * notice each later state counts.
-     */
-    private static void requireStopped(Side parent, Side child, PartnerAnswer known) {
-        PartnerAnswer there = child.other(known.id());
-        if (LedgerLists.hasEnded(there)
-                || !isFork(parent, there)
-                || known.state() == PartnerAnswer.State.ENDED
-                || known.state() == PartnerAnswer.State.ENDING
-                        && known.noticeEnds().isPresent()) {
-            return;
-        }
-        Instant byCopy = Instant.ofEpochMilli(ChildExit.goneMillis(
-                child.letter(known.id()).evidence().header().orElseThrow().timeMillis(),
-                child.state().number(EntryKind.IDLE.at())));
-        Instant gone = known.runsUntil().filter(byCopy::isBefore).orElse(byCopy);
-        if (Instant.now().isBefore(gone)) {
-            throw new CommandFailed(
-                            ExitCode.REFUSED,
-                            "'" + known.name()
-                                    + "' still makes blocks as far as this peer knows, and does not believe a fork"
-                                    + " that it has ended;"
-                                    + " nothing was signed; its administrator must run there: kindling child end "
-                                    + known.name() + " WALLET; if its validators are gone, repeat this command after "
-                                    + LedgerLists.time(gone))
-                    .because("child-runs");
-        }
+    private static void refuse(String child, ExitPlan.StillRuns runs) {
+        String message = "'" + child + "' still makes blocks as far as this peer knows, and does not believe a fork"
+                + " that it has ended; nothing was signed; its administrator must run there: kindling child end "
+                + child + " WALLET; if its validators are gone, repeat this command after "
+                + LedgerLists.time(runs.until());
+        throw new CommandFailed(ExitCode.REFUSED, message).because("child-runs");
     }
 
-    /** @param there the parent as the child knows it */
-    private static boolean isFork(Side parent, PartnerAnswer there) {
-        return !parent.network().fingerprint().equals(Optional.of(there.fingerprint()));
-    }
-
-    private void choose(Side child, StoredPartner stored, List<KeyPair> keys, String payee, Club club) {
-        StateView state = child.state();
+    private void choose(Family family, List<KeyPair> keys, String payee, Club club) {
         List<PublicKey> given = keys.stream().map(KeyPair::publicKey).toList();
         Stream<PublicKey> candidates = firstKey == null
-                ? Stream.concat(given.stream(), members(child).stream().map(MemberAnswer::key))
+                ? Stream.concat(given.stream(), members(family.child()).stream().map(MemberAnswer::key))
                 : Stream.of(new PublicKey(Bytes.fromHex(firstKey)));
-        List<PublicKey> accounts = candidates
-                .distinct()
-                .filter(account -> {
-                    ChildAccount found = ChildAccount.in(state, account);
-                    return !found.balance().isZero() && signers(found).keys().containsAll(given);
-                })
-                .toList();
-        if (accounts.isEmpty()) {
-            throw new CommandFailed(
-                    ExitCode.REFUSED,
-                    "'" + wallets.get(0) + "' signs for no account with a balance in this copy; nothing was signed;"
-                            + " if it has replaced the key of a guest, name that with --first-key");
-        }
-        ChildAccount account = ChildAccount.in(state, accounts.get(0));
-        accounts.stream()
+        ExitPlan.Choosing plan = ExitPlan.choose(family, candidates.toList(), given);
+        Printer printer = dispatch.printer();
+        plan.accounts().stream()
                 .skip(1)
-                .filter(other -> !stored.hasExited(other))
-                .forEach(other -> dispatch.printer()
-                        .message("this wallet also signs for an account with "
-                                + club.text(
-                                        ChildAccount.in(state, other).balance().units())
-                                + "; claim that with --first-key " + other.hex()));
-        if (stored.hasExited(account.firstKey())) {
-            dispatch.printer().message("the balance of this wallet was paid before, so --to has no effect");
+                .forEach(other -> printer.message("this wallet also signs for an account with "
+                        + club.text(other.balance()) + "; claim that with --first-key "
+                        + other.firstKey().hex()));
+        if (plan.objection().isPresent()) {
+            printer.message(
+                    switch (plan.objection().get()) {
+                        case PAID_BEFORE -> "the balance of this wallet was paid before, so --to has no effect";
+                        case NO_ACCOUNT ->
+                            throw new CommandFailed(
+                                    ExitCode.REFUSED,
+                                    "'" + wallets.get(0)
+                                            + "' signs for no account with a balance in this copy; nothing was"
+                                            + " signed; if it has replaced the key of a guest, name that with --first-key");
+                        case WRONG_SIGNERS ->
+                            throw wrongSigners(plan.accounts().get(0).signers());
+                    });
             return;
         }
-        int needed = signers(account).needed();
-        if (given.stream().distinct().count() != needed || given.size() != needed) {
-            throw new CommandFailed(
-                            ExitCode.REFUSED,
-                            "this account needs " + Count.of(needed, "signature")
-                                    + "; nothing was signed; name as many different wallets")
-                    .because(Fault.WRONG_SIGNERS.slug());
-        }
-        dispatch.printer()
-                .message("the " + club.text(account.balance().units()) + " of this wallet in the copy go to "
-                        + club.words().label(payee));
-        child.query(client -> {
+        ExitPlan.Account account = plan.accounts().get(0);
+        printer.message("the " + club.text(account.balance()) + " of this wallet in the copy go to "
+                + club.words().label(payee));
+        family.child().query(client -> {
             Partners.of(client).chooseExit(account.firstKey(), keys, payee);
             return payee;
         });
     }
 
-    private static Signers signers(ChildAccount account) {
-        return account.keys().orElse(Signers.of(account.firstKey()));
+    private static CommandFailed wrongSigners(Signers signers) {
+        String message = "this account needs " + Count.of(signers.needed(), "signature")
+                + "; nothing was signed; name as many different wallets";
+        return new CommandFailed(ExitCode.REFUSED, message).because(Fault.WRONG_SIGNERS.slug());
     }
 
     private static List<MemberAnswer> members(Side side) {
@@ -303,7 +290,10 @@ final class ChildExitCommand implements Runnable {
         }
     }
 
-    private void claim(Side parent, Side child, PartnerAnswer before, List<KeyPair> given, Club club) {
+    /** Returns the balances that are left. */
+    private List<Unpaid> claim(Family family, PartnerAnswer before, List<KeyPair> given) {
+        Side parent = family.parent();
+        Side child = family.child();
         Hash id = before.id();
         Map<PublicKey, String> names = new LinkedHashMap<>();
         Stream.concat(members(child).stream(), members(parent).stream())
@@ -312,7 +302,7 @@ final class ChildExitCommand implements Runnable {
         given.forEach(key -> names.putIfAbsent(key.publicKey(), ""));
         List<Unpaid> unnamed = new ArrayList<>();
         Map<PublicKey, Long> decided = new LinkedHashMap<>();
-        StoredPartner stored = parent.state().partner(new Pledge(id));
+        StoredPartner stored = family.stored();
         if (parent.other(id).state() == PartnerAnswer.State.DECIDED
                 && !stored.root().equals(Hash.ZERO)) {
             Continuation.of(dispatch.peer()).writesOutside();
@@ -337,11 +327,14 @@ final class ChildExitCommand implements Runnable {
                             balance.units(),
                             Reason.NO_MEMBER)));
         }
-        PartnerAnswer after = parent.other(id);
-        List<Unpaid> unpaid = after.state() == PartnerAnswer.State.ENDED
+        OptionalLong held = family.isFork() ? OptionalLong.of(stored.available()) : OptionalLong.empty();
+        return parent.other(id).state() == PartnerAnswer.State.ENDED
                 ? List.of()
-                : Stream.concat(unpaid(parent, child, id, names, decided).stream(), unnamed.stream())
+                : Stream.concat(ExitPlan.unpaid(family, names, decided, held).stream(), unnamed.stream())
                         .toList();
+    }
+
+    private void print(PartnerAnswer before, PartnerAnswer after, List<Unpaid> unpaid, Club club) {
         Printer printer = dispatch.printer();
         if (printer.isJson()) {
             printer.json(new Output(after, before.owed() - after.owed(), unpaid));
@@ -358,32 +351,6 @@ final class ChildExitCommand implements Runnable {
             }
             printer.line("What is not claimed within 400 days after the end goes to the treasury.");
         }
-    }
-
-    /** @param decided the balances in the state that counts, as far as the copy has named them */
-    private static List<Unpaid> unpaid(
-            Side parent, Side child, Hash id, Map<PublicKey, String> names, Map<PublicKey, Long> decided) {
-        StoredPartner stored = parent.state().partner(new Pledge(id));
-        boolean isFork = isFork(parent, child.other(id));
-        StateView state = child.state();
-        List<Unpaid> unpaid = new ArrayList<>();
-        names.forEach((key, called) -> {
-            if (!state.account(Address.of(key)).balance().isZero() && !stored.hasExited(key)) {
-                ChildAccount account = ChildAccount.in(state, key);
-                Reason reason = account.hasMade(PledgeAct.Choice.same(key), stored.state())
-                        ? Reason.NOT_IN_DECIDED_STATE
-                        : account.keys().isPresent() ? Reason.KEYS_CHANGED : Reason.NO_MEMBER;
-                if (isFork && decided.getOrDefault(key, 0L) > stored.available()) {
-                    reason = Reason.NOT_COVERED;
-                }
-                unpaid.add(new Unpaid(
-                        Optional.of(key),
-                        called.isEmpty() ? key.hex() : called,
-                        decided.getOrDefault(key, account.balance().units()),
-                        reason));
-            }
-        });
-        return unpaid;
     }
 
     private static String words(Reason reason) {

@@ -1,24 +1,27 @@
 package org.kindling.cli.tab;
 
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import org.kindling.api.pledge.TabAnswer;
 import org.kindling.cli.option.AccountArgument;
 import org.kindling.cli.option.PeerOption;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.ExitCode;
+import org.kindling.cli.transaction.ActorOption;
 import org.kindling.cli.transaction.Club;
 import org.kindling.cli.transaction.Sending;
 import org.kindling.client.KindlingClient;
 import org.kindling.client.tab.TabStore;
 import org.kindling.client.tab.Tabs;
+import org.kindling.protocol.MalformedException;
 import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.internal.Feature;
+import org.kindling.protocol.ledger.Tab;
 import picocli.CommandLine.Option;
 
 /** {@code --account}: the account whose tabs a wallet handles. Finding it needs no passphrase. */
-final class TabAccount {
+public final class TabAccount {
     @Option(
             names = "--account",
             paramLabel = AccountArgument.LABEL,
@@ -33,6 +36,15 @@ final class TabAccount {
         return club;
     }
 
+    /** The terms of a tab, checked against its id. */
+    public static Tab terms(TabAnswer tab) {
+        try {
+            return tab.terms();
+        } catch (MalformedException e) {
+            throw new CommandFailed(ExitCode.FAILED, "the peer answers with an invalid tab: " + e.getMessage(), e);
+        }
+    }
+
     static Tabs tabs(PeerOption peer) {
         return peer.query(KindlingClient::connect)
                 .withRetryTimeout(Duration.ZERO)
@@ -40,29 +52,15 @@ final class TabAccount {
     }
 
     /**
-     * Its first key. A key that is no member's first one acts for the only account for which it signs.
+     * Its first key, as in other commands.
      *
      * @param store names the account, unless the option does
      */
     @SuppressWarnings("OptionalUsedAsFieldOrParameterType")
     PublicKey firstKey(Club club, TabWallet wallet, Optional<? extends TabStore> store) {
-        if (account != null) {
-            String named = account;
-            return club.firstKey(club.words().address(named))
-                    .orElseGet(() -> club.words().accounts().key(named));
-        }
-        Optional<PublicKey> known = store.flatMap(
-                found -> club.firstKey(found.account().text(club.words().prefix())));
-        if (known.isPresent()) {
-            return known.get();
-        }
-        PublicKey own = wallet.publicKey();
-        List<PublicKey> others = club.member(own).isPresent() ? List.of() : club.signedBy(own);
-        if (others.size() > 1) {
-            throw new CommandFailed(
-                    ExitCode.USAGE,
-                    "this wallet signs for " + club.names(others) + "; name one of them with --account");
-        }
-        return others.isEmpty() ? own : others.get(0);
+        return store.filter(any -> account == null)
+                .flatMap(
+                        found -> club.firstKey(found.account().text(club.words().prefix())))
+                .orElseGet(() -> ActorOption.firstKey(club, wallet.publicKey(), account));
     }
 }

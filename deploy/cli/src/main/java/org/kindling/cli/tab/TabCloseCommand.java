@@ -16,11 +16,9 @@ import org.kindling.cli.transaction.Club;
 import org.kindling.cli.transaction.Dispatch;
 import org.kindling.cli.wallet.send.CosignOption;
 import org.kindling.protocol.Fault;
-import org.kindling.protocol.MalformedException;
 import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.ledger.Payload;
 import org.kindling.protocol.ledger.PledgeAct;
-import org.kindling.protocol.ledger.Tab;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -68,15 +66,6 @@ final class TabCloseCommand implements Runnable {
     @Mixin
     private Dispatch dispatch;
 
-    /** The terms of a tab, checked against its id. */
-    static Tab terms(TabAnswer tab) {
-        try {
-            return tab.terms();
-        } catch (MalformedException e) {
-            throw new CommandFailed(ExitCode.FAILED, "the peer answers with an invalid tab: " + e.getMessage(), e);
-        }
-    }
-
     @Override
     public void run() {
         Club club = dispatch.club("a tab");
@@ -99,7 +88,8 @@ final class TabCloseCommand implements Runnable {
         Actor actor = Actor.of(club, wallet.file(), passphrase.readAny(wallet.file()), own);
         for (TabAnswer tab : tabs) {
             if (tab.state() == TabAnswer.State.OVER
-                    && !cosign.send(actor, Payload.Pledging.of(new PledgeAct.Notice(terms(tab))), club, dispatch)) {
+                    && !cosign.send(
+                            actor, Payload.Pledging.of(new PledgeAct.Notice(TabAccount.terms(tab))), club, dispatch)) {
                 dispatch.printer()
                         .message("this gives notice of tab " + Dispatch.shortId(tab.id())
                                 + "; once the others have signed, repeat the command for any further one");
@@ -148,6 +138,6 @@ final class TabCloseCommand implements Runnable {
                         .map(end -> "after " + TabWords.time(end.toEpochMilli()))
                         .orElseGet(() -> "in about "
                                 + Durations.approximate(
-                                        Duration.ofMillis(terms(tab).noticeMillis())));
+                                        Duration.ofMillis(TabAccount.terms(tab).noticeMillis())));
     }
 }

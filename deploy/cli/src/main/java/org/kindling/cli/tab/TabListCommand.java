@@ -120,7 +120,7 @@ final class TabListCommand implements Runnable {
         List<TabAnswer> answers = peer.query(client -> TabAccount.tabs(peer).list(address, !areAllListed));
         if (wallet.existingBook().isEmpty()
                 && answers.stream()
-                        .anyMatch(tab -> TabCloseCommand.terms(tab).signer().equals(wallet.publicKey()))) {
+                        .anyMatch(tab -> TabAccount.terms(tab).signer().equals(wallet.publicKey()))) {
             wallet.book(Address.of(own));
         }
         for (TabStore store : stores()) {

@@ -13,7 +13,6 @@ import org.kindling.cli.key.PassphraseOption;
 import org.kindling.cli.option.AccountArgument;
 import org.kindling.cli.option.PeerOption;
 import org.kindling.cli.option.WaitOption;
-import org.kindling.cli.option.WaitTargetOption;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.Durations;
 import org.kindling.cli.support.ExitCode;
@@ -88,6 +87,7 @@ final class TabOpenCommand implements Runnable {
     private CosignOption cosign;
 
     @Mixin
+    @SuppressWarnings("UnusedVariable") // Dispatch finds it.
     private FeeOption price;
 
     @Mixin
@@ -142,7 +142,7 @@ final class TabOpenCommand implements Runnable {
             printer.message("an equal tab is open and unused, so nothing was signed; for a second one, add --another");
             return Optional.of(new Opened(equal.get().id(), equal.get().transaction()));
         }
-        Dispatch dispatch = Dispatch.of(printer, peer, price, new WaitTargetOption());
+        Dispatch dispatch = Dispatch.of(peer);
         if (cosign.send(actor, Payload.Pledging.of(new PledgeAct.OpenTab(wanted)), club, dispatch)) {
             return Optional.of(new Opened(wanted.id(), dispatch.transactions().get(0)));
         }
@@ -158,8 +158,7 @@ final class TabOpenCommand implements Runnable {
             for (TabAnswer tab : TabAccount.tabs(peer).list(club.address(wanted.payer()), /* isOnlyAlive= */ true)) {
                 if (tab.paid() == 0
                         && book.tab(tab.id()).map(HeldTab::total).orElse(0L) == 0
-                        && withSerial(TabCloseCommand.terms(tab), wanted.serial())
-                                .equals(wanted)) {
+                        && withSerial(TabAccount.terms(tab), wanted.serial()).equals(wanted)) {
                     return Optional.of(tab);
                 }
             }

@@ -15,7 +15,6 @@ import org.kindling.cli.key.Terminal;
 import org.kindling.cli.lifecycle.ShutdownSignal;
 import org.kindling.cli.option.DateCheck;
 import org.kindling.cli.option.PeerOption;
-import org.kindling.cli.option.WaitTargetOption;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.Count;
 import org.kindling.cli.support.Durations;
@@ -25,6 +24,7 @@ import org.kindling.cli.transaction.Actor;
 import org.kindling.cli.transaction.Club;
 import org.kindling.cli.transaction.Dispatch;
 import org.kindling.cli.transaction.FeeOption;
+import org.kindling.cli.transaction.Sending;
 import org.kindling.cli.transaction.journal.Continuation;
 import org.kindling.cli.wallet.send.CosignOption;
 import org.kindling.client.tab.HeldTab;
@@ -226,11 +226,11 @@ final class TabSettleCommand implements Runnable {
                             + " --close");
         }
         confirmUnserved(open, new TabWords(till));
-        if (!ids.isEmpty() && !Terminal.agrees("Close " + Count.of(ids.size(), "tab") + "?")) {
-            throw new CommandFailed(ExitCode.REFUSED, "nothing was signed").because("not-confirmed");
+        if (!ids.isEmpty()) {
+            Sending.confirm("Close " + Count.of(ids.size(), "tab") + "?");
         }
         if (actor.isShared() && !ids.isEmpty()) {
-            Dispatch dispatch = Dispatch.of(printer, peer, price, new WaitTargetOption());
+            Dispatch dispatch = Dispatch.of(peer);
             if (cosign.send(actor, peer.query(client -> tabs.closing(till, ids.get(0))), club, dispatch)) {
                 dispatch.finish();
             }

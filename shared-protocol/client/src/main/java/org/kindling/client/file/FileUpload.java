@@ -9,12 +9,12 @@ import java.util.Set;
 import org.kindling.api.PeerRoutes;
 import org.kindling.api.file.FileAnswer;
 import org.kindling.api.file.UploadAnswer;
-import org.kindling.client.http.Backoff;
 import org.kindling.client.http.ProblemException;
 import org.kindling.client.http.RouteClient;
 import org.kindling.client.http.UnreachableException;
 import org.kindling.client.internal.LedgerAccess;
 import org.kindling.client.internal.Retries;
+import org.kindling.protocol.internal.Wait;
 
 /** Sends the bytes of one listed file, from where the peer has stopped. */
 final class FileUpload {
@@ -126,19 +126,17 @@ final class FileUpload {
 
     /** Rationale: proxies and the API close a connection after a silent minute, and a large file takes longer. */
     private UploadAnswer awaitVerification(RouteClient route) throws IOException {
-        long begunNanos = System.nanoTime();
-        while (true) {
-            long askedNanos = System.nanoTime();
+        for (Wait wait = Wait.upTo(timeout(), POLL, POLL); ; wait.pause()) {
+            Wait held = Wait.upTo(HELD_MIN);
             try {
                 return put(route, file.size(), new byte[0]);
             } catch (IOException e) {
                 boolean isWorking = isUnanswered(e)
-                        ? System.nanoTime() - askedNanos > HELD_MIN.toNanos()
+                        ? held.isOver()
                         : e instanceof ProblemException problem && BUSY.contains(problem.code());
-                if (!isWorking || System.nanoTime() - begunNanos > timeout().toNanos()) {
+                if (!isWorking || wait.isOver()) {
                     throw e;
                 }
-                new Backoff(POLL, POLL).pause();
             }
         }
     }

@@ -20,7 +20,6 @@ import org.kindling.api.file.FileAnswer;
 import org.kindling.api.file.FileSpaceAnswer;
 import org.kindling.api.file.FilesAnswer;
 import org.kindling.api.file.FilesSummary;
-import org.kindling.client.http.Backoff;
 import org.kindling.client.http.ProblemException;
 import org.kindling.client.internal.LedgerAccess;
 import org.kindling.files.Draft;
@@ -28,6 +27,7 @@ import org.kindling.files.FileHash;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.file.FileRecord;
+import org.kindling.protocol.internal.Wait;
 import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.membership.MemberRole;
 
@@ -37,9 +37,6 @@ import org.kindling.protocol.membership.MemberRole;
  * <p>Immutable and thread-safe. Every call blocks, and may be repeated after any failure: it then does only the rest.
  */
 public final class SharedFiles {
-
-    private static final Duration FIRST_PAUSE = Duration.ofMillis(50);
-    private static final Duration PAUSE_MAX = Duration.ofMillis(500);
 
     private final LedgerAccess peer;
     private final FileProgress progress;
@@ -176,9 +173,8 @@ public final class SharedFiles {
         StageCounter counter = new StageCounter(progress, FileProgress.Stage.COPYING, files.size());
         List<FileAnswer> copied = new ArrayList<>();
         for (List<Hash> part : parts(files.stream().map(FileAnswer::id).toList())) {
-            Backoff backoff = new Backoff(FIRST_PAUSE, PAUSE_MAX);
-            long sinceNanos = System.nanoTime();
-            for (int done = 0; ; backoff.pause()) {
+            Wait wait = Wait.upTo(timeout, Duration.ofMillis(50), Duration.ofMillis(500));
+            for (int done = 0; ; wait.pause()) {
                 List<FileAnswer> now = existing(part);
                 List<FileAnswer> lacking = now.stream()
                         .filter(file -> file.size() > 0 && file.otherCopies() < others)
@@ -190,8 +186,10 @@ public final class SharedFiles {
                     copied.addAll(now);
                     break;
                 }
-                sinceNanos = more > 0 ? System.nanoTime() : sinceNanos;
-                if (Duration.ofNanos(System.nanoTime() - sinceNanos).compareTo(timeout) >= 0) {
+                if (more > 0) {
+                    wait.renew();
+                }
+                if (wait.isOver()) {
                     throw new FileException(
                             FileException.Reason.TOO_FEW_COPIES,
                             "'" + lacking.get(0).name() + "' has "

@@ -11,12 +11,12 @@ import java.util.Optional;
 import org.kindling.api.ApiRoute;
 import org.kindling.api.file.FileAnswer;
 import org.kindling.api.file.FilesAnswer;
-import org.kindling.client.http.Backoff;
 import org.kindling.client.internal.LedgerAccess;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.file.FileEntry;
 import org.kindling.protocol.file.FileRecord;
+import org.kindling.protocol.internal.Wait;
 import org.kindling.protocol.ledger.Account;
 import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Transaction;
@@ -36,8 +36,6 @@ record ProvenAccess(VerifiedClient client, PublicPeers peers) implements LedgerA
     private static final int UPLOAD_BYTES = 512 << 10;
 
     private static final Duration FINAL_TIMEOUT = Duration.ofMinutes(5);
-    private static final Duration FIRST_PAUSE = Duration.ofMillis(100);
-    private static final Duration PAUSE_MAX = Duration.ofSeconds(1);
 
     @Override
     public <T> T call(Call<T> call) throws IOException {
@@ -142,18 +140,10 @@ record ProvenAccess(VerifiedClient client, PublicPeers peers) implements LedgerA
 
     @Override
     public void await(Hash transaction) throws IOException {
-        long startNanos = System.nanoTime();
-        Backoff backoff = new Backoff(FIRST_PAUSE, PAUSE_MAX);
-        while (peers
-                .any(VerifiedClient.TIMEOUT, peer -> client.prove(peer, List.of(), List.of(transaction)))
-                .transactions()
-                .stream()
-                .noneMatch(proven -> proven.body().id().equals(transaction))) {
-            if (System.nanoTime() - startNanos > FINAL_TIMEOUT.toNanos()) {
-                throw new IOException("transaction " + transaction.hex() + " is not final after "
-                        + FINAL_TIMEOUT.toMinutes() + " minutes; repeat the call, which is safe");
-            }
-            backoff.pause();
+        Wait wait = Wait.upTo(FINAL_TIMEOUT, Duration.ofMillis(100), Duration.ofSeconds(1));
+        if (!wait.until(() -> client.transaction(peers, transaction).isPresent())) {
+            throw new IOException("transaction " + transaction.hex() + " is not final after "
+                    + FINAL_TIMEOUT.toMinutes() + " minutes; repeat the call, which is safe");
         }
     }
 

@@ -181,7 +181,11 @@ public final class VerifiedClient {
 
     /** Empty if the peer does not prove it final; that it is absent is not proven. */
     public Optional<Final> transaction(Hash id) throws IOException {
-        return peers.any(TIMEOUT, peer -> find(prove(peer, List.of(), List.of(id)), id));
+        return transaction(peers, id);
+    }
+
+    Optional<Final> transaction(PublicPeers asked, Hash id) throws IOException {
+        return asked.any(TIMEOUT, peer -> find(prove(peer, List.of(), List.of(id)), id));
     }
 
     /**

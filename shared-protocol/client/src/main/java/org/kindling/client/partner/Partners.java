@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
 import java.time.Duration;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -15,9 +14,9 @@ import org.kindling.api.pledge.ExitChoice;
 import org.kindling.api.pledge.ForeignMemberAnswer;
 import org.kindling.api.pledge.ForeignPaymentsAnswer;
 import org.kindling.api.pledge.PartnerAnswer;
-import org.kindling.client.http.Backoff;
 import org.kindling.client.http.RouteClient;
 import org.kindling.client.internal.LedgerAccess;
+import org.kindling.club.exit.ExitPlan;
 import org.kindling.protocol.Bytes;
 import org.kindling.protocol.Check;
 import org.kindling.protocol.MalformedException;
@@ -28,6 +27,7 @@ import org.kindling.protocol.crypto.SignatureRule;
 import org.kindling.protocol.identity.WalletUrl;
 import org.kindling.protocol.internal.EntryKind;
 import org.kindling.protocol.internal.MemberEntry;
+import org.kindling.protocol.internal.Wait;
 import org.kindling.protocol.ledger.Account;
 import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Amount;
@@ -53,8 +53,6 @@ import org.kindling.protocol.proof.Trust;
  */
 public final class Partners {
     private static final SecureRandom RANDOM = new SecureRandom();
-    private static final Duration FIRST_PAUSE = Duration.ofMillis(50);
-    private static final Duration PAUSE_MAX = Duration.ofMillis(500);
 
     private final LedgerAccess peer;
 
@@ -273,9 +271,7 @@ public final class Partners {
      * @throws IOException if it has come back, or the time is over; in the second case it may still arrive
      */
     public ForeignPaymentsAnswer.Sent awaitArrival(String name, Hash transaction, Duration timeout) throws IOException {
-        long startNanos = System.nanoTime();
-        Backoff backoff = new Backoff(FIRST_PAUSE, PAUSE_MAX);
-        while (true) {
+        for (Wait wait = Wait.upTo(timeout); ; wait.pause()) {
             Optional<ForeignPaymentsAnswer.Sent> sent = payment(name, transaction);
             ForeignPaymentsAnswer.State state =
                     sent.map(ForeignPaymentsAnswer.Sent::state).orElse(ForeignPaymentsAnswer.State.UNKNOWN);
@@ -285,11 +281,10 @@ public final class Partners {
             if (state == ForeignPaymentsAnswer.State.RETURNED) {
                 throw new IOException("payment " + transaction.hex() + " has come back from '" + name + "'");
             }
-            if (System.nanoTime() - startNanos >= timeout.toNanos()) {
+            if (wait.isOver()) {
                 throw new IOException("payment " + transaction.hex() + " is not known to have arrived after "
                         + timeout.toSeconds() + " s; it still may, so do not repeat it");
             }
-            backoff.pause();
         }
     }
 
@@ -315,12 +310,8 @@ public final class Partners {
                 .filter(other -> other.relation() == PartnerAnswer.Relation.PARENT)
                 .findFirst()
                 .orElseThrow(() -> new IOException("this ledger is no child, so it has no exit"));
-        Hash digest = PledgeAct.Choice.digest(new Pledge(parent.id()), account, parse(parent, payee));
-        List<ExitChoice.Approval> approvals = signers.stream()
-                .sorted(Comparator.comparing(KeyPair::publicKey))
-                .map(key -> new ExitChoice.Approval(
-                        key.publicKey(), key.sign(digest).bytes().hex()))
-                .toList();
+        Pledge pledge = new Pledge(parent.id());
+        List<ExitChoice.Approval> approvals = ExitPlan.sign(pledge, account, parse(parent, payee), signers);
         peer.call(client -> client.call(PeerRoutes.EXIT_CHOICE.at(), new ExitChoice(account, payee, approvals)));
     }
 

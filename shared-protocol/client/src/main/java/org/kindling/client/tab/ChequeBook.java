@@ -59,29 +59,13 @@ public final class ChequeBook extends TabStore {
      * @throws ChequeRefused if there is none
      */
     public Cheque pay(Wallet wallet, Address payee, long price) throws IOException {
-        return journal.apply(() -> {
-            List<HeldTab> tabs = narrowed(all(), tab -> tab.terms().payee().equals(payee), Reason.UNKNOWN_TAB);
-            tabs = narrowed(tabs, HeldTab::isOpen, Reason.CLOSED);
-            tabs = narrowed(tabs, tab -> tab.isUsable(clock.millis()), Reason.OVER);
-            tabs = narrowed(tabs, tab -> tab.terms().signer().equals(wallet.publicKey()), Reason.OTHER_SIGNER);
-            tabs = narrowed(tabs, tab -> tab.left() >= price, Reason.OVERDRAWN);
-            return sign(
-                    wallet,
-                    Collections.min(
-                            tabs, Comparator.comparingLong(tab -> tab.terms().untilMillis())),
-                    price);
-        });
+        Predicate<HeldTab> isOfPayee = tab -> tab.terms().payee().equals(payee);
+        return journal.apply(() -> sign(wallet, narrowed(all(), isOfPayee, Reason.UNKNOWN_TAB), price));
     }
 
     /** As {@link #pay(Wallet, Address, long)}, from the tab with this id. */
     public Cheque pay(Wallet wallet, Hash id, long price) throws IOException {
-        return journal.apply(() -> {
-            HeldTab tab = known(id);
-            requireUsable(tab);
-            ChequeRefused.require(tab.terms().signer().equals(wallet.publicKey()), Reason.OTHER_SIGNER);
-            ChequeRefused.require(tab.left() >= price, Reason.OVERDRAWN);
-            return sign(wallet, tab, price);
-        });
+        return journal.apply(() -> sign(wallet, List.of(known(id)), price));
     }
 
     private static List<HeldTab> narrowed(List<HeldTab> tabs, Predicate<HeldTab> fits, Reason otherwise)
@@ -91,7 +75,13 @@ public final class ChequeBook extends TabStore {
         return fitting;
     }
 
-    private Cheque sign(Wallet wallet, HeldTab tab, long price) throws IOException {
+    private Cheque sign(Wallet wallet, List<HeldTab> offered, long price) throws IOException {
+        List<HeldTab> tabs = narrowed(offered, HeldTab::isOpen, Reason.CLOSED);
+        tabs = narrowed(tabs, each -> each.isUsable(clock.millis()), Reason.OVER);
+        tabs = narrowed(tabs, each -> each.terms().signer().equals(wallet.publicKey()), Reason.OTHER_SIGNER);
+        tabs = narrowed(tabs, each -> each.left() >= price, Reason.OVERDRAWN);
+        HeldTab tab = Collections.min(
+                tabs, Comparator.comparingLong(each -> each.terms().untilMillis()));
         Cheque cheque = tab.running().plus(price).cheque(price, wallet.key());
         List<Earlier> earlier = earlier(tab.id());
         earlier.add(0, new Earlier(tab.latest(), tab.sinceMillis()));

@@ -58,14 +58,8 @@ public record HeldTab(
     }
 
     HeldTab with(Cheque cheque, long newSinceMillis) {
-        return new HeldTab(
-                terms,
-                status,
-                isUnderNotice,
-                Math.max(cheque.total().units(), status.paid()),
-                Optional.of(cheque),
-                newSinceMillis,
-                isClosing);
+        long newTotal = Math.max(cheque.total().units(), status.paid());
+        return new HeldTab(terms, status, isUnderNotice, newTotal, Optional.of(cheque), newSinceMillis, isClosing);
     }
 
     HeldTab without(Cheque cheque, Optional<Cheque> before, long beforeMillis) {

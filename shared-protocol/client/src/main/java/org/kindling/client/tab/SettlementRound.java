@@ -20,6 +20,7 @@ import org.kindling.club.tab.RunningTotal;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.KeyPair;
 import org.kindling.protocol.crypto.PublicKey;
+import org.kindling.protocol.internal.Wait;
 import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Amount;
 import org.kindling.protocol.ledger.Height;
@@ -42,7 +43,7 @@ final class SettlementRound {
     private final Charter charter;
     private final Map<Tab, Attempt> attempts = new LinkedHashMap<>();
     private final Map<Tab, IOException> unclosed = new HashMap<>();
-    private final long startNanos = System.nanoTime();
+    private final Wait forBlocks = Wait.upTo(BLOCK_TIMEOUT);
     private boolean hasSigned;
 
     private record Attempt(
@@ -141,9 +142,7 @@ final class SettlementRound {
     private boolean awaitBlock(PublicKey key) throws IOException {
         AccountAnswer before = account(key);
         return before.nonce() >= before.nextNonce()
-                || Tabs.await(
-                        BLOCK_TIMEOUT.minusNanos(System.nanoTime() - startNanos),
-                        () -> account(key).nonce() >= before.nextNonce());
+                || forBlocks.until(() -> account(key).nonce() >= before.nextNonce());
     }
 
     private AccountAnswer account(PublicKey key) throws IOException {

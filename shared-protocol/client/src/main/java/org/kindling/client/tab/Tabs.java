@@ -19,12 +19,12 @@ import org.kindling.api.ApiRoute;
 import org.kindling.api.PeerRoutes;
 import org.kindling.api.pledge.TabAnswer;
 import org.kindling.api.pledge.TabsAnswer;
-import org.kindling.client.http.Backoff;
 import org.kindling.client.internal.LedgerAccess;
 import org.kindling.protocol.Check;
 import org.kindling.protocol.MalformedException;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.internal.EntryKind;
+import org.kindling.protocol.internal.Wait;
 import org.kindling.protocol.ledger.Account;
 import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Amount;
@@ -57,10 +57,6 @@ public final class Tabs {
     private final LedgerAccess peer;
     private final @Nullable TabSender sender;
     private final Duration timeout;
-
-    interface Condition {
-        boolean holds() throws IOException;
-    }
 
     /** @deprecated use {@code tabs()} of either client */
     @Deprecated
@@ -131,9 +127,8 @@ public final class Tabs {
         String payer = book.account().text(refreshed(book).charter().rules().addressPrefix());
         Hash id = requireSender().send().of(Payload.Pledging.of(new PledgeAct.OpenTab(terms)));
         // Where debts are private, a peer proves only the tabs that it lists.
-        await(
-                timeout,
-                () -> list(payer, /* isOnlyAlive= */ true).stream()
+        Wait.upTo(timeout)
+                .until(() -> list(payer, /* isOnlyAlive= */ true).stream()
                                 .anyMatch(tab -> tab.id().equals(terms.id()))
                         && seen(List.of(terms)).get(0).status().stage() != Tab.Stage.UNKNOWN);
         refreshed(book);
@@ -284,7 +279,7 @@ public final class Tabs {
             }
         }
         if (!round.awaited().isEmpty()) {
-            await(timeout, () -> seen(round.awaited()).stream().allMatch(round::isDone));
+            Wait.upTo(timeout).until(() -> seen(round.awaited()).stream().allMatch(round::isDone));
             refresh(till);
         }
         return round.results(till);
@@ -303,18 +298,5 @@ public final class Tabs {
 
     static IOException notFinal(Hash transaction) {
         return new IOException("transaction " + transaction.hex() + " is not final yet; it may still become so");
-    }
-
-    /** False if the time is over first. */
-    static boolean await(Duration time, Condition condition) throws IOException {
-        long startNanos = System.nanoTime();
-        Backoff backoff = new Backoff(Duration.ofMillis(100), Duration.ofMillis(500));
-        while (!condition.holds()) {
-            if (Duration.ofNanos(System.nanoTime() - startNanos).compareTo(time) >= 0) {
-                return false;
-            }
-            backoff.pause();
-        }
-        return true;
     }
 }

@@ -9,9 +9,13 @@ import java.nio.file.Path;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.kindling.client.tab.ChequeRefused.Reason;
+import org.kindling.client.wallet.Wallet;
 import org.kindling.protocol.ledger.Amount;
 import org.kindling.protocol.ledger.Cheque;
+import org.kindling.protocol.ledger.Tab;
 
 final class ChequeBookTest {
     @TempDir
@@ -27,6 +31,45 @@ final class ChequeBookTest {
         refused(Reason.OVERDRAWN, () -> bar.pay(101));
         refused(Reason.OTHER_SIGNER, () -> bar.book().pay(Counter.BAR, Counter.BAR.address(), 1));
         refused(Reason.OVER, () -> bar.book().withClock(Counter.at(30)).pay(Counter.ANNA, Counter.BAR.address(), 1));
+    }
+
+    /** 300 of the tab are spent. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            # stage | day | signer | price | refusal
+            OPEN    | 29  | Anna   | 700   |
+            OPEN    | 29  | Anna   | 701   | OVERDRAWN
+            OPEN    | 29  | Bar    | 701   | OTHER_SIGNER
+            OPEN    | 30  | Bar    | 701   | OVER
+            CLOSED  | 30  | Bar    | 701   | CLOSED
+            UNKNOWN | 0   | Anna   | 1     | UNKNOWN_TAB
+            """)
+    void aNamedTabPaysOnlyWhileItCan(Tab.Stage stage, int day, String signer, long price, Reason reason)
+            throws IOException {
+        ChequeBook book = Counter.in(directory).book().withClock(Counter.at(day));
+        Tab tab = Counter.tab(1);
+        book.journal.apply(() -> book.store(HeldTab.of(tab, new Tab.Status(stage, 300))));
+        Wallet wallet = signer.equals("Anna") ? Counter.ANNA : Counter.BAR;
+
+        if (reason == null) {
+            assertThat(book.pay(wallet, tab.id(), price)).isEqualTo(Counter.cheque(tab, 1_000, price));
+        } else {
+            refused(reason, () -> book.pay(wallet, tab.id(), price));
+        }
+
+        assertThat(book.tab(tab.id()).orElseThrow().unsettled()).isEqualTo(reason == null ? price : 0);
+    }
+
+    @Test
+    void itPaysFromThePayeesTabThatEndsFirst() throws IOException {
+        Counter bar = Counter.in(directory);
+        Tab late = bar.tab();
+        Tab early = new Tab(
+                late.payer(), late.payee(), late.signer(), late.amount(), late.untilMillis() - 1, Tab.NOTICE_MILLIS, 0);
+        Counter.knowing(bar.book(), early);
+
+        assertThat(bar.pay(1).tab()).isEqualTo(early.id());
+        refused(Reason.UNKNOWN_TAB, () -> bar.book().pay(Counter.ANNA, Counter.ANNA.address(), 1));
     }
 
     @Test

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.kindling.client.tab.Counter.refused;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -16,8 +17,11 @@ import java.util.concurrent.Future;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.kindling.client.tab.ChequeRefused.Reason;
 import org.kindling.files.PrivateFiles;
+import org.kindling.protocol.Bytes;
 import org.kindling.protocol.ledger.Amount;
 import org.kindling.protocol.ledger.Cheque;
 
@@ -50,6 +54,69 @@ final class TillTest {
         refused(Reason.CLOSED, () -> till.accept(second));
 
         assertThat(bar.inTill().total()).isEqualTo(250);
+    }
+
+    /** The till has a total of 250. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            # total | price | unseen | refusal
+            251     | 1     | 0      |
+            300     | 20    | 30     |
+            1000    | 750   | 0      |
+            1001    | 751   |        | OVERDRAWN
+            299     | 50    |        | STALE
+            250     | 1     |        | STALE
+            10      | 10    |        | STALE
+            """)
+    void aChequePaysItsPriceOnTopOfTheKnownTotal(long total, long price, Long unseen, Reason reason)
+            throws IOException {
+        Counter bar = Counter.in(directory);
+        bar.till().accept(bar.pay(250));
+        Cheque cheque = Counter.cheque(bar.tab(), total, price);
+
+        if (reason == null) {
+            assertThat(bar.till().accept(cheque)).isEqualTo(new Till.Sale(bar.inTill(), price, unseen));
+        } else {
+            refused(reason, () -> bar.till().accept(cheque));
+        }
+
+        assertThat(bar.inTill().unsettled()).isEqualTo(reason == null ? total : 250);
+    }
+
+    /** That release has sold for 250, and signed a further cheque for 30. */
+    @Test
+    void aTillAndAChequeBookOfA34d8bcGoOn() throws IOException {
+        for (String name : List.of("book", "till")) {
+            try (InputStream old = TillTest.class.getResourceAsStream("a34d8bc/" + name)) {
+                PrivateFiles.rewrite(directory.resolve(name), old.readAllBytes());
+            }
+        }
+        ChequeBook book = ChequeBook.open(directory.resolve("book")).withClock(Counter.at(0));
+        Counter bar = new Counter(book, Till.open(directory.resolve("till")).withClock(Counter.at(0)), Counter.tab(0));
+
+        book.takeBack(Counter.cheque(bar.tab(), 280, 30));
+
+        refused(Reason.STALE, () -> bar.till().accept(Counter.cheque(bar.tab(), 250, 250)));
+        assertThat(bar.till().accept(bar.pay(5)).tab().total()).isEqualTo(255);
+    }
+
+    @Test
+    void aTabUnderNoticeIsDueAtOnce() throws IOException {
+        Counter bar = Counter.in(directory);
+        HeldTab tab = bar.till().accept(bar.pay(1)).tab();
+
+        assertThat(bar.till().isDue(tab.proven(Counter.OPEN, /* hasNotice= */ true, tab.sinceMillis())))
+                .isTrue();
+    }
+
+    @Test
+    void aSaleLeavesNothingBehindInTheTill() throws IOException {
+        Counter bar = Counter.in(directory);
+        int bytes = bar.till().accept(bar.pay(1)).tab().encoded().size();
+        List<Bytes> keys = bar.till().journal.apply(bar.till().journal::keys);
+
+        assertThat(bar.till().accept(bar.pay(999)).tab().encoded().size()).isEqualTo(bytes);
+        assertThat(bar.till().journal.apply(bar.till().journal::keys)).isEqualTo(keys);
     }
 
     @Test

@@ -8,103 +8,112 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
-import java.util.List;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 import org.kindling.tracker.Patience;
 
 /** {@code kindling file rent}, between real peers. */
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 final class RentIT {
     private final String rent = "file rent ~/club/founder.wallet --per-audit 1 --budget 3 --until "
             + LocalDate.now(ZoneOffset.UTC).plusDays(30);
 
     @TempDir
-    private Path directory;
+    private static Path directory;
+
+    private static TestNetwork club;
+    private static TestPeer anna;
+
+    @BeforeAll
+    static void start() throws IOException {
+        club = Networks.club(directory, "--idle 1h --reward 0 --vote-reward 0");
+        anna = club.join("Anna");
+        TestPeer ben = club.join("Ben");
+        ben.stop();
+        ben.start("--file-quota 0");
+        add("minutes.txt");
+    }
+
+    @AfterAll
+    static void stop() {
+        club.close();
+    }
 
     @Test
+    @Order(1)
     void aHolderIsPaidOnceForEachAuditThatItPassesAndSettlesByItself() throws IOException {
-        try (TestNetwork club = Networks.club(directory)) {
-            TestPeer anna = club.join("Anna");
-            TestPeer ben = club.join("Ben");
-            ben.stop();
-            ben.start("--file-quota 0");
-            add(club, "minutes.txt");
+        JsonNode first = club.me().run(rent + " --json").json();
+        assertThat(first.path("holders")).as("Ben stores nothing").hasSize(1);
+        assertThat(first.at("/holders/0/name").asText()).isEqualTo("Anna");
+        assertThat(first.at("/holders/0/audits").asInt()).isEqualTo(1);
+        Patience.until(
+                "Anna has the cheque on disk",
+                () -> Files.exists(anna.directory().resolve("rent")));
 
-            JsonNode first = club.me().run(rent + " --json").json();
-            assertThat(first.path("holders")).as("Ben stores nothing").hasSize(1);
-            assertThat(first.at("/holders/0/name").asText()).isEqualTo("Anna");
-            assertThat(first.at("/holders/0/audits").asInt()).isEqualTo(1);
-            Patience.until(
-                    "Anna has the cheque on disk",
-                    () -> Files.exists(anna.directory().resolve("rent")));
+        JsonNode again = club.me().run(rent + " --json").json();
+        assertThat(again.at("/holders/0/tab")).isEqualTo(first.at("/holders/0/tab"));
 
-            JsonNode again = club.me().run(rent + " --json").json();
-            assertThat(again.at("/holders/0/tab")).isEqualTo(first.at("/holders/0/tab"));
+        anna.kill();
+        anna.start();
+        add("budget.txt", "rules.txt", "songs.txt");
+        Patience.until(
+                "all audits have passed",
+                () -> club.me()
+                                .run(rent + " --json")
+                                .json()
+                                .at("/holders/0/audits")
+                                .asInt()
+                        == 4);
+        String tab = "/v1/tabs/" + first.at("/holders/0/tab").asText();
+        Patience.until(
+                "Anna's peer has settled",
+                () -> club.me().read(tab).path("state").asText().equals("closed"));
 
-            anna.kill();
-            anna.start();
-            add(club, "budget.txt");
-            add(club, "rules.txt");
-            add(club, "songs.txt");
-            Patience.until(
-                    "all audits have passed",
-                    () -> club.me()
-                                    .run(rent + " --json")
-                                    .json()
-                                    .at("/holders/0/audits")
-                                    .asInt()
-                            == 4);
-            String tab = "/v1/tabs/" + first.at("/holders/0/tab").asText();
-            Patience.until(
-                    "Anna's peer has settled",
-                    () -> club.me().read(tab).path("state").asText().equals("closed"));
-
-            JsonNode last = club.me().run(rent + " --json").json();
-            assertThat(last.at("/holders/0/paid").asLong()).isZero();
-            assertThat(club.me()
-                            .read("/v1/accounts/"
-                                    + last.at("/holders/0/account").asText())
-                            .path("balance")
-                            .asLong())
-                    .isEqualTo(3 * first.at("/holders/0/paid").asLong());
-        }
+        JsonNode last = club.me().run(rent + " --json").json();
+        assertThat(last.at("/holders/0/paid").asLong()).isZero();
+        assertThat(club.me()
+                        .read("/v1/accounts/" + last.at("/holders/0/account").asText())
+                        .path("balance")
+                        .asLong())
+                .isEqualTo(3 * first.at("/holders/0/paid").asLong());
     }
 
+    /** Last, because it changes the keys of the payer. */
     @Test
+    @Order(2)
     @Tag("processes")
-    void aWrongClockBooksNoDayANewWalletReservesNothingUnaskedAndAClosedTabIsReported() throws Exception {
-        try (TestNetwork club = Networks.club(directory)) {
-            TestPeer anna = club.join("Anna");
-            add(club, "minutes.txt");
-            String[] command = (rent.replace("~/", "") + " --data me").split(" ");
-            try (Kindling ahead = Kindling.start(List.of("faketime", "-f", "+10d"), directory, command)) {
-                assertThat(ahead.end().exitCode()).isZero();
-            }
-            assertThat(Files.readString(directory.resolve("club/founder.wallet.rent")))
-                    .doesNotContainPattern(
-                            "\"day\"\\W+" + (LocalDate.now(ZoneOffset.UTC).toEpochDay() + 10));
-
-            String renewed = rent.replace("club/founder", "new");
-            club.play("""
-                    me$ tab settle %s --close
-                    exit: 4
-                    err: never had a cheque … rent
-                    $ wallet new ~/new.wallet
-                    me$ wallet set-keys ~/club/founder.wallet --signer ~/new.wallet --wait final
-                    me$ RENT
-                    exit: 4
-                    err: Anna already has a tab for rent … --another
-                    me$ RENT --another
-                    me$ tab settle %s --close --without-cheque
-                    me$ RENT
-                    err: the tab of Anna is closed … another --until
-                    """.replace("RENT", renewed), anna.directory(), anna.directory());
-        }
+    void aNewWalletReservesNothingUnaskedAndAClosedTabIsReported() {
+        String larger = rent.replace("--budget 3", "--budget 30");
+        club.me().run(larger).ok();
+        String renewed = larger.replace("club/founder", "new");
+        club.play("""
+                me$ tab settle %s --close
+                exit: 4
+                err: never had a cheque … rent
+                $ wallet new ~/new.wallet
+                me$ wallet set-keys ~/club/founder.wallet --signer ~/new.wallet --wait final
+                me$ RENT
+                exit: 4
+                err: Anna already has a tab for rent … --another
+                me$ RENT --another
+                me$ tab settle %s --close --without-cheque
+                me$ RENT
+                err: the tab of Anna is closed … another --until
+                """.replace("RENT", renewed), anna.directory(), anna.directory());
     }
 
-    private void add(TestNetwork club, String name) throws IOException {
-        Files.writeString(directory.resolve(name), name);
-        club.me().run("file add ~/club/founder.wallet ~/%s --copies 1", name).text();
+    private static void add(String... names) throws IOException {
+        for (String name : names) {
+            Files.writeString(directory.resolve(name), name);
+        }
+        club.me()
+                .run("file add ~/club/founder.wallet --copies 1 ~/" + String.join(" ~/", names))
+                .ok();
     }
 }

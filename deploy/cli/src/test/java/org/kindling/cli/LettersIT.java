@@ -45,7 +45,7 @@ import org.kindling.protocol.proof.WalletLink;
 import org.kindling.tracker.FreePort;
 import org.kindling.tracker.Patience;
 
-/** The peers of two clubs carry payments between their ledgers by themselves. */
+/** The peers of two clubs carry payments between their ledgers by themselves. Unit tests have the decisions. */
 final class LettersIT {
     private static final long LIMIT = 10_000;
     private static final Duration NOTICE = Duration.ofDays(1);
@@ -63,6 +63,7 @@ final class LettersIT {
         private final String name;
         private final TestNetwork network;
         private final Wallet treasury;
+        private KindlingClient client;
 
         Club(String name) throws IOException {
             this.name = name;
@@ -71,19 +72,25 @@ final class LettersIT {
                     name,
                     "--profile private --slot 500ms --idle 1h --reward 0 --vote-reward 0 --unit EUR --decimals 2");
             treasury = Wallet.open(Path.of(network.founder()));
+            network.speedUpServices(4);
             network.me().servingWalletsAt("127.0.0.1");
-            network.startFounder()
+            client = start();
+            network.me()
                     .await(
                             "a block is final",
                             status -> status.at("/finality/final/height").asLong() > 0);
         }
 
-        KindlingClient client() throws IOException {
-            return KindlingClient.connect(network.me().directory());
+        private KindlingClient start() throws IOException {
+            return KindlingClient.connect(network.startFounder().directory());
+        }
+
+        void restart() throws IOException {
+            client = start();
         }
 
         Partners partners() throws IOException {
-            return client().partners();
+            return client.partners();
         }
 
         PartnerAnswer other() throws IOException {
@@ -95,16 +102,17 @@ final class LettersIT {
         }
 
         Hash send(Wallet wallet, Payload payload) throws IOException {
-            return client().awaitFinal(client().send(wallet, payload).id()).id();
+            return client.awaitFinal(client.send(wallet, payload).id()).id();
         }
 
+        /** It is final with the next transaction. */
         Wallet admit(String called, Wallet member) throws Exception {
             Invitation invitation = WalletLink.parse(network.me()
                             .admin("invite create --phone --name %s", called)
                             .text())
                     .invitation()
                     .orElseThrow();
-            send(member, new Payload.Join(invitation.credentialOf(member.publicKey())));
+            client.send(member, new Payload.Join(invitation.credentialOf(member.publicKey())));
             return member;
         }
 
@@ -117,7 +125,7 @@ final class LettersIT {
         }
 
         void awaitBalance(Wallet wallet, long units) throws IOException {
-            Patience.until("an account of " + name + " has " + units, () -> client().balance(wallet) == units);
+            Patience.until("an account of " + name + " has " + units, () -> client.balance(wallet) == units);
         }
 
         @Override
@@ -138,7 +146,7 @@ final class LettersIT {
                 Club rowing = new Club("rowing")) {
             Wallet anna = chess.admit("Anna", Wallet.generate());
             Wallet ben = rowing.admit("Bén", Wallet.generate());
-            long before = chess.client().balance(chess.treasury);
+            long before = chess.client.balance(chess.treasury);
             add(chess, rowing, rowing.contact());
             Patience.until("chess is refused", () -> chess.other().problem().isPresent());
             assertThat(chess.other().problem().orElseThrow()).contains("has to accept");
@@ -148,7 +156,7 @@ final class LettersIT {
 
             Hash out = chess.pay(chess.treasury, "ben@rowing", 700);
             rowing.awaitBalance(ben, 700);
-            rowing.pay(ben, chess.client().address(anna) + "@chess", 200);
+            rowing.pay(ben, chess.client.address(anna) + "@chess", 200);
             chess.awaitBalance(anna, 200);
 
             chess.partners().awaitArrival("rowing", out, Duration.ofMinutes(1));
@@ -171,7 +179,7 @@ final class LettersIT {
             chess.send(chess.treasury, chess.partners().end("rowing"));
             chess.await(PartnerAnswer.State.ENDED);
             rowing.await(PartnerAnswer.State.ENDED);
-            assertThat(chess.client().balance(chess.treasury)).isEqualTo(before - 200);
+            assertThat(chess.client.balance(chess.treasury)).isEqualTo(before - 200);
         }
     }
 
@@ -181,9 +189,9 @@ final class LettersIT {
         Tab tab = new Tab(
                 ben.publicKey(), bar.address(), ben.publicKey(), Amount.of(40), endMillis, NOTICE.toMillis(), 1);
         club.send(ben, Payload.Pledging.of(new PledgeAct.OpenTab(tab)));
-        PeerClient peer = club.client().peer();
+        PeerClient peer = club.client.peer();
         List<HistoryAnswer.Line> lines =
-                peer.call(PeerRoutes.HISTORY.at(club.client().address(ben))).lines();
+                peer.call(PeerRoutes.HISTORY.at(club.client.address(ben))).lines();
         HistoryAnswer.Line arrival =
                 lines.stream().filter(line -> line.received() > 0).findFirst().orElseThrow();
         TestPeer me = club.network.me();
@@ -216,7 +224,7 @@ final class LettersIT {
         byte[] large = new byte[200_000];
 
         assertThat(post(to, letter.encoded(), Hash.ZERO).statusCode()).isEqualTo(200);
-        assertThat(Letter.decode(to.client().peer().call(PeerRoutes.LETTERS.at(), letter.encoded()))
+        assertThat(Letter.decode(to.client.peer().call(PeerRoutes.LETTERS.at(), letter.encoded()))
                         .status())
                 .isPresent();
         assertThat(post(to, guessed.encoded(), password).statusCode()).isEqualTo(403);
@@ -233,7 +241,7 @@ final class LettersIT {
     }
 
     private static Letter letterOf(Club club) throws Exception {
-        return Letter.decode(club.client()
+        return Letter.decode(club.client
                 .peer()
                 .call(PeerRoutes.PARTNER_LETTER.at(club.other().name())));
     }
@@ -253,7 +261,7 @@ final class LettersIT {
         try (Club chess = new Club("chess");
                 Club rowing = new Club("rowing")) {
             Wallet ben = rowing.admit("Ben", Wallet.generate());
-            String to = rowing.client().address(ben) + "@rowing";
+            String to = rowing.client.address(ben) + "@rowing";
             WalletUrl dead = new WalletUrl("http://127.0.0.1:" + FreePort.take());
             add(
                     chess,
@@ -272,16 +280,16 @@ final class LettersIT {
             assertThat(chess.network.me().run("doctor").out()).contains("ask that club");
             Letter good = letterOf(chess);
             chess.network.me().kill();
-            rowing.network.startFounder();
+            rowing.restart();
             for (Letter letter : List.of(inflated(good), stale, good, inflated(good), stale)) {
                 assertThat(post(rowing, letter.encoded(), password).statusCode())
                         .isEqualTo(200);
             }
             rowing.awaitBalance(ben, 300);
-            chess.network.startFounder();
+            chess.restart();
 
             chess.partners().awaitArrival("rowing", payment, Duration.ofMinutes(1));
-            assertThat(rowing.client().balance(ben)).isEqualTo(300);
+            assertThat(rowing.client.balance(ben)).isEqualTo(300);
         }
     }
 
@@ -291,7 +299,7 @@ final class LettersIT {
         try (Club chess = new Club("chess");
                 Club rowing = new Club("rowing");
                 Nginx front = new Nginx(directory, rowing.network.me().url());
-                Nginx api = new Nginx(directory, rowing.client().peer().url());
+                Nginx api = new Nginx(directory, rowing.client.peer().url());
                 Nginx earlier = new Nginx(
                         directory,
                         rowing.network.me().url(),
@@ -305,7 +313,7 @@ final class LettersIT {
 
             chess.pay(chess.treasury, "Ben@rowing", 700);
             rowing.awaitBalance(ben, 700);
-            rowing.pay(ben, chess.client().address(anna) + "@chess", 200);
+            rowing.pay(ben, chess.client.address(anna) + "@chess", 200);
             chess.awaitBalance(anna, 200);
 
             String token = Files.readString(rowing.network.me().directory().resolve("api.token"));
@@ -368,7 +376,7 @@ final class LettersIT {
             KindlingClient atCopy = KindlingClient.connect(copy.directory());
             long height = camp.network.me().finalHeight();
             Patience.until("the copy has it", () -> copy.finalHeight() >= height);
-            String payee = parent.client().address(host);
+            String payee = parent.client.address(host);
             assertThatThrownBy(() -> atCopy.partners().chooseExit(guest.publicKey(), List.of(anna.key()), payee))
                     .hasMessageContaining("present signers");
             atCopy.partners().chooseExit(guest.publicKey(), List.of(guest.key()), payee);
@@ -381,7 +389,7 @@ final class LettersIT {
             Patience.until(
                     "the parent has heard the copy",
                     () -> parent.other().problem().stream().anyMatch(problem -> problem.contains("still runs")));
-            parent.client()
+            parent.client
                     .peer()
                     .call(
                             PeerRoutes.LETTERS.at(),
@@ -396,7 +404,7 @@ final class LettersIT {
     }
 
     private void adopt(Club parent, Club child) throws IOException {
-        long units = child.client().balance(child.treasury);
+        long units = child.client.balance(child.treasury);
         Duration notice = Duration.ofSeconds(2);
         long silenceMillis = Partnership.SILENCE_MILLIS;
         Introduction ofParent = parent.partners().introduce(units, notice, password, parent.contact());

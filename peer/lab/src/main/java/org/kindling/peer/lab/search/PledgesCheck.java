@@ -16,6 +16,7 @@ import java.util.SplittableRandom;
 import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.kindling.peer.core.chain.entry.StoredPartner;
@@ -427,7 +428,9 @@ final class PledgesCheck {
             if (stored.stage() == Stage.DECIDED) {
                 child.choose(latest(), stored.root());
             }
-            child.best().filter(any -> child.isGone()).ifPresent(copy -> {
+            Predicate<LabPeer> mayShow =
+                    copy -> child.isGone() && home.ledger().mayExit(at, latest(), child.ledger(), copy);
+            child.best().filter(mayShow).ifPresent(copy -> {
                 Consumer<byte[]> back = answer -> home.ledger().offer(at, answer, /* isOperator= */ true, last -> {});
                 home.ledger()
                         .letter(

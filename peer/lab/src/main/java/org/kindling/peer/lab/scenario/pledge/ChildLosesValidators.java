@@ -1,6 +1,7 @@
 package org.kindling.peer.lab.scenario.pledge;
 
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -11,6 +12,8 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
+import org.kindling.api.pledge.PartnerAnswer;
+import org.kindling.club.exit.ExitPlan;
 import org.kindling.peer.lab.scenario.Scenario;
 import org.kindling.peer.lab.scenario.ScenarioRun;
 import org.kindling.peer.lab.scenario.membership.Club;
@@ -253,10 +256,11 @@ public final class ChildLosesValidators extends Scenario {
         /** A member ends it, at first too early. Its old state begins the notice, and the last one comes late. */
         private void end(Pledge pledge, byte[] old) {
             KeyPair member = people.get(0);
+            run.expect(endByMember(pledge).isEmpty(), "the plan lets a member end a child before its silence");
             SimulatedLedger.send(parent.peer(), member, Payload.Pledging.of(new PledgeAct.End(pledge)));
             lockstep.run(SILENCE);
             run.expect(!parent.side(pledge).status().hasEnded(), "a member ends a child before its silence");
-            parent.send(member, new PledgeAct.End(pledge));
+            endByMember(pledge).forEach(end -> parent.send(member, end));
             await(() -> parent.side(pledge).status().hasEnded(), "a member cannot end a silent child");
             parent.ledger().offer(parent.peer(), old, /* isOperator= */ true, answer -> {});
             await(() -> parent.side(pledge).dueMillis() > 0, "the old state begins no notice");
@@ -265,6 +269,13 @@ public final class ChildLosesValidators extends Scenario {
             lockstep.mail().setCut(false);
             await(() -> !parent.side(pledge).root().equals(offered), "the last state does not replace the old one");
             parent.ledger().offer(parent.peer(), old, /* isOperator= */ true, answer -> {});
+        }
+
+        private List<Payload> endByMember(Pledge pledge) {
+            PartnerAnswer known = parent.ledger().other(parent.peer(), pledge).orElseThrow();
+            Instant now = Instant.ofEpochMilli(parent.peer().clockMillis());
+            return ExitPlan.end(pledge, known.endsByAnyone(), /* isAdmin= */ false, now)
+                    .payloads();
         }
 
         private void settle() {

@@ -1,6 +1,7 @@
 package org.kindling.peer.lab.scenario.pledge;
 
 import java.time.Duration;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -9,12 +10,17 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.kindling.api.pledge.ExitChoice;
+import org.kindling.api.pledge.PartnerAnswer;
+import org.kindling.club.exit.ExitPlan;
 import org.kindling.peer.boundary.PeerView;
 import org.kindling.peer.club.claims.step.ClaimSource;
 import org.kindling.peer.club.claims.step.EndingPledges;
 import org.kindling.peer.club.claims.step.Submitter;
+import org.kindling.peer.club.partners.PartnerAnswers;
+import org.kindling.peer.club.partners.step.Post;
 import org.kindling.peer.core.chain.entry.StateView;
 import org.kindling.peer.core.chain.register.PledgeRegister;
+import org.kindling.peer.core.pledge.ChildExit;
 import org.kindling.peer.core.pledge.PledgeClaims;
 import org.kindling.peer.lab.engine.LabClaims;
 import org.kindling.peer.lab.engine.LabPeer;
@@ -26,6 +32,7 @@ import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.KeyPair;
 import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.crypto.SignatureRule;
+import org.kindling.protocol.internal.EntryKind;
 import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Amount;
 import org.kindling.protocol.ledger.Block;
@@ -193,6 +200,36 @@ public final class SimulatedLedger {
         }
     }
 
+    /** The other ledger as this peer's API describes it, before any contact. */
+    Optional<PartnerAnswer> other(LabPeer running, Pledge pledge) {
+        String prefix = running.plan().spec().addressPrefix();
+        return register(running)
+                .partner(pledge)
+                .map(partner -> PartnerAnswers.partner(state(running), prefix, partner, Post.Contact.NONE));
+    }
+
+    /** Whether the plan of an exit lets the operator show a copy of a child of this ledger. */
+    public boolean mayExit(LabPeer running, Pledge pledge, SimulatedLedger child, LabPeer copy) {
+        Hash own = Charter.of(running.plan().spec()).fingerprint();
+        boolean isFork =
+                !child.other(copy, pledge).map(PartnerAnswer::fingerprint).equals(Optional.of(own));
+        ExitPlan.Copy shown =
+                new ExitPlan.Copy(isFork, state(copy).partner(pledge).status().hasEnded(), () -> gone(copy));
+        Instant now = Instant.ofEpochMilli(running.clockMillis());
+        return other(running, pledge)
+                .flatMap(known -> ExitPlan.begin(shown, known, now))
+                .isEmpty();
+    }
+
+    private static Instant gone(LabPeer copy) {
+        long blockMillis = Club.view(copy)
+                .prove(List.of())
+                .map(proof -> proof.header().timeMillis())
+                .orElse(0L);
+        return Instant.ofEpochMilli(
+                ChildExit.goneMillis(blockMillis, state(copy).number(EntryKind.IDLE.at())));
+    }
+
     /** The operator saves the letter of a peer, if that can write one. */
     public void letter(LabPeer running, Pledge pledge, Consumer<byte[]> letter) {
         register(running)
@@ -217,12 +254,9 @@ public final class SimulatedLedger {
         Signers signers = state.keys(Address.of(account))
                 .map(status -> status.keys().signers())
                 .orElse(Signers.of(account));
-        Hash digest = PledgeAct.Choice.digest(pledge, account, payee);
-        List<ExitChoice.Approval> approvals = signers.keys().stream()
-                .limit(signers.needed())
-                .map(key -> new ExitChoice.Approval(
-                        key, keys.apply(key).sign(digest).bytes().hex()))
-                .toList();
+        List<KeyPair> needed =
+                signers.keys().stream().limit(signers.needed()).map(keys).toList();
+        List<ExitChoice.Approval> approvals = ExitPlan.sign(pledge, account, payee, needed);
         for (LabPeer peer : running()) {
             // The ledgers of a scenario have the same prefix.
             ExitChoice choice =

@@ -10,11 +10,11 @@ import org.kindling.cli.support.ExitCode;
 import org.kindling.cli.transaction.Actor;
 import org.kindling.cli.transaction.Club;
 import org.kindling.cli.transaction.Dispatch;
+import org.kindling.club.Plan;
+import org.kindling.club.exit.ExitPlan;
 import org.kindling.protocol.Fault;
 import org.kindling.protocol.Slug;
-import org.kindling.protocol.ledger.Payload;
 import org.kindling.protocol.ledger.Pledge;
-import org.kindling.protocol.ledger.PledgeAct;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -50,10 +50,9 @@ final class Ending {
 
     /** States the effect, asks on a terminal, and submits the end. */
     static void end(PartnerAnswer other, Actor member, Club club, Dispatch dispatch, boolean isDryRun) {
-        boolean isSilent = other.endsByAnyone()
-                .filter(time -> !time.isAfter(Instant.now()))
-                .isPresent();
-        if (!club.isAdmin(member.account()) && !isSilent) {
+        Plan<ExitPlan.NotAdministrator> plan = ExitPlan.end(
+                new Pledge(other.id()), other.endsByAnyone(), club.isAdmin(member.account()), Instant.now());
+        if (plan.refusal().isPresent()) {
             throw new CommandFailed(
                             ExitCode.REFUSED,
                             "'" + member.file() + "' is not the key of an administrator; nothing was signed; "
@@ -64,7 +63,7 @@ final class Ending {
                 .message(LedgerWords.debt(other, club.words().unit()) + "; under way: " + club.text(other.underWay()));
         dispatch.printer().message(effect(other));
         if (dispatch.goesOn(isDryRun, "This cannot be undone. End it?")) {
-            dispatch.send(member, Payload.Pledging.of(new PledgeAct.End(new Pledge(other.id()))), club);
+            plan.payloads().forEach(end -> dispatch.send(member, end, club));
         }
     }
 

@@ -64,10 +64,6 @@ public final class Dispatch {
         return dispatch;
     }
 
-    public static Dispatch of(Printer printer, PeerOption peer, FeeOption price, WaitTargetOption waiting) {
-        return of(peer);
-    }
-
     public Printer printer() {
         return printer;
     }

@@ -3,19 +3,13 @@ package org.kindling.cli.transaction;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
-import org.kindling.api.ledger.SubmitAnswer;
 import org.kindling.cli.option.LedgerArguments;
 import org.kindling.cli.option.PeerOption;
 import org.kindling.cli.support.Count;
 import org.kindling.cli.support.Durations;
-import org.kindling.cli.transaction.journal.Continuation;
 import org.kindling.client.KindlingClient;
-import org.kindling.client.Receipt;
-import org.kindling.client.SignedPayload;
 import org.kindling.client.SigningTerms;
 import org.kindling.client.wallet.Wallet;
-import org.kindling.protocol.crypto.KeyPair;
-import org.kindling.protocol.ledger.Payload;
 import picocli.CommandLine.Option;
 
 /** {@code --max-fee}, a limit for the fee, which the peer determines, and {@code --valid-for}. */
@@ -35,23 +29,6 @@ public final class FeeOption {
             description = "Expiry of the transaction if no block contains it, such as 2h or 7d (default:"
                     + " ${DEFAULT-VALUE}).")
     private String validFor;
-
-    /** Signs the next transaction of this key, and submits it. */
-    public SubmitAnswer send(KeyPair key, Payload payload, PeerOption peer) {
-        return send(Wallet.of(key), payload, peer).transaction();
-    }
-
-    /** The same for the account that a wallet signs for. */
-    public Receipt send(Wallet wallet, Payload payload, PeerOption peer) {
-        return Continuation.of(peer)
-                .send(
-                        wallet.publicKey(),
-                        payload,
-                        client -> new SignedPayload(
-                                terms().sign(terms().next(client, client.network(), wallet), payload),
-                                Optional.empty()),
-                        false);
-    }
 
     /** @param file of the wallet, or the data directory of a peer */
     public Sender sender(Path file, Wallet wallet, PeerOption peer) {

@@ -55,7 +55,7 @@ public final class Sending {
     }
 
     /** Adds what the account has and may owe to a refusal for too little money; returns any other as it is. */
-    public static CommandFailed withFunds(CommandFailed failure, PublicKey payer, PeerOption peer) {
+    static CommandFailed withFunds(CommandFailed failure, PublicKey payer, PeerOption peer) {
         if (refusal(failure)
                 .filter(refused -> refused.is(Fault.BALANCE_TOO_LOW))
                 .isEmpty()) {

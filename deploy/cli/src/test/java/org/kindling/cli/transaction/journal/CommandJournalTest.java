@@ -27,7 +27,7 @@ import org.kindling.protocol.ledger.Payment;
 import org.kindling.protocol.ledger.TransactionBody;
 
 /** A journal is read as it was written, or not at all. */
-final class JournalTest {
+final class CommandJournalTest {
     private static final KeyPair KEY = KeyPair.fromSeed(Hash.ZERO.bytes());
 
     @ParameterizedTest

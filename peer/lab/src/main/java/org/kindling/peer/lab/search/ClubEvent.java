@@ -26,6 +26,7 @@ public record ClubEvent(Kind kind, int machine) {
     private static final List<Kind> GENERAL = List.copyOf(EnumSet.range(Kind.SLEEP, Kind.HEAL));
     private static final List<Kind> OF_BOOKS = List.copyOf(EnumSet.range(Kind.ADOPT, Kind.OBJECT));
     private static final List<Kind> OF_FILES = List.copyOf(EnumSet.range(Kind.ADD_FILE, Kind.POWER_CUT));
+    private static final List<Kind> OF_PLANS = List.copyOf(EnumSet.range(Kind.SET_DUES, Kind.IMPORT));
 
     /** Rationale for the repetitions: after the last three kinds, little more can happen between the ledgers. */
     private static final List<Kind> OF_PLEDGES = Stream.of(
@@ -151,7 +152,17 @@ public record ClubEvent(Kind kind, int machine) {
         /** The second ledger loses its validators. */
         VANISH(FOUNDER),
         /** One side goes on in a fork, and leaves its network. */
-        MOVE(FOUNDER);
+        MOVE(FOUNDER),
+        /** By its plan, as the following ones: a new member is asked for the same dues again. */
+        SET_DUES(FOUNDER),
+        /** A debt is written off, of which half lies in an unspent tab. */
+        FORGIVE(FOUNDER),
+        /** The same with a removal. */
+        SEE_OFF(FOUNDER),
+        /** The treasury goes to a successor. */
+        PASS_ON(FOUNDER),
+        /** A bank's row is imported again, also in other words. */
+        IMPORT(FOUNDER);
 
         private final int usualMachine;
 
@@ -180,6 +191,10 @@ public record ClubEvent(Kind kind, int machine) {
     /** Any event of tabs, or with a second ledger, at any machine. */
     static ClubEvent drawOfPledges(SplittableRandom random) {
         return new ClubEvent(OF_PLEDGES.get(random.nextInt(OF_PLEDGES.size())), random.nextInt(MACHINES_MAX));
+    }
+
+    static ClubEvent drawOfPlans(SplittableRandom random) {
+        return new ClubEvent(OF_PLANS.get(random.nextInt(OF_PLANS.size())), random.nextInt(MACHINES_MAX));
     }
 
     boolean isOfPledges() {

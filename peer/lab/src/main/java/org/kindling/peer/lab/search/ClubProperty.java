@@ -30,5 +30,7 @@ public enum ClubProperty {
     /** Files have the state that their records give them, are copied and counted truly, and are erased on time. */
     FILES,
     /** Cheques are paid, a payment to another ledger arrives once or comes back, and each pledge can be emptied. */
-    PLEDGES
+    PLEDGES,
+    /** A repeated wish charges and books nothing twice, a write-off is no gift, and a handover completes. */
+    PLANS
 }

@@ -57,13 +57,15 @@ public final class ClubSearch {
      * The random history of this seed, with one of these sizes and stall rules.
      *
      * @param length its events, besides an operation of the books before two of three; one of files follows a quarter
-     *     of all, and with every fourth seed one of pledges precedes a quarter
+     *     of all, and with every fourth seed one of pledges precedes a quarter; with another fourth, a plan precedes an
+     *     eighth
      */
     public static ClubHistory random(int length, List<Integer> validators, List<Voting.Stall> stalls, long seed) {
         SplittableRandom random = new RandomStreams(seed).stream("history");
         SplittableRandom books = new RandomStreams(seed).stream("operations");
         SplittableRandom files = new RandomStreams(seed).stream("operations of files");
         SplittableRandom pledges = new RandomStreams(seed).stream("operations of pledges");
+        SplittableRandom plans = new RandomStreams(seed).stream("plans");
         return new ClubHistory(
                 validators.get(random.nextInt(validators.size())),
                 stalls.get(random.nextInt(stalls.size())),
@@ -78,6 +80,9 @@ public final class ClubSearch {
                                 : Stream.of(event))
                         .flatMap(event -> Math.floorMod(seed, 4) == 1 && pledges.nextInt(4) == 0
                                 ? Stream.of(ClubEvent.drawOfPledges(pledges), event)
+                                : Stream.of(event))
+                        .flatMap(event -> Math.floorMod(seed, 4) == 3 && plans.nextInt(8) == 0
+                                ? Stream.of(ClubEvent.drawOfPlans(plans), event)
                                 : Stream.of(event))
                         .toList());
     }

@@ -312,7 +312,20 @@ final class HistoryRun {
             case POWER_CUT -> () -> place.ifPresent(files::cutPower);
             case TAB, PARTNER, CHILD, ELSEWHERE, NEW_VALIDATORS, UPGRADE, CUT, END, BETRAY, VANISH, MOVE ->
                 () -> pledges().perform(event);
+            case SET_DUES, FORGIVE, SEE_OFF, PASS_ON, IMPORT -> () -> place.ifPresent(at -> plan(at, event.kind()));
         };
+    }
+
+    private void plan(LabPeer at, ClubEvent.Kind kind) {
+        PlansCheck treasurer = new PlansCheck(club, commands, at, books.at(at));
+        switch (kind) {
+            case SET_DUES -> treasurer.setDues(books::collect);
+            case FORGIVE -> treasurer.forgive();
+            case SEE_OFF -> treasurer.seeOff();
+            case PASS_ON -> treasurer.passOn();
+            case IMPORT -> treasurer.importDeposits();
+            default -> throw new IllegalArgumentException(kind + " has no plan");
+        }
     }
 
     private void sleepOrWake(LabPeer machine) {

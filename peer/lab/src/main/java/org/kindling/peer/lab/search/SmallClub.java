@@ -51,6 +51,7 @@ final class SmallClub {
     private final Map<ClubProperty, String> broken = new EnumMap<>(ClubProperty.class);
     private final List<String> log = new ArrayList<>();
     private final List<Address> holders = new ArrayList<>();
+    private final List<KeyPair> newcomers = new ArrayList<>();
 
     /** The club whose log and results this one shares, as its second ledger. */
     private Optional<SmallClub> first = Optional.empty();
@@ -91,6 +92,14 @@ final class SmallClub {
         holders.add(account);
     }
 
+    /** A further one of the {@link #people}. */
+    KeyPair newcomer() {
+        KeyPair key = Founding.key("newcomer " + newcomers.size());
+        newcomers.add(key);
+        watch(Founding.addressOf(key));
+        return key;
+    }
+
     /** The keys that can be members or own units. */
     List<KeyPair> people() {
         Set<KeyPair> all = new LinkedHashSet<>(founding.admins());
@@ -99,6 +108,7 @@ final class SmallClub {
                 .peers()
                 .forEach(machine ->
                         all.addAll(List.of(machine.plan().key(), machine.plan().validator())));
+        all.addAll(newcomers);
         return List.copyOf(all);
     }
 

@@ -26,7 +26,9 @@ final class ClubSearchTest {
 
     @Test
     void everyKindIsDrawnAndReadAsItIsPrinted() {
-        List<ClubEvent> events = ClubSearch.random(2_000, List.of(1), RULES, 1).events();
+        List<ClubEvent> events = Stream.of(1, 3)
+                .flatMap(seed -> ClubSearch.random(2_000, List.of(1), RULES, seed).events().stream())
+                .toList();
 
         assertThat(events).allMatch(event -> ClubEvent.parse(event.toString()).equals(event));
         assertThat(events).map(ClubEvent::kind).containsOnly(ClubEvent.Kind.values());

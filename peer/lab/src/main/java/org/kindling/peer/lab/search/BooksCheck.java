@@ -5,6 +5,7 @@ import static org.kindling.peer.lab.scenario.membership.Club.view;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.kindling.peer.boundary.KeyStatus;
 import org.kindling.peer.boundary.PeerView;
 import org.kindling.peer.core.membership.ReadAccess;
@@ -46,7 +47,8 @@ final class BooksCheck {
         this.staff = new Bookkeeper.Staff(
                         club.founding().admins(),
                         List.of(Founding.ANNA, Founding.BOB, Founding.EVE),
-                        commands::keysOfAnna,
+                        () -> Stream.concat(commands.keysOfAnna().stream(), club.people().stream())
+                                .toList(),
                         TREASURY_DELAY.toMillis(),
                         club.simulation().random().stream("books"))
                 .using(submissions::submit, at -> club.awaitRest(SETTLE_SLOTS));
@@ -58,10 +60,7 @@ final class BooksCheck {
 
     /** The pair of any key that can sign for an account. */
     KeyPair keyOf(PublicKey key) {
-        return club.people().stream()
-                .filter(pair -> pair.publicKey().equals(key))
-                .findFirst()
-                .orElseGet(() -> staff.keyOf(key));
+        return staff.keyOf(key);
     }
 
     /** The key that has paid from a removed member's account does not read as a signer of the treasury. */

@@ -35,8 +35,8 @@ import org.kindling.protocol.ledger.Tab;
 import org.kindling.protocol.membership.MemberRole;
 
 /**
- * The operator as a treasurer who carries out the real plans at one peer, and repeats each wish. Money concerns a new
- * member each time, so that its account alone shows what a plan has done.
+ * The operator as a treasurer who carries out the real plans at one peer, and repeats each wish. Each concerns a new
+ * member, so that its account alone shows what a plan has done.
  */
 final class PlansCheck {
     private static final PublicKey TREASURY = Founding.FOUNDER.publicKey();
@@ -143,14 +143,13 @@ final class PlansCheck {
         expect(state.account(account).balance().units(), 1, "row-booked-once", "a transfer is booked twice");
     }
 
-    /** To Eve, or from her to Anna. The founder stays an administrator, because the other events need its key. */
+    /** The founder stays an administrator, because the other events need its key. */
     void passOn() {
-        office.adopt();
+        PublicKey successor = newcomer().publicKey();
         if (!isReady()) {
             return;
         }
         PublicKey leaving = signer();
-        PublicKey successor = (leaving.equals(Founding.EVE.publicKey()) ? Founding.ANNA : Founding.EVE).publicKey();
         HandoverPlan plan = HandoverPlan.of(books(), leaving, successor);
         if (plan.promotion().isPresent() && !assign(successor, plan.promotion())) {
             return;

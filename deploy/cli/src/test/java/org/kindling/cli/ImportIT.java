@@ -138,7 +138,14 @@ final class ImportIT {
 
     @Test
     @Tag("processes")
-    void twoSignersImportTheSameFile() throws IOException {
+    void twoSignersJoinWithRenewedCodesAndImportTheSameFile() throws IOException {
+        club.me().admin("import members ~/members.csv --expires 1s --yes").ok();
+        Patience.until(
+                "all have expired", () -> !club.me().run("invite list").out().matches("(?s).*(Anna|Ben|script).*"));
+        club.play("""
+                admin@me$ import members ~/members.csv --dry-run
+                err: 3 renewed
+                """);
         join(invite());
         write("bank.csv", BANK);
         club.play("""
@@ -162,20 +169,6 @@ final class ImportIT {
                 """);
     }
 
-    @Test
-    @Tag("processes")
-    void anExpiredCodeIsRenewed() throws IOException {
-        club.me().admin("import members ~/members.csv --expires 1s --yes").ok();
-        Patience.until(
-                "all have expired", () -> !club.me().run("invite list").out().matches("(?s).*(Anna|Ben|script).*"));
-
-        club.play("""
-                admin@me$ import members ~/members.csv --dry-run
-                err: 3 renewed
-                """);
-        join(invite());
-    }
-
     private List<String> invite() throws IOException {
         JsonNode result =
                 club.me().admin("import members ~/members.csv --yes --json").json();
@@ -186,8 +179,8 @@ final class ImportIT {
         club.play("""
                 $ wallet new ~/anna.wallet
                 $ wallet new ~/ben.wallet
-                me$ wallet join ~/anna.wallet %s --wait final
-                me$ wallet join ~/ben.wallet %s --wait final
+                me$ wallet join ~/anna.wallet %s --wait available:1
+                me$ wallet join ~/ben.wallet %s --wait available:1
                 """, links.get(0), links.get(1));
     }
 

@@ -20,6 +20,7 @@ import org.kindling.api.books.RequestAnswer;
 import org.kindling.client.Books;
 import org.kindling.client.KindlingClient;
 import org.kindling.client.Receipt;
+import org.kindling.client.WaitTarget;
 import org.kindling.client.http.ProblemException;
 import org.kindling.client.wallet.Wallet;
 import org.kindling.localnet.process.Await;
@@ -77,7 +78,8 @@ final class BooksClientIT {
             assertThat(net(anna)).isEqualTo(-20);
             assertThat(books.totals().treasury().orElseThrow().owedByMembers()).isEqualTo(20);
 
-            confirm(books.answer(anna, asked.id(), Payload.Answer.Action.STOP));
+            client.awaitFinal(
+                    books.answer(anna, asked.id(), Payload.Answer.Action.STOP).id());
             network.peer(0).kill();
             network.peer(0).restart();
             confirm(books.book(treasury, client.address(anna), 50, Purpose.of(Purpose.Kind.DEPOSIT, "Cash")));
@@ -151,6 +153,6 @@ final class BooksClientIT {
     }
 
     private void confirm(Receipt receipt) throws IOException {
-        client.awaitFinal(receipt.id());
+        client.await(receipt.id(), new WaitTarget.Available(1), Duration.ofMinutes(2));
     }
 }

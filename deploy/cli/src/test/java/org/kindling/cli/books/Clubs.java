@@ -36,7 +36,7 @@ public final class Clubs {
     }
 
     /** The short ids of the requests that a command makes, once they are in a block. */
-    static List<String> requests(TestNetwork club, String line, Object... values) throws IOException {
+    public static List<String> requests(TestNetwork club, String line, Object... values) throws IOException {
         List<String> ids = new ArrayList<>();
         club.me()
                 .run(line + " --wait available:1 --json", values)
@@ -47,8 +47,12 @@ public final class Clubs {
     }
 
     public static void awaitBalance(TestNetwork club, String name, String balance) throws IOException {
+        awaitBalance(club, "me", name, balance);
+    }
+
+    static void awaitBalance(TestNetwork club, String peer, String name, String balance) throws IOException {
         Patience.until(
                 name + " has " + balance,
-                () -> club.me().run("wallet balance " + name).text().equals(balance));
+                () -> club.peer(peer).run("wallet balance " + name).text().equals(balance));
     }
 }

@@ -24,7 +24,7 @@ final class TreasuryIT {
             Clubs.admit(club);
 
             club.play("""
-                    me$ wallet send ~/club/founder.wallet --to Anna=25 --wait final
+                    me$ wallet send ~/club/founder.wallet --to Anna=25 --wait available:1
                     me$ treasury
                     exit: 4
                     err: needs version 3 … network upgrade
@@ -43,7 +43,7 @@ final class TreasuryIT {
                     me$ treasury adopt ~/anna.wallet
                     exit: 2
                     err: an administrator must vote first
-                    me$ treasury adopt ~/club/founder.wallet --wait final
+                    me$ treasury adopt ~/club/founder.wallet --wait available:1
                     me$ treasury adopt ~/club/founder.wallet
                     err: is the treasury already
                     me$ treasury
@@ -60,11 +60,11 @@ final class TreasuryIT {
             club.play("""
                     me$ wallet send ~/club/founder.wallet --to Anna=9000000
                     admin@me$ network upgrade --admin-key ~/club/admin-2.wallet --until-active
-                    admin@me$ treasury adopt Anna --wait final
+                    admin@me$ treasury adopt Anna --wait available:1
                     err: 1 more administrator
                     err: its own key must still agree
-                    me$ treasury adopt ~/anna.wallet --admin-key ~/club/admin-2.wallet --wait final
-                    admin@me$ credit set 5 --wait final
+                    me$ treasury adopt ~/anna.wallet --admin-key ~/club/admin-2.wallet --wait available:1
+                    admin@me$ credit set 5 --wait available:1
                     err: 1 more administrator
                     me$ credit list
                     out: default limit 0.00 EUR; 5.00 EUR has 1 of 2 votes
@@ -82,12 +82,12 @@ final class TreasuryIT {
             Clubs.admit(club);
 
             club.play("""
-                    me$ wallet set-keys ~/club/founder.wallet --signer Anna --signer Ben --needed 2 --wait final
+                    me$ wallet set-keys ~/club/founder.wallet --signer Anna --signer Ben --needed 2 --wait available:1
                     admin@me$ network upgrade --until-active
                     me$ treasury adopt ~/club/founder.wallet
                     err: --consent WALLET
                     me$ treasury adopt ~/club/founder.wallet --consent ~/anna.wallet --save ~/consent.txt
-                    me$ wallet cosign ~/ben.wallet ~/consent.txt --wait final
+                    me$ wallet cosign ~/ben.wallet ~/consent.txt --wait available:1
                     me$ treasury
                     out: signers   2 of Anna, Ben
                     """);
@@ -130,8 +130,8 @@ final class TreasuryIT {
             Clubs.admit(club);
             club.play("""
                     $ wallet new ~/bens-new.wallet
-                    me$ wallet set-keys ~/ben.wallet --signer ~/bens-new.wallet --wait final
-                    me$ treasury signers ~/club/founder.wallet Anna Ben Cleo --needed 2 --wait final
+                    me$ wallet set-keys ~/ben.wallet --signer ~/bens-new.wallet --wait available:1
+                    me$ treasury signers ~/club/founder.wallet Anna Ben Cleo --needed 2 --wait available:1
                     me$ treasury
                     out: signers   2 of Anna, Ben, Cleo
                     """);
@@ -157,16 +157,16 @@ final class TreasuryIT {
             club.play("""
                     admin@me$ member revoke Ben --dry-run
                     err: also signs for the treasury
-                    me$ wallet set-keys ~/bens-new.wallet --account Ben --signer ~/bens-new.wallet --wait final
-                    admin@me$ member revoke Ben --wait final
+                    me$ wallet set-keys ~/bens-new.wallet --account Ben --signer ~/bens-new.wallet --wait available:1
+                    admin@me$ member revoke Ben --wait available:1
                     me$ treasury deposit ~/bens-new.wallet --to Cleo=1
                     exit: 4
                     err: a key of a removed member … member promote
-                    admin@me$ member promote ~/bens-new.wallet --role member --wait final
+                    admin@me$ member promote ~/bens-new.wallet --role member --wait available:1
                     me$ treasury deposit ~/bens-new.wallet --to Cleo=1
                     me$ treasury signers ~/anna.wallet Anna --save ~/change.txt
                     err: 1 more signer
-                    me$ wallet cosign ~/cleo.wallet ~/change.txt --wait final
+                    me$ wallet cosign ~/cleo.wallet ~/change.txt --wait available:1
                     me$ treasury
                     out: signers   Anna
                     """);
@@ -174,96 +174,72 @@ final class TreasuryIT {
     }
 
     @Test
-    void withPrivateDebtsEachRecipientGetsATransactionAndAnOrderStops() throws Exception {
+    void theSettingsOfAClubTakeEffect() throws Exception {
         try (TestNetwork club = Clubs.found(directory, "")) {
             Clubs.admit(club);
-            club.play("""
-                    admin@me$ network set --block-size 1KiB
-                    exit: 2
-                    err: from 128KiB to 768KiB
-                    admin@me$ network set --private-debts on --stall 1d --block-size 256KiB --wait final
-                    me$ network set
-                    out: a stall of 24 h … 256 KiB … reads only its own account
-                    """);
-
-            for (String command : List.of("treasury deposit", "wallet send")) {
-                assertThat(club.me()
-                                .run(command + " ~/club/founder.wallet --to Anna=5 --to Ben=5 --wait available:1")
-                                .text()
-                                .lines())
-                        .hasSize(2);
-            }
-            club.play("""
-                    me$ wallet send ~/anna.wallet --to Ben=6 --to treasury=600 --wait available:1
-                    exit: 4
-                    err: add up to 606.00 EUR … nothing was sent
-                    me$ wallet send ~/anna.wallet --to Ben=2 --to Ben=4 --wait available:1
-                    err: sent: 2.00 EUR to Ben … sent: 4.00 EUR to Ben
-                    """);
-            String order = Clubs.requests(
-                            club,
-                            "order new ~/anna.wallet --to Ben=1 --every year --last %s",
-                            LocalDate.now(ZoneId.systemDefault()).plusYears(3))
-                    .get(0);
-            Clubs.awaitBalance(club, "Ben", "17.00 EUR");
-            club.play("""
-                    me$ order list Anna
-                    out: active … 1.00 EUR a year
-                    me$ order stop ~/ben.wallet %s --wait final
-                    me$ order list --all
-                    out: stopped
-                    """, order);
+            withPrivateDebtsEachRecipientGetsATransactionAndAnOrderStops(club);
+            validatorsAreNotExcludedBeforeTheChosenStallIsOver(club);
         }
     }
 
-    @Test
-    void aForkKeepsADebtAndARemovalWhichCanBeUndone() throws Exception {
-        try (TestNetwork club = Clubs.found(directory, "")) {
-            Clubs.admit(club);
-            club.play("""
-                    admin@me$ credit set 5 --wait final
-                    me$ wallet send ~/ben.wallet --to Anna=3 --wait final
-                    admin@me$ member revoke Ben --wait final
-                    me$ treasury deposit ~/club/founder.wallet --to Ben=0.50 --wait final
-                    me$ network fork next --out ~/next
-                    out: debts
-                    """);
+    private static void withPrivateDebtsEachRecipientGetsATransactionAndAnOrderStops(TestNetwork club)
+            throws Exception {
+        club.play("""
+                admin@me$ network set --block-size 1KiB
+                exit: 2
+                err: from 128KiB to 768KiB
+                admin@me$ network set --private-debts on --stall 1d --block-size 256KiB --wait final
+                me$ network set
+                out: a stall of 24 h … 256 KiB … reads only its own account
+                """);
 
-            club.peer("fork").spawn("--network ~/next --validator ~/next/validator-1.wallet");
-            Patience.until(
-                    "the fork has its inheritance",
-                    () -> club.peer("fork").run("member list").out().contains("-2.50 EUR"));
-
-            club.play("""
-                    fork$ member promote Ben --role member --admin-key ~/next/founder.wallet --wait final
-                    fork$ treasury write-off ~/club/founder.wallet Ben 1 --wait final
-                    fork$ credit list
-                    out: Ben … -1.50 EUR … 5.00 EUR
-                    """);
+        for (String command : List.of("treasury deposit", "wallet send")) {
+            assertThat(club.me()
+                            .run(command + " ~/club/founder.wallet --to Anna=5 --to Ben=5 --wait available:1")
+                            .text()
+                            .lines())
+                    .hasSize(2);
         }
+        club.play("""
+                me$ wallet send ~/anna.wallet --to Ben=6 --to treasury=600 --wait available:1
+                exit: 4
+                err: add up to 606.00 EUR … nothing was sent
+                me$ wallet send ~/anna.wallet --to Ben=2 --to Ben=4 --wait available:1
+                err: sent: 2.00 EUR to Ben … sent: 4.00 EUR to Ben
+                """);
+        String order = Clubs.requests(
+                        club,
+                        "order new ~/anna.wallet --to Ben=1 --every year --last %s",
+                        LocalDate.now(ZoneId.systemDefault()).plusYears(3))
+                .get(0);
+        Clubs.awaitBalance(club, "Ben", "17.00 EUR");
+        club.play("""
+                me$ order list Anna
+                out: active … 1.00 EUR a year
+                me$ order stop ~/ben.wallet %s --wait available:1
+                me$ order list --all
+                out: stopped
+                """, order);
     }
 
-    @Test
-    void validatorsAreNotExcludedBeforeTheChosenStallIsOver() throws Exception {
-        try (TestNetwork club = Clubs.found(directory, "")) {
-            club.play("admin@me$ network set --stall 1d --wait final");
-            club.join("Anna");
-            club.play("admin@me$ member promote Anna --role validator --wait final");
-            Patience.until(
-                    "both validators count",
-                    () -> club.me()
-                            .read("/v1/finality")
-                            .path("voters")
-                            .findValuesAsText("part")
-                            .equals(List.of("present", "present")));
-            club.peer("Anna").stop();
-            club.me().awaitStall();
+    private static void validatorsAreNotExcludedBeforeTheChosenStallIsOver(TestNetwork club) throws Exception {
 
-            club.play("""
-                    admin@me$ network recover --exclude Anna
-                    exit: 4
-                    err: only after a stall of 24 h, of which 23 h are left
-                    """);
-        }
+        club.join("Dora");
+        club.play("admin@me$ member promote Dora --role validator --wait final");
+        Patience.until(
+                "both validators count",
+                () -> club.me()
+                        .read("/v1/finality")
+                        .path("voters")
+                        .findValuesAsText("part")
+                        .equals(List.of("present", "present")));
+        club.peer("Dora").stop();
+        club.me().awaitStall();
+
+        club.play("""
+                admin@me$ network recover --exclude Dora
+                exit: 4
+                err: only after a stall of 24 h, of which 23 h are left
+                """);
     }
 }

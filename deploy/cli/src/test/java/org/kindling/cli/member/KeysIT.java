@@ -6,24 +6,34 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.kindling.cli.CommandOutput;
 import org.kindling.cli.Networks;
 import org.kindling.cli.TestNetwork;
+import org.kindling.cli.TestPeer;
 import org.kindling.tracker.Patience;
 
 /** Shared accounts, lost keys, the quota, new secrets and forks, by the commands. */
 final class KeysIT {
     @TempDir
-    private Path directory;
+    private static Path directory;
 
-    private TestNetwork club;
+    @AutoClose
+    private static TestNetwork club;
+
+    @BeforeAll
+    static void found() throws IOException {
+        club = Networks.club(directory, "--quota 64KiB");
+    }
 
     @AfterEach
-    void stop() {
-        club.close();
+    void stopOtherPeers() {
+        Stream.of("Anna", "Ben", "Cleo", "Dora", "fork").map(club::peer).forEach(TestPeer::kill);
     }
 
     private String wallet(String name) {
@@ -46,7 +56,6 @@ final class KeysIT {
 
     @Test
     void aTreasuryNeedsTwoOfThreeSignatures() throws IOException {
-        club = Networks.club(directory);
         String anna = wallet("anna");
         String ben = wallet("ben");
         String cleo = wallet("cleo");
@@ -90,7 +99,6 @@ final class KeysIT {
 
     @Test
     void administratorsRecoverALostKeyUnlessItsOwnerObjects() throws IOException {
-        club = Networks.club(directory);
         String lost = wallet("lost");
         String next = wallet("next");
         String account = address(lost);
@@ -135,7 +143,6 @@ final class KeysIT {
 
     @Test
     void aRecordBeyondTheQuotaNeedsTheFeeThatTheRefusalNames() throws IOException {
-        club = Networks.club(directory, "--quota 64KiB");
         String founder = club.path("club/founder.wallet");
         String file = Files.write(directory.resolve("scan"), new byte[40_000]).toString();
         club.play("me$ wallet send %s --inscribe %s --wait available:1", founder, file);
@@ -151,7 +158,6 @@ final class KeysIT {
 
     @Test
     void aMemberThatWasOfflineGetsTheNewSecretAndANewcomerJoinsWithIt() throws IOException {
-        club = Networks.club(directory);
         club.join("Anna");
         club.peer("Anna").stop();
         club.me().admin("invite create --name Cleo --save ~/earlier.invitation").ok();
@@ -174,8 +180,7 @@ final class KeysIT {
 
     @Test
     void aForkHasTheBalancesAndMembersOfTheFinalState() throws IOException {
-        club = Networks.club(directory, "--quota 1MiB");
-        club.join("Anna");
+        club.join("Dora");
         String account = address(wallet("saver"));
         fund(account);
         club.me().awaitNewFinalBlock();
@@ -194,8 +199,8 @@ final class KeysIT {
         assertThat(network.at("/forkOf/partsMissing").asLong(-1)).isZero();
         assertThat(balance("fork", account)).isEqualTo(500);
         Patience.until(
-                "Anna is listed",
-                () -> club.peer("fork").run("member list").out().contains("Anna"));
-        assertThat(club.peer("fork").status().at("/rules/quotaBytes").asLong()).isEqualTo(1 << 20);
+                "Dora is listed",
+                () -> club.peer("fork").run("member list").out().contains("Dora"));
+        assertThat(club.peer("fork").status().at("/rules/quotaBytes").asLong()).isEqualTo(64 << 10);
     }
 }

@@ -26,63 +26,64 @@ final class MemberCommandsIT {
     private Path directory;
 
     @Test
-    void stepsThatWouldStopTheNetworkOrMissTheirMemberAreRefused() throws Exception {
+    void decisionsAreCheckedUnderTheFirstRules() throws Exception {
         try (TestNetwork club = Networks.club(directory, "--rules 1")) {
-            String key = club.key("me");
-            String mistyped = key.substring(0, 63) + (key.endsWith("0") ? "1" : "0");
-            club.run("wallet new ~/lost.wallet").ok();
-
-            assertThat(refusal(club.me().admin("member revoke %s --json", mistyped), "unknown-member"))
-                    .contains("did you mean founder (" + key.substring(0, 8));
-            refusal(club.me().admin("member promote %s --role admin --json", mistyped), "unknown-member");
-            refusal(club.me().admin("member promote ~/lost.wallet --role validator --json"), "not-linked");
-            refusal(club.me().admin("member promote ~/%s --role admin --json", VALIDATOR), "last-validator");
-            refusal(club.me().admin("member revoke founder --json"), "carries-validator");
-            assertThat(club.me().admin("member revoke founder").err()).doesNotContain("receives no more blocks");
-            refusal(club.me().admin("member promote founder --role validator --json"), "carries-another-key");
-            assertThat(refusal(
-                            club.me().admin("member promote founder --role member --force --json"),
-                            "member-changed-since"))
-                    .contains("is already an ordinary member");
-            CommandOutput tried = club.me()
-                    .admin("member promote ~/lost.wallet --role validator --force --dry-run")
-                    .ok();
-
-            assertThat(tried.err()).contains("then 2 of 2 validators must run", "has never been seen");
-            assertThat(tried.out()).isEmpty();
-            JsonNode members = club.me().read("/v1/members");
-            assertThat(members.path("waiting")).isEmpty();
-            assertThat(members.path("members").findValuesAsText("changes")).containsOnly("0");
-            assertThat(members.path("members").findValuesAsText("origin"))
-                    .containsExactly("founding-admin", "founding-admin", "founding-validator", "invitation");
-            assertThat(club.me().run("member list").ok().out())
-                    .contains(
-                            "runs on " + key.substring(0, 8),
-                            "carries " + club.key(VALIDATOR).substring(0, 8))
-                    .contains(members.path("members").findValuesAsText("address"));
+            stepsThatWouldStopTheNetworkOrMissTheirMemberAreRefused(club);
+            aPeerWithoutForecastsStillTakesDecisions(club);
+            aWalletJoinsAsValidatorOnlyOnceAPeerRunsWithIt(club);
         }
     }
 
-    @Test
-    void aWalletJoinsAsValidatorOnlyOnceAPeerRunsWithIt() throws Exception {
-        try (TestNetwork club = Networks.club(directory, "--rules 1")) {
-            String wallet = club.path("anna.wallet");
-            club.run("wallet new %s", wallet).ok();
-            String invitation =
-                    club.me().admin("invite create --role validator").text();
+    private static void stepsThatWouldStopTheNetworkOrMissTheirMemberAreRefused(TestNetwork club) throws Exception {
+        String key = club.key("me");
+        String mistyped = key.substring(0, 63) + (key.endsWith("0") ? "1" : "0");
+        club.run("wallet new ~/lost.wallet").ok();
 
-            assertThat(refusal(club.me().run("wallet join %s %s --json", wallet, invitation), "not-linked"))
-                    .contains("--validator FILE");
+        assertThat(refusal(club.me().admin("member revoke %s --json", mistyped), "unknown-member"))
+                .contains("did you mean founder (" + key.substring(0, 8));
+        refusal(club.me().admin("member promote %s --role admin --json", mistyped), "unknown-member");
+        refusal(club.me().admin("member promote ~/lost.wallet --role validator --json"), "not-linked");
+        refusal(club.me().admin("member promote ~/%s --role admin --json", VALIDATOR), "last-validator");
+        refusal(club.me().admin("member revoke founder --json"), "carries-validator");
+        assertThat(club.me().admin("member revoke founder").err()).doesNotContain("receives no more blocks");
+        refusal(club.me().admin("member promote founder --role validator --json"), "carries-another-key");
+        assertThat(refusal(
+                        club.me().admin("member promote founder --role member --force --json"), "member-changed-since"))
+                .contains("is already an ordinary member");
+        CommandOutput tried = club.me()
+                .admin("member promote ~/lost.wallet --role validator --force --dry-run")
+                .ok();
 
-            club.joinWithWallet("anna", wallet);
-            club.awaitContact("anna.wallet", "synced");
-            club.play("""
-                    me$ wallet join %s %s
-                    err: then 2 of 2 validators must run
-                    """, wallet, invitation);
-            club.awaitRole("anna.wallet", "validator");
-            club.peer("anna").awaitNewFinalBlock();
-        }
+        assertThat(tried.err()).contains("then 2 of 2 validators must run", "has never been seen");
+        assertThat(tried.out()).isEmpty();
+        JsonNode members = club.me().read("/v1/members");
+        assertThat(members.path("waiting")).isEmpty();
+        assertThat(members.path("members").findValuesAsText("changes")).containsOnly("0");
+        assertThat(members.path("members").findValuesAsText("origin"))
+                .containsExactly("founding-admin", "founding-admin", "founding-validator", "invitation");
+        assertThat(club.me().run("member list").ok().out())
+                .contains(
+                        "runs on " + key.substring(0, 8),
+                        "carries " + club.key(VALIDATOR).substring(0, 8))
+                .contains(members.path("members").findValuesAsText("address"));
+    }
+
+    private static void aWalletJoinsAsValidatorOnlyOnceAPeerRunsWithIt(TestNetwork club) throws Exception {
+        String wallet = club.path("anna.wallet");
+        club.run("wallet new %s", wallet).ok();
+        String invitation = club.me().admin("invite create --role validator").text();
+
+        assertThat(refusal(club.me().run("wallet join %s %s --json", wallet, invitation), "not-linked"))
+                .contains("--validator FILE");
+
+        club.joinWithWallet("anna", wallet);
+        club.awaitContact("anna.wallet", "synced");
+        club.play("""
+                me$ wallet join %s %s
+                err: then 2 of 2 validators must run
+                """, wallet, invitation);
+        club.awaitRole("anna.wallet", "validator");
+        club.peer("anna").awaitNewFinalBlock();
     }
 
     @Test
@@ -142,67 +143,66 @@ final class MemberCommandsIT {
 
     @Test
     @Tag("processes")
-    void theSafeOrderThatARefusalNamesWorks() throws Exception {
+    void decisionsWaitForAValidatorAndThenReplaceIt() throws Exception {
         try (TestNetwork club = Networks.club(directory)) {
-            club.join("Anna");
-            club.awaitContact("Anna", "synced");
-            String advice = club.me().admin("member revoke founder").err();
-
-            List<String[]> commands = advice.lines()
-                    .filter(line -> line.startsWith(COMMAND))
-                    .map(line -> line.substring(COMMAND.length()).split(" ", -1))
-                    .toList();
-            assertThat(commands).as(advice).hasSize(2);
-            assertThat(CommandOutput.by(commands.get(0)).ok().err()).contains("then 2 of 2 validators must run");
-            assertThat(CommandOutput.by(commands.get(1)).ok().err())
-                    .contains("then 1 of 1 validator must run", "the peer of founder", "must keep running");
-            Patience.until(
-                    "the founding validator has left",
-                    () -> !club.me()
-                            .read("/v1/members/" + club.key(VALIDATOR))
-                            .path("countsAsValidator")
-                            .asBoolean());
-            CommandOutput last = club.me().admin("member revoke founder --wait final --json");
-
-            assertThat(last.failure().path("reason").asText()).isEqualTo("own-peer-removed");
-            assertThat(last.err()).contains("its invitation still admits 15 more members");
-            Patience.until(
-                    "the founder's peer is removed",
-                    () -> club.peer("Anna")
-                            .read("/v1/members/" + club.key("me"))
-                            .path("role")
-                            .asText()
-                            .equals("none"));
-            club.peer("Anna").awaitNewFinalBlock();
+            decisionsQueueWhileNoValidatorRuns(club);
+            theSafeOrderThatARefusalNamesWorks(club);
         }
     }
 
-    @Test
-    @Tag("processes")
-    void decisionsQueueWhileNoValidatorRuns() throws Exception {
-        try (TestNetwork club = Networks.club(directory)) {
-            club.join("Anna");
-            club.join("Bob");
-            club.peer("Anna").awaitNewFinalBlock();
-            club.run("wallet new ~/carl.wallet").ok();
-            club.me().stop();
+    private static void theSafeOrderThatARefusalNamesWorks(TestNetwork club) throws Exception {
+        club.awaitContact("Anna", "synced");
+        String advice = club.me().admin("member revoke founder").err();
 
-            JsonNode first = club.peer("Anna")
-                    .admin("member revoke ~/Bob.invitation --json")
-                    .json();
-            JsonNode again = club.peer("Anna").admin("member revoke Bob --json").json();
-            club.play("""
-                    admin@Anna$ member promote ~/carl.wallet --role member
-                    admin@Anna$ member promote ~/carl.wallet --role admin
-                    """);
-            club.me().start(club.asFounder());
+        List<String[]> commands = advice.lines()
+                .filter(line -> line.startsWith(COMMAND))
+                .map(line -> line.substring(COMMAND.length()).split(" ", -1))
+                .toList();
+        assertThat(commands).as(advice).hasSize(2);
+        assertThat(CommandOutput.by(commands.get(0)).ok().err()).contains("then 2 of 2 validators must run");
+        assertThat(CommandOutput.by(commands.get(1)).ok().err())
+                .contains("then 1 of 1 validator must run", "the peer of founder", "must keep running");
+        Patience.until(
+                "the founding validator has left",
+                () -> !club.me()
+                        .read("/v1/members/" + club.key(VALIDATOR))
+                        .path("countsAsValidator")
+                        .asBoolean());
+        CommandOutput last = club.me().admin("member revoke founder --wait final --json");
 
-            assertThat(again.path("id")).isEqualTo(first.path("id"));
-            assertThat(again.path("decision")).isEqualTo(first.path("decision"));
-            club.awaitRole("Bob", "none");
-            club.awaitRole("carl.wallet", "admin");
-            assertThat(club.me().admin("member revoke Bob").err()).contains("is already removed");
-        }
+        assertThat(last.failure().path("reason").asText()).isEqualTo("own-peer-removed");
+        assertThat(last.err()).contains("its invitation still admits 15 more members");
+        Patience.until(
+                "the founder's peer is removed",
+                () -> club.peer("Anna")
+                        .read("/v1/members/" + club.key("me"))
+                        .path("role")
+                        .asText()
+                        .equals("none"));
+        club.peer("Anna").awaitNewFinalBlock();
+    }
+
+    private static void decisionsQueueWhileNoValidatorRuns(TestNetwork club) throws Exception {
+        club.join("Anna");
+        club.join("Bob");
+        club.peer("Anna").awaitNewFinalBlock();
+        club.run("wallet new ~/carl.wallet").ok();
+        club.me().stop();
+
+        JsonNode first =
+                club.peer("Anna").admin("member revoke ~/Bob.invitation --json").json();
+        JsonNode again = club.peer("Anna").admin("member revoke Bob --json").json();
+        club.play("""
+                admin@Anna$ member promote ~/carl.wallet --role member
+                admin@Anna$ member promote ~/carl.wallet --role admin
+                """);
+        club.me().start(club.asFounder());
+
+        assertThat(again.path("id")).isEqualTo(first.path("id"));
+        assertThat(again.path("decision")).isEqualTo(first.path("decision"));
+        club.awaitRole("Bob", "none");
+        club.awaitRole("carl.wallet", "admin");
+        assertThat(club.me().admin("member revoke Bob").err()).contains("is already removed");
     }
 
     @Test
@@ -229,11 +229,9 @@ final class MemberCommandsIT {
         }
     }
 
-    @Test
-    void aPeerWithoutForecastsStillTakesDecisions() throws Exception {
-        try (TestNetwork club = Networks.club(directory, "--rules 1");
-                ForwardingProxy earlier =
-                        new ForwardingProxy(club.me().api().base(), path -> path.replace("/forecast", "/unknown"))) {
+    private static void aPeerWithoutForecastsStillTakesDecisions(TestNetwork club) throws Exception {
+        try (ForwardingProxy earlier =
+                new ForwardingProxy(club.me().api().base(), path -> path.replace("/forecast", "/unknown"))) {
             String revoke = "member revoke ~/club/admin-2.wallet --admin-key ~/club/founder.wallet"
                     + " --token-file ~/me/api.token --api " + earlier.url();
 

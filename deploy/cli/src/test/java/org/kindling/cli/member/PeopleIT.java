@@ -4,10 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 import org.kindling.cli.CommandOutput;
 import org.kindling.cli.Networks;
@@ -15,25 +18,23 @@ import org.kindling.cli.TestNetwork;
 
 /** Names in the commands, in a club whose treasury has none, as in earlier releases. */
 @Tag("processes")
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 final class PeopleIT {
     private static final String MACHINE = "is the key of a computer or a spare key";
 
     @TempDir
-    private Path directory;
+    private static Path directory;
 
-    private TestNetwork club;
+    @AutoClose
+    private static TestNetwork club;
 
-    @BeforeEach
-    void found() throws IOException {
+    @BeforeAll
+    static void found() throws IOException {
         club = Networks.club(directory);
     }
 
-    @AfterEach
-    void stop() {
-        club.close();
-    }
-
     @Test
+    @Order(1)
     void machinesAreListedApartAndPayingOneWarns() throws IOException {
         String spare = club.run("wallet address ~/club/admin-2.wallet").text();
 
@@ -54,7 +55,7 @@ final class PeopleIT {
 
     @Test
     void aNameIsNotGivenTwiceWithoutAWarning() throws IOException {
-        club.join("Anna");
+        club.join("Anna").stop();
 
         club.play("""
                 admin@me$ invite create --name Ben
@@ -76,10 +77,9 @@ final class PeopleIT {
 
     @Test
     void aFormerMemberKeepsItsNameButIsNotPaidByIt() throws IOException {
-        club.join("Anna");
-
+        club.join("Zoe").stop();
         club.play("""
-                admin@me$ member rename Anna 'Zoë Ott' --wait final
+                admin@me$ member rename Zoe 'Zoë Ott' --wait final
                 me$ wallet send ~/club/founder.wallet --to 'zoe ott=7' --wait final
                 admin@me$ member revoke 'ZOE OTT' --wait final
                 me$ wallet history ~/club/founder.wallet
@@ -97,13 +97,13 @@ final class PeopleIT {
                         .json()
                         .path("members")
                         .findValuesAsText("key"))
-                .containsExactly(club.key("Anna"));
+                .containsExactly(club.key("Zoe"));
         CommandOutput again = pay("Zoë Ott");
         assertThat(again.exitCode()).isNotZero();
         assertThat(again.err()).contains("Zoë Ott is no longer a member");
     }
 
     private CommandOutput pay(String recipient) {
-        return club.me().run("wallet send ~/club/founder.wallet --to %s=7 --wait final", recipient);
+        return club.me().run("wallet send ~/club/founder.wallet --to %s=7", recipient);
     }
 }

@@ -150,7 +150,7 @@ public final class DuesPlan {
         return true;
     }
 
-    /** The serial counts earlier requests with these terms, so that the ledger refuses the second of two equal plans. */
+    /** The serial counts earlier requests with these terms, so the ledger refuses the second of two equal plans. */
     private void ask(PublicKey payer, DuesPeriods.Terms part, List<RequestAnswer> orders) {
         LongFunction<Request> numbered =
                 serial -> new Request(payer, wish.treasury(), part.amount(), part.purpose(), part.schedule(), serial);

@@ -16,8 +16,8 @@ import org.kindling.protocol.ledger.Purpose;
 import org.kindling.protocol.ledger.Request;
 
 /**
- * Gives up a debt, as far as it is certain. Rationale: units that come back from a tab or another ledger repay the debt.
- * Once that is written off, they are a gift.
+ * Gives up a debt, as far as it is certain. Rationale: units that come back from a tab or another ledger repay the
+ * debt. Once that is written off, they are a gift.
  */
 public final class WriteOffPlan {
     /** Without a category and a reference. */

@@ -26,8 +26,8 @@ import org.kindling.protocol.ledger.Purpose;
 import org.kindling.protocol.ledger.Request;
 
 /**
- * A row reads {@code mark:recipient:amount}, then perhaps a kind other than deposit, and a reference. A mark in capitals
- * is that of a bank's row. The account has 100 units.
+ * A row reads {@code mark:recipient:amount}, then perhaps a kind other than deposit, and a reference. A mark in
+ * capitals is that of a bank's row. The account has 100 units.
  */
 final class ImportPlanTest {
     private static final String DEBTORS = """

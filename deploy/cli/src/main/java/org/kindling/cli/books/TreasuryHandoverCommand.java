@@ -113,7 +113,8 @@ final class TreasuryHandoverCommand implements Runnable {
             case NO_PERSON ->
                 "'" + to + "' is no person among the present members; nothing was signed; invite the successor first";
             case NO_OWN_KEY ->
-                "the successor needs one key of its own; nothing was signed; 'kindling treasury signers' takes any keys";
+                "the successor needs one key of its own; nothing was signed; 'kindling treasury signers'"
+                        + " takes any keys";
             case NO_SIGNER ->
                 "'" + wallet.file() + "' does not sign for the treasury; nothing was signed; 'kindling treasury' shows"
                         + " its signers";

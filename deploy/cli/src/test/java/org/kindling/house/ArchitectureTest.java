@@ -270,6 +270,22 @@ final class ArchitectureTest {
     }
 
     @Test
+    void servicesHaveNoCyclesAndAddRoutesOnlyThroughTheTable() {
+        check(slices().matching("org.kindling.peer.club.(*)..").should().beFreeOfCycles());
+        forbid(resideInAnyPackage(CLUB), nameMatching(".*\\.(web\\.Router|PathMethods|PeerNode)"));
+    }
+
+    @Test
+    void ourOwnCodeUsesNoAdapterForReleasedPrograms() {
+        forbid(
+                not(nameMatching(".*\\.(PeerAccess|PeerNode|shell\\.pledge|club\\.released)\\b.*")),
+                resideInAnyPackage("org.kindling.peer.shell.pledge"));
+        forbid(
+                not(nameMatching(".*\\.(SharedFiles|Tabs|Partners|(File|Tab|Partner)Peer)\\b.*")),
+                nameMatching(".*\\.client\\..*\\.(File|Tab|Partner)Peer"));
+    }
+
+    @Test
     void ofARunningPeerTheLabUsesOnlyStepsAndAnswers() {
         forbid(
                 resideInAnyPackage(LAB),

@@ -92,13 +92,16 @@ final class TabsIT {
 
     /** @param members each a name, with {@code =AMOUNT} for a deposit */
     private static void admit(String... members) {
+        for (String member : members) {
+            String wait = member.equals(members[members.length - 1]) ? " --wait available:1" : "";
+            club.run("wallet new " + fileOf(member)).ok();
+            club.me()
+                    .admin("member promote " + fileOf(member) + " --role member" + wait)
+                    .ok();
+        }
         String deposits = "";
         for (String member : members) {
             String file = fileOf(member);
-            club.run("wallet new " + file).ok();
-            club.me()
-                    .admin("member promote " + file + " --role member --wait available:1")
-                    .ok();
             club.me()
                     .admin("member rename " + file + " " + member.replaceFirst("=.*", ""))
                     .ok();

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.Predicate;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
@@ -49,9 +50,9 @@ final class ChildExitIT {
         return club.peer(child + "/data").start("--validator ~/%s/validator-1.wallet", child);
     }
 
-    private static void awaitDecision(String child) throws IOException {
-        Partners partners = KindlingClient.connect(club.me().directory()).partners();
-        Patience.until(child + " is decided", () -> partners.get(child).state() == PartnerAnswer.State.DECIDED);
+    private static void await(TestPeer parent, String child, Predicate<PartnerAnswer> isReached) throws IOException {
+        Partners partners = KindlingClient.connect(parent.directory()).partners();
+        Patience.until(parent + " gets on with " + child, () -> isReached.test(partners.get(child)));
     }
 
     /** The child knows neither Cleo nor the guest; its member, the host, also signs for its treasury. */
@@ -75,7 +76,7 @@ final class ChildExitIT {
                 $ wallet send ~/host.wallet --to treasury=4 --wait final --data ~/fair/data
                 me$ child end fair ~/club/founder.wallet --wait final
                 """, guest, host);
-        awaitDecision("fair");
+        await(club.me(), "fair", child -> child.owed() == 700);
         Ledgers.await(club.me(), "wallet balance Cleo", "57.00 EUR");
         Ledgers.await(club.me(), "wallet balance ~/host.wallet", "36.00 EUR");
 
@@ -126,7 +127,7 @@ final class ChildExitIT {
                 exit: 3
                 err: has the copy's last final state
                 """);
-        awaitDecision("trip");
+        await(club.me(), "trip", child -> child.state() == PartnerAnswer.State.DECIDED);
         assertThat(club.me().run("child list").text()).contains("trip  child, decided");
 
         club.play("""
@@ -186,7 +187,8 @@ final class ChildExitIT {
                 $ child end club ~/camp/founder.wallet --wait final --data ~/camp/data
                 """);
 
-        Ledgers.await(fork, "child list", "camp  child, ended");
+        await(fork, "camp", child -> child.state() == PartnerAnswer.State.ENDED);
+        assertThat(fork.run("child list").text()).contains("camp  child, ended");
         club.play("""
                 fork$ wallet balance Anna
                 out: 111.00 EUR

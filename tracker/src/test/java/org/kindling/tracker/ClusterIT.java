@@ -43,18 +43,7 @@ final class ClusterIT {
     }
 
     @Test
-    void anAnnounceAtOneTrackerReachesAll() {
-        List<Tracker> trackers = cluster.startAll(vertx);
-
-        Set<NodeId> peers = announce(trackers);
-
-        for (Tracker tracker : trackers) {
-            awaitPeers(tracker, peers);
-        }
-    }
-
-    @Test
-    void trackersThatStartAtTheSameTimeFormOneCluster() {
+    void trackersThatStartAtTheSameTimeFormOneClusterAndShowItInTheirMetrics() {
         List<Future<Tracker>> starting = IntStream.range(0, 3)
                 .mapToObj(
                         number -> Tracker.start(vertx, TrackerOptions.standard().with(cluster.options(number))))
@@ -64,15 +53,18 @@ final class ClusterIT {
         Set<NodeId> peers = announce(trackers);
 
         for (Tracker tracker : trackers) {
-            Patience.until(
-                    tracker.url() + " has met the others",
-                    () -> metrics(tracker).contains("kindling_tracker_cluster_members 3.0"));
+            Patience.until("the metrics show three members and their batches", () -> {
+                String metrics = metrics(tracker);
+                return metrics.contains("kindling_tracker_cluster_members 3.0")
+                        && metrics.lines().anyMatch(line -> line.matches("kindling_tracker_cluster_batches [1-9].*"))
+                        && metrics.contains("kindling_tracker_cluster_refused_total{reason=\"unsealed\"} 0.0");
+            });
             awaitPeers(tracker, peers);
         }
     }
 
     @Test
-    void aStopAtOneTrackerReachesAll() {
+    void anAnnounceAndAStopAtOneTrackerReachAll() {
         List<Tracker> trackers = cluster.startAll(vertx);
         Set<NodeId> peers = announce(trackers);
         trackers.forEach(tracker -> awaitPeers(tracker, peers));
@@ -226,22 +218,6 @@ final class ClusterIT {
         assertThat(FutureResult.now(first.stats()).barePeers()).isEqualTo(200);
         FutureResult.now(first.close());
         assertThat(exceptions).isEmpty();
-    }
-
-    @Test
-    void theMetricsShowMembersAndBatches() {
-        List<Tracker> trackers = cluster.startAll(vertx);
-
-        announce(trackers);
-
-        for (Tracker tracker : trackers) {
-            Patience.until("the metrics show three members and their batches", () -> {
-                String metrics = metrics(tracker);
-                return metrics.contains("kindling_tracker_cluster_members 3.0")
-                        && metrics.lines().anyMatch(line -> line.matches("kindling_tracker_cluster_batches [1-9].*"))
-                        && metrics.contains("kindling_tracker_cluster_refused_total{reason=\"unsealed\"} 0.0");
-            });
-        }
     }
 
     private static String metrics(Tracker tracker) {

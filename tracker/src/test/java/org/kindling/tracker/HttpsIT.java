@@ -105,12 +105,12 @@ final class HttpsIT {
         Tracker tracker = start();
         try (SSLSocket before = connect(tracker)) {
             assertThat(status(before)).isEqualTo("HTTP/1.1 200");
-            Instant later = Instant.now().plus(Duration.ofDays(90));
-            authority.issue(directory, Period.lasting(Duration.ofDays(90)), "localhost", "127.0.0.1");
+            Period longer = Period.lasting(Duration.ofDays(90));
+            authority.issue(directory, longer, "localhost", "127.0.0.1");
 
             String renewed = FutureResult.now(tracker.renewCertificate()).orElseThrow();
 
-            assertThat(renewed).contains("localhost", later.toString().substring(0, 10));
+            assertThat(renewed).contains("localhost", longer.until().toString().substring(0, 10));
             assertThat(status(before)).isEqualTo("HTTP/1.1 200");
             try (SSLSocket after = connect(tracker)) {
                 assertThat(status(after)).isEqualTo("HTTP/1.1 200");

@@ -68,7 +68,11 @@ public final class PrivateAuthority {
     /** The same for a key of this kind, such as {@code Ed25519} or {@code RSA}. */
     void issueFor(String algorithm, Path directory, Period period, String... names)
             throws GeneralSecurityException, IOException {
-        issue(KeyPairGenerator.getInstance(algorithm).generateKeyPair(), directory, period, names);
+        KeyPairGenerator generator = KeyPairGenerator.getInstance(algorithm);
+        if (algorithm.equals("RSA")) {
+            generator.initialize(2_048); // as ACME clients choose; the JDK's longer keys take seconds to find
+        }
+        issue(generator.generateKeyPair(), directory, period, names);
     }
 
     private void issue(KeyPair subject, Path directory, Period period, String... names)

@@ -101,9 +101,11 @@
                 <mkdir dir="${kindling.home}/share/bash-completion/completions"/>
                 <java jar="${kindling.home}/kindling.jar" fork="true" failonerror="true"
                       output="${kindling.home}/share/bash-completion/completions/kindling">
+                  <jvmarg value="-XX:TieredStopAtLevel=1"/>
                   <arg value="completion"/>
                 </java>
                 <java jar="${kindling.home}/kindling.jar" fork="true" failonerror="true">
+                  <jvmarg value="-XX:TieredStopAtLevel=1"/>
                   <arg value="man-pages"/>
                   <arg value="--overwrite"/>
                   <arg file="${kindling.home}/share/man/man1"/>

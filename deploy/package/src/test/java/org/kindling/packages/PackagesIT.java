@@ -27,7 +27,6 @@ import org.yaml.snakeyaml.Yaml;
  * Maven. Needs root and debootstrap. Each test has its own copy of the system, and each command its own network.
  */
 @Tag("interop")
-@EnabledIf(value = "isInTime", disabledReason = "the deadline has passed")
 final class PackagesIT {
     private static final Path PACKAGES = Path.of(System.getProperty("kindling.packages"));
 
@@ -38,13 +37,22 @@ final class PackagesIT {
     private static final String ENTER = "ip link set lo up && mount -t proc proc \"$0/proc\""
             + " && mount -t tmpfs -o ro none \"$0/tmp\" && exec chroot \"$@\"";
 
+    /**
+     * Ends the JVM that creates the class archives at once. Rationale: they are most of the work of an installation,
+     * and the operating page already creates them at a first installation and at an upgrade.
+     */
+    private static final String UNTRAINED = "KINDLING_JAVA_OPTS=-version";
+
     /** Starts both services as their units do, and prints the node of the peer once it makes blocks. */
     private static final String RUN_SERVICES = """
             cd /var/lib/kindling
+            rm -f tracker.log peer.log
             KINDLING_CONFIG=/etc/kindling/tracker.properties kindling tracker >tracker.log 2>&1 &
             KINDLING_CONFIG=/etc/kindling/peer.properties kindling peer >peer.log 2>&1 &
-            until kindling status --data peer --ready --links 0 >status.log 2>&1; do
+            until grep -qs '^node ' peer.log && grep -qs '^tracker at ' tracker.log &&
+                kindling status --data peer --ready --links 0 >status.log 2>&1; do
                 kill -0 $! || { cat peer.log; exit 1; }
+                sleep 0.2
             done
             grep '^tracker at ' tracker.log
             grep '^node ' peer.log
@@ -79,14 +87,16 @@ final class PackagesIT {
     /** Continues the operating page, which leaves both services enabled and running. */
     private static final String ADMINISTRATION = """
             value() { systemctl show --value --property "$1" kindling-tracker; }
+            cp --archive /usr/share/kindling/classes-*-{peer,tracker,short}.jsa .
+            reinstall() { UNTRAINED dpkg --install kindling.deb; cp --archive classes-* /usr/share/kindling; }
             mkdir /etc/systemd/system/kindling-tracker.service.d
             printf '[Service]\\nLimitNOFILE=4321\\n' >/etc/systemd/system/kindling-tracker.service.d/override.conf
             before=$(value MainPID)
             printf '#!/bin/sh\\nexit 101\\n' | install /dev/stdin /usr/sbin/policy-rc.d
-            dpkg --install kindling.deb
+            reinstall
             rm /usr/sbin/policy-rc.d
             test "$(value MainPID)" = "$before"
-            dpkg --install kindling.deb
+            reinstall
             test "$(value MainPID)" != "$before"
             test "$(value LimitNOFILE) $(value User) $(value UnitFileState)" = '4321 kindling enabled'
             systemctl stop kindling-tracker kindling-peer
@@ -95,9 +105,10 @@ final class PackagesIT {
             systemctl stop kindling-host
             systemctl start kindling-tracker
             dpkg --purge kindling
+            test ! -e /usr/share/kindling
             test "$(value MainPID)" = 0
             test -z "$(find /etc/systemd/system -type l -name 'kindling-*')"
-            """;
+            """.replace("UNTRAINED", UNTRAINED);
 
     /** Runs the peer of the Compose file, whose command line is in the arguments, until its status has the address. */
     private static final String RUN_CONTAINER = """
@@ -105,8 +116,9 @@ final class PackagesIT {
             mkdir keys && kindling-keys /opt keys || exit 1
             export KINDLING_ADVERTISE=203.0.113.80:7000 KINDLING_NETWORK=/opt/network.spec
             "$@" &
-            until kindling status --data /data/peer --json 2>/dev/null | grep "$KINDLING_ADVERTISE"; do
+            until test -e peer/api.url && kindling status --data /data/peer --json | grep "$KINDLING_ADVERTISE"; do
                 kill -0 $! || exit 1
+                sleep 0.2
             done
             kill $!
             wait $!
@@ -117,10 +129,7 @@ final class PackagesIT {
     /** The copy of {@link #original} that belongs to this test. */
     private Path system;
 
-    /** Like the lengthy tests of the commands, these do not begin after the second in {@code kindling.deadline}. */
-    static boolean isInTime() {
-        return System.currentTimeMillis() / 1_000 < Long.getLong("kindling.deadline", Long.MAX_VALUE);
-    }
+
 
     @BeforeAll
     static void createSystem(@TempDir Path temporary) throws Exception {
@@ -167,7 +176,7 @@ final class PackagesIT {
         String result = inSystem(
                 "nobody",
                 "env",
-                "KINDLING_JAVA_OPTS=-Djava.io.tmpdir=/var/tmp",
+                "KINDLING_JAVA_OPTS=-Djava.io.tmpdir=/var/tmp -XX:+UseSerialGC",
                 "/opt/my programs/bin/kindling",
                 "demo",
                 "--peers=3",
@@ -182,13 +191,13 @@ final class PackagesIT {
     @Test
     void thePackageKeepsDataAndSettings() throws Exception {
         Files.copy(packaged(".deb"), system.resolve("kindling.deb"));
-        inSystem("root", "dpkg", "--install", "/kindling.deb");
+        inSystem("root", "env", UNTRAINED, "dpkg", "--install", "/kindling.deb");
         inSystem("kindling", "kindling", "network", "create", "village", "--out", "/var/lib/kindling/village");
         Path settings = system.resolve("etc/kindling/peer.properties");
         Files.writeString(settings, VALIDATOR, StandardOpenOption.APPEND);
         String before = inSystem("kindling", "sh", "-c", RUN_SERVICES);
 
-        inSystem("root", "dpkg", "--install", "/kindling.deb");
+        inSystem("root", "env", UNTRAINED, "dpkg", "--install", "/kindling.deb");
 
         assertThat(inSystem("kindling", "sh", "-c", RUN_SERVICES)).isEqualTo(before);
         assertThat(inSystem("root", "dpkg", "--purge", "kindling")).contains("/var/lib/kindling is kept");
@@ -300,7 +309,9 @@ final class PackagesIT {
     private String inSystem(String user, String... command) throws Exception {
         List<String> line = new ArrayList<>(List.of("unshare", "--mount", "--pid", "--net", "--fork", "--kill-child"));
         line.addAll(List.of("sh", "-c", ENTER, system.toString(), "--userspec=" + user, system.toString()));
-        line.addAll(List.of(command));
+        // These processes end before the optimising compiler pays.
+line.addAll(List.of("env", "JDK_JAVA_OPTIONS=-XX:TieredStopAtLevel=1"));
+line.addAll(List.of(command));
         return run(line.toArray(String[]::new));
     }
 

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -26,6 +27,7 @@ import org.kindling.localnet.LocalNetwork;
 final class JavaPageIT {
     private static final int JARS_MAX = 8;
     private static final long BYTES_MAX = 15_000_000;
+    private static final String QUICK_COMPILER = "-XX:TieredStopAtLevel=1";
 
     private static final Pattern CLASS = Pattern.compile("(?m)^(?:public )?class (\\w+)");
 
@@ -69,7 +71,11 @@ final class JavaPageIT {
         run(List.of(
                 "mvn",
                 "-B",
+                "--offline",
+                // Accepts a library whichever mirror the build has fetched it from.
+                "-Daether.enhancedLocalRepository.trackingFilename=untracked",
                 "-Dmaven.repo.local=" + repository(),
+                "-DargLine=" + QUICK_COMPILER,
                 "test",
                 "dependency:copy-dependencies",
                 "-DincludeScope=runtime"));
@@ -110,8 +116,10 @@ final class JavaPageIT {
         }
     }
 
-    private void writeProject(String page) throws IOException {
-        Files.writeString(project.resolve("pom.xml"), blocks(page, "xml").get(0));
+    private void writeProject(String page) throws Exception {
+        Files.writeString(
+                project.resolve("pom.xml"),
+                blocks(page, "xml").get(0).replace("<build>", versionsOfThisBuild() + "<build>"));
         StringBuilder snippets = new StringBuilder();
         for (String block : blocks(page, "java")) {
             Matcher name = CLASS.matcher(block);
@@ -122,6 +130,29 @@ final class JavaPageIT {
             }
         }
         writeClass("Snippets", SNIPPETS.replace("BLOCKS", snippets));
+    }
+
+    /**
+     * Holds each library at the version on this class path. Rationale: some ask for other versions of theirs, or for
+     * ranges, which the build has not fetched.
+     */
+    private static String versionsOfThisBuild() throws Exception {
+        Path repository = usualRepository();
+        return Stream.of(System.getProperty("java.class.path").split(File.pathSeparator, -1))
+                .map(Path::of)
+                .filter(jar -> jar.startsWith(repository))
+                .map(jar -> dependency(repository.relativize(jar).getParent()))
+                .distinct()
+                .collect(Collectors.joining(
+                        "", "<dependencyManagement><dependencies>", "</dependencies></dependencyManagement>"));
+    }
+
+    /** @param version GROUP/ARTIFACT/VERSION in a repository */
+    private static String dependency(Path version) {
+        Path artifact = version.getParent();
+        String group = artifact.getParent().toString().replace(File.separatorChar, '.');
+        return "<dependency><groupId>%s</groupId><artifactId>%s</artifactId><version>%s</version></dependency>"
+                .formatted(group, artifact.getFileName(), version.getFileName());
     }
 
     private void writeClass(String name, String code) throws IOException {
@@ -194,7 +225,7 @@ final class JavaPageIT {
     private String java(String program, String data, String recipient) throws Exception {
         String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
         String classPath = "target/classes" + File.pathSeparator + "target/dependency/*";
-        return run(List.of(java, "-cp", classPath, program, data, "alice.wallet", recipient));
+        return run(List.of(java, QUICK_COMPILER, "-cp", classPath, program, data, "alice.wallet", recipient));
     }
 
     /** Both output streams of a command that must succeed. */
@@ -205,6 +236,7 @@ final class JavaPageIT {
                 .redirectErrorStream(true)
                 .redirectOutput(output.toFile());
         builder.environment().keySet().removeAll(List.of("JAVA_TOOL_OPTIONS", "_JAVA_OPTIONS"));
+        builder.environment().put("MAVEN_OPTS", QUICK_COMPILER);
         Process process = builder.start();
         try {
             int exitCode = process.waitFor();

@@ -115,7 +115,8 @@ final class ChangedNamesInteropIT {
                 "-c",
                 "mount --bind \"$0\" /etc/resolv.conf && exec \"$@\"",
                 directory.resolve("resolv.conf").toString()));
-        Kindling.ask(directory, "network", "create", "club", "--out", "club", "--json");
+        CommandOutput.by("network", "create", "club", "--out=" + directory.resolve("club"))
+                .ok();
         Kindling peer = Kindling.start(
                 through,
                 directory,

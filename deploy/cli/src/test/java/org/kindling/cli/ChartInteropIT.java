@@ -155,7 +155,7 @@ final class ChartInteropIT {
         run(CONFIGURE);
         serve("etcd --data-dir=etcd");
         serve(API_SERVER);
-        awaitOutput("kubectl get --raw /readyz", "ok");
+        awaitOutput("curl --silent --cacert certificate.pem --oauth2-bearer test https://127.0.0.1:6443/readyz", "ok");
         awaitOutput("kubectl get namespace default --output=name", "namespace/default");
         serve(CONTROLLERS);
         run("kubectl label namespace default pod-security.kubernetes.io/enforce=restricted");

@@ -16,6 +16,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.kindling.tracker.Patience;
 
@@ -32,7 +33,8 @@ final class Containers implements AutoCloseable {
             Path.of("src/test/resources/container.sh").toAbsolutePath();
     private static final String INSTALL = """
             mkdir -p root image/bin local
-            cp -r "$1" "${1%/*}/lib" image
+            cp -pr "$1" "${1%/*}/lib" image
+            find "${1%/*}" -maxdepth 1 -name '*.jsa' -exec cp -p {} image \\;
             cp "$2/kindling" image/bin
             cp "$2/image/kindling" "$2/image/kindling-keys" local
             printf 'nameserver %s\\n' "$3" >resolv.conf
@@ -68,7 +70,7 @@ final class Containers implements AutoCloseable {
         this.directory = directory;
         this.network = NetworkNamespaces.lan(machinesMax + 1);
         this.lastAddress = network.count();
-        shell(INSTALL, System.getProperty("kindling.jar"), FleetTools.PACKAGE, network.address(0));
+        shell(INSTALL, ClassArchive.JAR, FleetTools.PACKAGE, network.address(0));
         List<String> command =
                 Namespaces.concat(onNode(), "/usr/sbin/dnsmasq", "--addn-hosts=" + directory.resolve("zone"));
         command.addAll(List.of("--no-daemon", "--conf-file=/dev/null", "--no-resolv", "--no-hosts", "--local=/#/"));
@@ -138,6 +140,11 @@ final class Containers implements AutoCloseable {
                 .forEach((from, to) ->
                         command.addAll(List.of(directory.resolve(from).toString(), to, "ro")));
         container.mounts().forEach(mount -> command.addAll(List.of(mount.source(), mount.target(), mount.options())));
+        // The class archive of the tests names the jars by their original paths.
+        command.addAll(List.of(
+                directory.resolve("image").toString(),
+                ClassArchive.JAR.getParent().toString(),
+                "ro"));
         command.add("--");
         command.addAll(container.command());
         ProcessBuilder builder = new ProcessBuilder(command);
@@ -152,7 +159,11 @@ final class Containers implements AutoCloseable {
 
     /** Variables for a JVM with so much memory, which shares two cores with many others. */
     static Map<String, String> limitedTo(String memory) {
-        return new HashMap<>(Map.of("JDK_JAVA_OPTIONS", "-XX:TieredStopAtLevel=1 -XX:MaxRAM=" + memory));
+        String archive = ClassArchive.options().stream()
+                .filter(option -> !option.startsWith("-Xlog"))
+                .map(option -> '"' + option + "\" ")
+                .collect(Collectors.joining());
+        return new HashMap<>(Map.of("JDK_JAVA_OPTIONS", archive + "-XX:TieredStopAtLevel=1 -XX:MaxRAM=" + memory));
     }
 
     private Process logged(String name, ProcessBuilder builder) throws IOException {

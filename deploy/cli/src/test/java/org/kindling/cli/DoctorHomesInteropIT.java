@@ -60,7 +60,7 @@ final class DoctorHomesInteropIT {
             Machine host = homes.host();
             Kindling tracker =
                     host.start("tracker", "--listen", "127.0.0.1:7070", "--trusted-proxy", "127.0.0.1", "--json");
-            host.ask("network", "create", "club", "--out", "club", "--json");
+            homes.createClub();
             tracker.ready();
             members.add(homes.home(Router.RANDOM_PORTS));
             Process nginx = nginx(host, directory, "");
@@ -123,7 +123,7 @@ final class DoctorHomesInteropIT {
     private void startClub(Homes homes) throws Exception {
         Machine host = homes.host();
         Kindling tracker = host.start("tracker", "--listen", "0.0.0.0:7070", "--json");
-        host.ask("network", "create", "club", "--out", "club", "--json");
+        homes.createClub();
         tracker.ready();
         String url = "http://" + host.address() + ":7070";
         for (int i = 0; i < 3; i++) {

@@ -24,7 +24,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** What Helm and Compose render, run in {@link Containers}. {@code -Dkindling.fleet.peers=16} is the shipped size. */
 @Tag("interop")
-@Tag("alone")
 final class FleetInteropIT {
     private static final int PEERS = Integer.getInteger("kindling.fleet.peers", 1);
     private static final String API = "http://127.0.0.1:7080";

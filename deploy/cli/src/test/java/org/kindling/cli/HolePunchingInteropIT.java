@@ -69,7 +69,7 @@ final class HolePunchingInteropIT {
             homes.delay(Duration.ofMillis(20));
             Kindling tracker = host.start("tracker", "--listen", "0.0.0.0:" + TRACKER_PORT, "--json");
             String url = "http://" + host.address() + ":" + TRACKER_PORT;
-            String invitation = createClub(host, url);
+            String invitation = invitationForTwo(homes, url);
             tracker.ready();
             String[] founding = {"--network", "club", "--validator", "club/validator-1.wallet", "--tracker", url};
             List<Kindling> peers = new ArrayList<>(List.of(founder.start(founding)));
@@ -113,7 +113,7 @@ final class HolePunchingInteropIT {
             Kindling tracker = host.start("tracker", "--listen", "[::]:" + TRACKER_PORT, "--json");
             String ipv4 = "http://" + host.address() + ":" + TRACKER_PORT;
             String ipv6 = "http://[" + host.ipv6Address() + "]:" + TRACKER_PORT;
-            String invitation = createClub(host, ipv4, "--tracker", ipv6);
+            String invitation = invitationForTwo(homes, ipv4 + "," + ipv6);
             tracker.ready();
             founder.start(
                             "--network",
@@ -170,12 +170,9 @@ final class HolePunchingInteropIT {
         }
     }
 
-    /** @return an invitation for two */
-    private static String createClub(Machine host, String tracker, String... more) throws Exception {
-        List<String> line =
-                new ArrayList<>(List.of("network", "create", "club", "--profile", "private", "--out", "club"));
-        line.addAll(List.of("--invite", "2", "--json", "--tracker", tracker));
-        line.addAll(List.of(more));
-        return host.ask(line.toArray(String[]::new)).findValue("invitation").asText();
+    private static String invitationForTwo(Homes homes, String trackers) throws Exception {
+        return homes.createClub("--profile=private", "--invite=2", "--tracker=" + trackers)
+                .findValue("invitation")
+                .asText();
     }
 }

@@ -5,8 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.kindling.cli.Namespaces.nft;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.MissingNode;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -24,7 +22,7 @@ import org.kindling.peer.boundary.nat.PortMapping;
  * network group of its own. No router has hairpinning. All machines share one directory.
  */
 public final class Homes implements AutoCloseable {
-    private static final ObjectMapper JSON = new ObjectMapper();
+
     private static final String UPLINK = "uplink";
     private static final String LAN = "lan";
     private static final String TUN = "delay";
@@ -92,6 +90,13 @@ public final class Homes implements AutoCloseable {
     /** The port to which {@link Router#OTHER_PORT} translates this one. */
     public static int otherPort(int port) {
         return port ^ PORT_BIT;
+    }
+
+    /** Creates the network {@code club} in the shared directory, and returns what the command prints. */
+    JsonNode createClub(String... options) throws IOException {
+        List<String> line = List.of("network", "create", "club", "--json", "--out=" + directory.resolve("club"));
+        return CommandOutput.by(Namespaces.concat(line, options).toArray(String[]::new))
+                .json();
     }
 
     /** Adds a machine with a public IPv4 address. */
@@ -234,17 +239,12 @@ public final class Homes implements AutoCloseable {
 
         /** The JSON at this URL, or a missing node if the request fails. Much cheaper than a command. */
         public JsonNode get(String url) throws IOException, InterruptedException {
-            Process curl = new ProcessBuilder(
-                            Namespaces.concat(on(), "curl", "-sfg", "--noproxy", "*", "-m", "10", url))
-                    .start();
-            byte[] body = curl.getInputStream().readAllBytes();
-            return curl.waitFor() == 0 ? JSON.readTree(body) : MissingNode.getInstance();
+            return Curl.get(on(), url);
         }
 
         /** {@link #get} of a route, such as {@code /v1/status}, of the peer with this data directory. */
         public JsonNode api(String data, String route) throws IOException, InterruptedException {
-            Path url = directory.resolve(data).resolve("api.url");
-            return Files.exists(url) ? get(Files.readString(url).strip() + route) : MissingNode.getInstance();
+            return Curl.api(on(), directory.resolve(data), route);
         }
     }
 

@@ -178,7 +178,8 @@ final class HostOptionsIT {
         List<String> python = Namespaces.concat(lan.on(1), "/usr/bin/python3", "-c", WITNESS);
         python.addAll(farAddresses);
         witness = ExternalProgram.start("python3", directory, python);
-        Kindling.ask(directory, "network", "create", "club", "--out=club", "--json");
+        CommandOutput.by("network", "create", "club", "--out=" + directory.resolve("club"))
+                .ok();
         run(1, "tracker --json --listen=[::]:7070 --cluster=" + own + "," + far).ready();
         for (String peer : List.of("direct", "proxied")) {
             run(0, "peer --json --network=club --no-map-port --data=" + peer + arguments(peer, own, far))

@@ -58,7 +58,7 @@ final class HttpsInteropIT {
         pebble.start("127.0.0.1", port, LONG);
         KeyStore roots = roots();
         X509Certificate first;
-        try (Kindling peer = init("localhost", port)) {
+        try (Kindling peer = Kindling.start(directory, init("localhost"))) {
             assertThat(peer.ready().path("wallets").asText()).isEqualTo("https://localhost");
             awaitCertificate();
             HttpResponse<Void> page = get(client(roots), "localhost");
@@ -69,7 +69,7 @@ final class HttpsInteropIT {
         }
         pebble.close();
 
-        try (Kindling again = Kindling.start(directory, "peer", "--data", "me", "--json");
+        try (Kindling again = InJvm.start(directory, "peer", "--data", "me", "--json");
                 Stream<Path> files = Files.list(directory.resolve("me/https"))) {
             again.ready();
 
@@ -87,7 +87,7 @@ final class HttpsInteropIT {
     @Test
     void theCertificateOfAnAddressIsRenewedWithoutAFailedRequest() throws Exception {
         pebble.start("127.0.0.1", port, Duration.ofSeconds(4));
-        try (Kindling peer = init("127.0.0.1", port)) {
+        try (Kindling peer = InJvm.start(directory, init("127.0.0.1"))) {
             peer.ready();
             awaitCertificate();
             Certificate issuer = pebble.issuer();
@@ -112,7 +112,7 @@ final class HttpsInteropIT {
 
     @Test
     void withoutItsAuthorityThePeerMakesTransactionsFinalAndOrdersOnceItAnswers() throws Exception {
-        try (Kindling peer = init("localhost", port)) {
+        try (Kindling peer = InJvm.start(directory, init("localhost"))) {
             peer.ready();
             assertThat(awaitWarning()).contains("phones cannot connect", "does not answer");
             CommandOutput.by(
@@ -136,28 +136,16 @@ final class HttpsInteropIT {
     }
 
     @Test
-    void doctorSaysWhichPortTheAuthorityMustReach() throws Exception {
-        pebble.start("127.0.0.1", port, LONG);
-        int other = FreePort.take();
-        try (Kindling peer = init("localhost", other)) {
+    void doctorNamesAClosedPortAndThePauseOutlastsAKillUntilThePrintedRemedy() throws Exception {
+        pebble.start("127.0.0.1", FreePort.take(), LONG);
+        try (Kindling peer = Kindling.start(directory, init("localhost"))) {
             peer.ready();
             awaitWarning();
-
             CommandOutput doctor =
                     CommandOutput.by("doctor", "--data", directory.resolve("me").toString());
-
             assertThat(doctor.exitCode()).isEqualTo(1);
             assertThat(doctor.out())
-                    .contains("does not find this peer at localhost", "443 must be forwarded to port " + other);
-        }
-    }
-
-    @Test
-    void aPauseOutlastsAKillAndEndsWithThePrintedRemedy() throws Exception {
-        pebble.start("127.0.0.1", FreePort.take(), LONG);
-        try (Kindling peer = init("localhost", port)) {
-            peer.ready();
-            awaitWarning();
+                    .contains("does not find this peer at localhost", "443 must be forwarded to port " + port);
             peer.kill();
         }
         pebble.close();
@@ -169,7 +157,7 @@ final class HttpsInteropIT {
             }
         }
 
-        try (Kindling again = Kindling.start(directory, "peer", "--data", "me", "--json")) {
+        try (Kindling again = InJvm.start(directory, "peer", "--data", "me", "--json")) {
             again.ready();
             assertThat(awaitWarning()).contains("does not find this peer");
             assertThat(again.story()).doesNotContain("orders a certificate");
@@ -184,16 +172,11 @@ final class HttpsInteropIT {
         }
     }
 
-    private Kindling init(String name, int listening) throws Exception {
+    private String[] init(String name) {
         List<String> line = new ArrayList<>(List.of(
-                "init",
-                "club",
-                "--data=me",
-                "--listen=127.0.0.1:0",
-                "--public-listen=127.0.0.1:" + listening,
-                "--json"));
+                "init", "club", "--data=me", "--listen=127.0.0.1:0", "--public-listen=127.0.0.1:" + port, "--json"));
         line.addAll(pebble.options(name));
-        return Kindling.start(directory, line.toArray(String[]::new));
+        return line.toArray(String[]::new);
     }
 
     private JsonNode listener() throws Exception {

@@ -11,12 +11,11 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.kindling.tracker.Patience;
 
 /** Two machines on one local network, each with a peer that has no address of the other. */
 @Tag("interop")
 final class LanInteropIT {
-    private static final List<String> NAMES = List.of("miner", "follower");
+    private static final List<String> NAMES = List.of("validator", "follower");
     private static final int PORT = 7000;
     private static final int BLOCKS = 3;
 
@@ -38,35 +37,23 @@ final class LanInteropIT {
 
     @Test
     void peersFindEachOtherOnTheLocalNetwork() throws Exception {
-        Kindling.ask(
-                directory,
-                "network",
-                "create",
-                "village",
-                "--out",
-                "village",
-                "--consensus",
-                "pow",
-                "--interval",
-                "1",
-                "--json");
+        CommandOutput.by("network", "create", "village", "--slot=500ms", "--out=" + directory.resolve("village"))
+                .ok();
         try (NetworkNamespaces namespaces = NetworkNamespaces.lan(2)) {
             try {
-                startPeer(namespaces, 0, "--mine");
+                startPeer(namespaces, 0, "--validator=village/validator-1.wallet");
                 startPeer(namespaces, 1);
 
                 for (int machine = 0; machine < 2; machine++) {
-                    awaitLinkTo(namespaces, machine, namespaces.address(1 - machine));
+                    Curl.awaitOnlyLink(namespaces.on(machine), data(machine), namespaces.address(1 - machine));
                 }
                 assertThat(discoveryState(namespaces, 0) + discoveryState(namespaces, 1))
                         .contains("answered: 1 address");
-                Patience.until(
-                        "the follower has " + BLOCKS + " blocks of the miner",
-                        () -> ask(namespaces, 1, "status")
-                                        .path("head")
-                                        .path("height")
-                                        .asLong()
-                                >= BLOCKS);
+                Curl.await(
+                        namespaces.on(1),
+                        data(1),
+                        "/v1/head",
+                        head -> head.path("height").asLong() >= BLOCKS);
             } finally {
                 end();
             }
@@ -91,18 +78,11 @@ final class LanInteropIT {
         peer.ready();
     }
 
-    private void awaitLinkTo(NetworkNamespaces namespaces, int machine, String other) throws Exception {
-        Patience.until(NAMES.get(machine) + " is linked to " + other, () -> {
-            JsonNode peers = ask(namespaces, machine, "peers").path("peers");
-            return peers.size() == 1 && peers.get(0).path("remote").asText().startsWith(other + ":");
-        });
-    }
-
     /** State of the source {@code local-network}, the only one that can find peers here. */
     private String discoveryState(NetworkNamespaces namespaces, int machine) throws Exception {
         StringBuilder states = new StringBuilder();
-        for (JsonNode source :
-                ask(namespaces, machine, "status").path("discovery").path("sources")) {
+        for (JsonNode source : Curl.await(namespaces.on(machine), data(machine), "/v1/discovery", any -> true)
+                .path("sources")) {
             assertThat(source.path("kind").asText()).isNotIn("tracker", "dns-seed");
             if (source.path("kind").asText().equals("local-network")) {
                 states.append(source.path("state").asText()).append('\n');
@@ -111,13 +91,7 @@ final class LanInteropIT {
         return states.toString();
     }
 
-    /** Runs a query on the peer's machine, because each machine has its own loopback interface. */
-    private JsonNode ask(NetworkNamespaces namespaces, int machine, String question) throws Exception {
-        try (Kindling command =
-                Kindling.start(namespaces.on(machine), directory, question, "--data", NAMES.get(machine), "--json")) {
-            Kindling.Said said = command.end();
-            assertThat(said.exitCode()).as(said.err()).isZero();
-            return said.json();
-        }
+    private Path data(int machine) {
+        return directory.resolve(NAMES.get(machine));
     }
 }

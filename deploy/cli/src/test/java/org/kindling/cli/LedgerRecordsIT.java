@@ -2,6 +2,7 @@ package org.kindling.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,28 +30,19 @@ final class LedgerRecordsIT {
      */
     @Test
     void isolatedPeerFindsAnAnchoredAddressInItsLedger() throws Exception {
-        Kindling.ask(
-                directory,
-                "network",
-                "create",
-                "village",
-                "--out",
-                "village",
-                "--consensus",
-                "pow",
-                "--interval",
-                "1",
-                "--json");
+        CommandOutput.by("network", "create", "village", "--slot=500ms", "--out=" + directory.resolve("village"))
+                .ok();
         try (NetworkNamespaces namespaces = NetworkNamespaces.apart(2)) {
             String address = namespaces.address(0) + ":7000";
-            try (Kindling anchored = startPeer(namespaces, 0, ANCHORED, "--listen", address, "--mine")) {
+            try (Kindling anchored =
+                    startPeer(namespaces, 0, ANCHORED, "--listen", address, "--validator=village/validator-1.wallet")) {
                 anchored.ready();
                 try (Kindling isolated = startPeer(namespaces, 1, ISOLATED)) {
                     isolated.ready();
-                    Kindling.ask(directory, "peers", "add", address, "--data", ISOLATED, "--json");
-                    anchor();
-                    Patience.until(
-                            "the guest has the block with the address", () -> height(ISOLATED) >= height(ANCHORED));
+                    run(namespaces.on(1), "peers", "add", address, "--data", ISOLATED);
+                    String id = run(
+                            namespaces.on(0), "peers", "anchor", "--wallet=village/founder.wallet", "--data", ANCHORED);
+                    Curl.awaitFinal(namespaces.on(1), directory.resolve(ISOLATED), id);
                     isolated.kill();
                 }
                 loseAddressBook();
@@ -58,10 +50,14 @@ final class LedgerRecordsIT {
                 try (Kindling isolated = startPeer(namespaces, 1, ISOLATED)) {
                     isolated.ready();
 
-                    Patience.within(JOINED).until("it has joined", () -> links(ISOLATED) > 0);
-                    assertThat(Kindling.api(directory.resolve(ISOLATED))
-                                    .read("/v1/discovery")
-                                    .toString())
+                    Patience.within(JOINED)
+                            .until(
+                                    "it has joined",
+                                    () -> ofIsolated(namespaces, "/v1/status")
+                                                    .path("links")
+                                                    .asInt()
+                                            > 0);
+                    assertThat(ofIsolated(namespaces, "/v1/discovery").toString())
                             .contains("records found: 1");
                 }
             }
@@ -70,26 +66,16 @@ final class LedgerRecordsIT {
 
     private Kindling startPeer(NetworkNamespaces namespaces, int machine, String data, String... more)
             throws IOException {
-        List<String> line = new ArrayList<>(List.of(
-                "peer",
-                "--network",
-                "village",
-                "--data",
-                data,
-                "--api-listen",
-                namespaces.desk(machine) + ":7001",
-                "--json"));
+        List<String> line = new ArrayList<>(List.of("peer", "--network", "village", "--data", data, "--json"));
+
         line.addAll(List.of(more));
         return Kindling.start(namespaces.on(machine), directory, line.toArray(String[]::new));
     }
 
-    private void anchor() throws Exception {
-        Kindling.Said anchored =
-                Kindling.run(directory, "peers", "anchor", "--wallet", "village/founder.wallet", "--data", ANCHORED);
-        assertThat(anchored.exitCode()).as(anchored.err()).isZero();
-        Kindling.Said included =
-                Kindling.run(directory, "tx", anchored.out().strip(), "--wait", "available:1", "--data", ANCHORED);
-        assertThat(included.exitCode()).as(included.err()).isZero();
+    private String run(List<String> on, String... words) throws Exception {
+        Kindling.Said said = Kindling.start(on, directory, words).end();
+        assertThat(said.exitCode()).as(said.err()).isZero();
+        return said.out().strip();
     }
 
     private void loseAddressBook() throws IOException {
@@ -101,17 +87,7 @@ final class LedgerRecordsIT {
         }
     }
 
-    private long height(String data) throws IOException {
-        return Kindling.api(directory.resolve(data))
-                .read("/v1/head")
-                .path("height")
-                .asLong();
-    }
-
-    private int links(String data) throws IOException {
-        return Kindling.api(directory.resolve(data))
-                .read("/v1/status")
-                .path("links")
-                .asInt();
+    private JsonNode ofIsolated(NetworkNamespaces namespaces, String route) throws Exception {
+        return Curl.api(namespaces.on(1), directory.resolve(ISOLATED), route);
     }
 }

@@ -2,7 +2,6 @@ package org.kindling.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -132,7 +131,8 @@ final class ManyAddressesInteropIT {
 
     @Test
     void peersLinkAndKeepTheirLinkWhenTheirAddressesChange() throws Exception {
-        Kindling.ask(directory, "network", "create", "club", "--out", "club", "--json");
+        CommandOutput.by("network", "create", "club", "--out=" + directory.resolve("club"))
+                .ok();
         try (NetworkNamespaces machines = NetworkNamespaces.lan(MACHINES)) {
             try {
                 startTracker(machines);
@@ -174,12 +174,6 @@ final class ManyAddressesInteropIT {
     }
 
     private void awaitLink(NetworkNamespaces machines, int machine, String other) throws Exception {
-        Patience.until("machine " + machine + " is linked to " + other, () -> {
-            try (Kindling command =
-                    Kindling.start(machines.on(machine), directory, "peers", "--data", "peer-" + machine, "--json")) {
-                JsonNode peers = command.end().json().path("peers");
-                return peers.size() == 1 && peers.get(0).path("remote").asText().startsWith(other + ":");
-            }
-        });
+        Curl.awaitOnlyLink(machines.on(machine), directory.resolve("peer-" + machine), other);
     }
 }

@@ -34,10 +34,10 @@ final class MixedSwarmIT {
 
     @Test
     void networkIgnoresBitTorrentClientsInItsSwarm() throws Exception {
-        try (TestNetwork network = Networks.mined(directoryPath)) {
-            network.spawnTracker();
-            network.peer("one").spawnAsNew("--mine");
-            network.peer("two").spawnAsNew("--mine");
+        try (TestNetwork network = TestNetwork.found(directoryPath, "hamlet", "--slot 1s --validators 2")) {
+            network.startTracker();
+            network.peer("one").holding(network.validator(1)).start(network.entrance());
+            network.peer("two").holding(network.validator(2)).start(network.entrance());
             awaitLinks(network);
 
             String magnet = "magnet:?xt=urn:btih:"

@@ -41,7 +41,8 @@ final class NatInteropIT {
 
     @Test
     void sixtyPeersBehindOneRouterFindEachOtherAndPeersOutside() throws Exception {
-        Kindling.ask(directory, "network", "create", "club", "--out", "club", "--json");
+        CommandOutput.by("network", "create", "club", "--idle=1h", "--out=" + directory.resolve("club"))
+                .ok();
         try (NetworkNamespaces machines = NetworkNamespaces.apart(4)) {
             try {
                 List<String> hosts = IntStream.rangeClosed(1, PEERS)

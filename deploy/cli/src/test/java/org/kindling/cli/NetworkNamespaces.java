@@ -1,5 +1,6 @@
 package org.kindling.cli;
 
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.kindling.cli.Namespaces.ip;
 
 import java.io.IOException;
@@ -29,6 +30,7 @@ final class NetworkNamespaces implements AutoCloseable {
     private final Namespaces namespaces = new Namespaces();
     private final List<List<String>> addresses;
     private final String hub = namespaces.name("switch");
+    private boolean hasDesk;
 
     private NetworkNamespaces(List<List<String>> addresses) {
         this.addresses = addresses;
@@ -106,15 +108,16 @@ final class NetworkNamespaces implements AutoCloseable {
     private void addDefaultRoute(int machine) throws IOException, InterruptedException {
         String name = machineName(machine);
         ip("-n", name, "route", "add", "default", "dev", CABLE);
-        ip("-n", name, "addr", "add", desk(machine) + "/24", "dev", CABLE);
-        if (machine == 0) {
-            String leg = "kd" + ProcessHandle.current().pid();
-            String pid = String.valueOf(ProcessHandle.current().pid());
-            ip("-n", hub, "link", "add", DESK_PORT, "type", "veth", "peer", "name", leg, "netns", pid);
-            ip("-n", hub, "link", "set", DESK_PORT, "master", BRIDGE, "up");
-            ip("addr", "add", DESK_NETWORK + DESK_HOST + "/24", "dev", leg);
-            ip("link", "set", leg, "up");
-        }
+        ip("-n", name, "addr", "add", DESK_NETWORK + (machine + 1) + "/24", "dev", CABLE);
+    }
+
+    private void connectDesk() throws IOException, InterruptedException {
+        String pid = String.valueOf(ProcessHandle.current().pid());
+        String leg = "kd" + pid;
+        ip("-n", hub, "link", "add", DESK_PORT, "type", "veth", "peer", "name", leg, "netns", pid);
+        ip("-n", hub, "link", "set", DESK_PORT, "master", BRIDGE, "up");
+        ip("addr", "add", DESK_NETWORK + DESK_HOST + "/24", "dev", leg);
+        ip("link", "set", leg, "up");
     }
 
     int count() {
@@ -126,8 +129,15 @@ final class NetworkNamespaces implements AutoCloseable {
         return addresses.get(machine).get(0);
     }
 
-    /** Address at which the test reaches a machine of an {@link #internet}. */
-    String desk(int machine) {
+    /**
+     * Address at which the test reaches a machine of an {@link #internet}. The first call adds an address to the test's
+     * own machine, at which Chromium aborts its requests; tests that run beside a browser use {@link Curl}.
+     */
+    synchronized String desk(int machine) {
+        if (!hasDesk) {
+            assertThatCode(this::connectDesk).doesNotThrowAnyException();
+            hasDesk = true;
+        }
         return DESK_NETWORK + (machine + 1);
     }
 

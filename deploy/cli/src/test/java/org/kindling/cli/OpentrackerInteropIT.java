@@ -37,13 +37,13 @@ final class OpentrackerInteropIT {
     }
 
     private void assertStartsFrom(Function<Opentracker, String> urlOf) throws Exception {
-        try (TestNetwork network = Networks.mined(directory);
+        try (TestNetwork network = found();
                 Opentracker tracker = Opentracker.begin(
                         directory.resolve("ot"), InfoHash.of(network.spec().id()))) {
             String url = urlOf.apply(tracker);
-            network.peer("one").spawn("--network hamlet --tracker %s --mine", url);
-            network.peer("two").spawn("--network hamlet --tracker %s", url);
-            network.peer("three").spawn("--join %s", invitation(network, url));
+            network.peer("one").start("--network ~/hamlet --tracker %s --validator ~/hamlet/validator-1.wallet", url);
+            network.peer("two").start("--network ~/hamlet --tracker %s", url);
+            network.peer("three").start("--join %s", invitation(network, url));
             for (String name : FIRST) {
                 Patience.until(
                         name + " was answered and has a link",
@@ -57,7 +57,7 @@ final class OpentrackerInteropIT {
             DevAccount account = new DevAccount(network.spec());
             Transaction payment = account.payment(account.nextNonce(network.peer("two")), 5);
             network.peer("two").api().submit(payment);
-            network.peer("four").spawn("--join %s", network.peer("two").capsule());
+            network.peer("four").start("--join %s", network.peer("two").capsule());
             for (String name : List.of("one", "two", "three", "four")) {
                 Patience.until(
                         name + " has " + BLOCKS + " blocks more, the payment in one of them",
@@ -77,10 +77,10 @@ final class OpentrackerInteropIT {
     @Test
     void refusalOfOpentrackerIsReported() throws Exception {
         InfoHash another = InfoHash.of(new NetworkId(Hash.sha256(new byte[] {1})));
-        try (TestNetwork network = Networks.mined(directory);
+        try (TestNetwork network = found();
                 Opentracker tracker = Opentracker.begin(directory.resolve("ot"), another)) {
-            network.peer("one").spawn("--network hamlet --tracker %s", tracker.http());
-            network.peer("two").spawn("--network hamlet --tracker %s", tracker.udp());
+            network.peer("one").start("--network ~/hamlet --tracker %s", tracker.http());
+            network.peer("two").start("--network ~/hamlet --tracker %s", tracker.udp());
             Patience.until(
                     "both were refused",
                     () -> trackerState(network, "one").startsWith("silent")
@@ -92,6 +92,10 @@ final class OpentrackerInteropIT {
             assertThat(network.peer("one").run("doctor").out())
                     .contains("no help comes from the tracker", "Requested download is not authorized");
         }
+    }
+
+    private TestNetwork found() {
+        return TestNetwork.found(directory, "hamlet", "--slot 500ms --dev-accounts 1");
     }
 
     private static int links(TestNetwork network, String name) throws Exception {

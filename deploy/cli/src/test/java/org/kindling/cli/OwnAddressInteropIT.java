@@ -7,6 +7,7 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.Predicate;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -65,8 +66,10 @@ final class OwnAddressInteropIT {
         try (Kindling peer = init()) {
             peer.ready();
             lan.reconnect(LAPTOP);
-            Patience.until("the name is announced", () -> link().peers().size() == 2);
-            String name = URI.create(link().peers().get(1).text()).getHost();
+            awaitListener(listener -> listener.has("lanUrl"));
+            List<WalletUrl> urls = link().peers();
+            assertThat(urls).hasSize(2);
+            String name = URI.create(urls.get(1).text()).getHost();
             ip("link set lan0 down");
             ip("link set lan0 up");
             assertThat(resolve(name).path("address").asText()).isEqualTo(FIRST);
@@ -81,7 +84,8 @@ final class OwnAddressInteropIT {
                         () -> peer.story().contains(conflict) && copy.story().contains(FIRST + " also answers"));
                 assertThat(run("doctor").out()).contains(conflict);
             }
-            Patience.until("the conflict is over", () -> !run("doctor").out().contains(conflict));
+            awaitListener(listener -> !listener.toString().contains(conflict));
+            assertThat(run("doctor").out()).contains("wallets").doesNotContain(conflict);
         }
     }
 
@@ -127,6 +131,14 @@ final class OwnAddressInteropIT {
     private Kindling.Said run(String... command) throws Exception {
         String[] line = Namespaces.concat(List.of(command), "--data=me").toArray(String[]::new);
         return Kindling.start(lan.on(LAPTOP), directory, line).end();
+    }
+
+    private void awaitListener(Predicate<JsonNode> condition) throws Exception {
+        Curl.await(
+                lan.on(LAPTOP),
+                directory.resolve("me"),
+                "/v1/wallets",
+                wallets -> condition.test(wallets.path("listener")));
     }
 
     private WalletLink link() throws Exception {

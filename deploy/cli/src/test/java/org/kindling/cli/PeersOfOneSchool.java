@@ -11,6 +11,7 @@ import org.kindling.peer.boundary.PeerView;
 import org.kindling.peer.shell.Facilities;
 import org.kindling.peer.shell.PeerNode;
 import org.kindling.peer.shell.PeerOptions;
+import org.kindling.protocol.crypto.NativeTls;
 import org.kindling.protocol.ledger.NetworkSpec;
 import org.kindling.tracker.Patience;
 
@@ -31,6 +32,7 @@ final class PeersOfOneSchool {
     private PeersOfOneSchool() {}
 
     public static void main(String[] line) throws Exception {
+        NativeTls.install();
         NetworkSpec network = NetworkFiles.read(Path.of(line[0]));
         Path directory = Path.of(line[2]);
         Facilities facilities = Facilities.open();

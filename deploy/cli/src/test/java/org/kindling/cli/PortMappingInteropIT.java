@@ -54,7 +54,7 @@ final class PortMappingInteropIT {
 
     @Test
     void peersAreReachedThroughTheirMappingsUntilTheyStop() throws Exception {
-        host.ask("network", "create", "club", "--out", "club", "--json");
+        homes.createClub();
         host.start("tracker", "--listen", host.address() + ":7070", "--json").ready();
         List<Member> members = new ArrayList<>();
         for (Protocol protocol : Protocol.values()) {

@@ -11,7 +11,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.kindling.tracker.Patience;
 
 /**
  * Three machines with empty directories become a private network with six commands, the last of which stores a record.
@@ -73,10 +72,7 @@ final class PrivateNetworkStartInteropIT {
             String id = ask(machines, 1, "wallet send me --notarise minutes.txt --data me --wait final");
 
             for (int machine = 0; machine < ADDRESSES.size(); machine++) {
-                int member = machine;
-                Patience.until(
-                        "it is final at machine " + machine,
-                        () -> ask(machines, member, "tx " + id + " --data me").contains("final"));
+                Curl.awaitFinal(machines.on(machine), directory.resolve("machine-" + machine + "/me"), id);
             }
         }
     }

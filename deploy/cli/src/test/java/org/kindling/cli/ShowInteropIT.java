@@ -2,11 +2,6 @@ package org.kindling.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -23,8 +18,8 @@ final class ShowInteropIT {
 
     @Test
     void aPeerOnAnotherMachineJoinsWithTheInvitationOnThePage() throws Exception {
-        try (NetworkNamespaces machines = NetworkNamespaces.apart(2)) {
-            String page = machines.desk(0) + ":" + PORT;
+        try (NetworkNamespaces machines = NetworkNamespaces.lan(2)) {
+            String page = machines.address(0) + ":" + PORT;
             try (Kindling show = Kindling.start(
                     machines.on(0),
                     directory,
@@ -40,38 +35,34 @@ final class ShowInteropIT {
                     "--json")) {
                 assertThat(show.ready().toString()).contains(page);
                 Patience.until(
-                        "the page has an invitation", () -> !invitation(page).isEmpty());
+                        "the page has an invitation",
+                        () -> !invitation(machines, page).isEmpty());
 
                 try (Kindling visitor = Kindling.start(
                         machines.on(1),
                         directory,
                         "peer",
                         "--join",
-                        invitation(page),
+                        invitation(machines, page),
                         "--data",
                         "visitor",
                         "--listen",
-                        machines.desk(1) + ":7000",
+                        machines.address(1) + ":7000",
                         "--json")) {
                     visitor.ready();
-                    Patience.until("the visitor has the ledger", () -> height(machines) >= 3);
+                    Curl.await(
+                            machines.on(1),
+                            directory.resolve("visitor"),
+                            "/v1/head",
+                            head -> head.path("height").asLong() >= 3);
                 }
             }
         }
     }
 
-    private static String invitation(String page) throws Exception {
-        HttpResponse<String> answer = HttpClient.newHttpClient()
-                .send(
-                        HttpRequest.newBuilder(URI.create("http://" + page + "/invitation"))
-                                .build(),
-                        HttpResponse.BodyHandlers.ofString());
-        return new ObjectMapper().readTree(answer.body()).path("capsule").asText();
-    }
-
-    private long height(NetworkNamespaces machines) throws Exception {
-        try (Kindling status = Kindling.start(machines.on(1), directory, "status", "--data", "visitor", "--json")) {
-            return status.end().json().path("head").path("height").asLong();
-        }
+    private static String invitation(NetworkNamespaces machines, String page) throws Exception {
+        return Curl.get(machines.on(1), "http://" + page + "/invitation")
+                .path("capsule")
+                .asText();
     }
 }

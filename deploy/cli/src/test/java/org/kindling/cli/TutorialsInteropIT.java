@@ -2,13 +2,14 @@ package org.kindling.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.JsonNode;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.function.IntFunction;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -16,6 +17,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.kindling.client.wallet.WalletFile;
+import org.kindling.protocol.ledger.Address;
 import org.kindling.tracker.Patience;
 
 /** Every command of {@code docs/tutorials.md}, each on its own simulated machine. */
@@ -68,11 +71,19 @@ final class TutorialsInteropIT {
         Kindling command = Kindling.start(machine, home(step.machine()), words.toArray(String[]::new));
         if (isService) {
             running.add(command);
-            command.ready();
+            JsonNode started = command.ready();
+            if (words.get(0).equals("join")) {
+                // A reader does not type the next command in the instant in which the peer begins to catch up.
+                String ready = started.required("api").asText() + "/readyz";
+                Patience.until(
+                        "the new peer is ready", () -> !Curl.get(machine, ready).isMissingNode());
+            }
             return;
         }
         Kindling.Said said = command.end();
-        assertThat(said.exitCode()).as(said.line() + ": " + said.err()).isZero();
+        assertThat(said.exitCode())
+                .as(said.line() + ": " + said.out() + said.err())
+                .isZero();
         Matcher printed = INVITATION.matcher(said.out());
         if (printed.find()) {
             invitation = printed.group();
@@ -90,18 +101,21 @@ final class TutorialsInteropIT {
         return said.out();
     }
 
-    private long members(NetworkNamespaces machines, int machine) throws Exception {
-        return ask(machines, machine, "member", "list")
-                .lines()
-                .filter(line -> line.matches("[0-9a-f]{8,} +(member|validator) .*"))
-                .count();
+    /** Counts validators too, but no administrators. */
+    private void awaitMembers(NetworkNamespaces machines, int machine, int count) throws Exception {
+        await(
+                machines,
+                machine,
+                "/v1/members",
+                answer -> answer.path("members").findValuesAsText("role").stream()
+                                .filter(role -> role.matches("member|validator"))
+                                .count()
+                        == count);
     }
 
-    private long height(NetworkNamespaces machines, String field) throws Exception {
-        return new ObjectMapper()
-                .readTree(ask(machines, 3, "status", "--json"))
-                .at(field)
-                .asLong();
+    private JsonNode await(NetworkNamespaces machines, int machine, String route, Predicate<JsonNode> condition)
+            throws Exception {
+        return Curl.await(machines.on(machine), defaultDirectory(machine), route, condition);
     }
 
     @Test
@@ -119,11 +133,11 @@ final class TutorialsInteropIT {
                     machine -> machines.get(machine).on(),
                     word -> word.replace("203.0.113.10", server.address()));
             for (int i = 0; i < machines.size(); i++) {
-                Homes.Machine machine = machines.get(i);
-                String data = defaultDirectory(i);
-                Patience.until(
-                        "machine " + i + " is linked to all others",
-                        () -> machine.api(data, "/v1/status").path("links").asInt() == 3);
+                Curl.await(
+                        machines.get(i).on(),
+                        defaultDirectory(i),
+                        "/v1/status",
+                        status -> status.path("links").asInt() == 3);
             }
 
             running.get(running.size() - 1).kill();
@@ -135,21 +149,15 @@ final class TutorialsInteropIT {
 
             assertThat(sent.exitCode()).as(sent.err()).isZero();
             for (int i = 1; i < machines.size(); i++) {
-                Homes.Machine machine = machines.get(i);
-                String data = defaultDirectory(i);
-                Patience.until(
-                        "it is final at machine " + i,
-                        () -> machine.api(data, "/v1/txs/" + sent.out().strip())
-                                .path("status")
-                                .asText()
-                                .equals("final"));
+                Curl.awaitFinal(
+                        machines.get(i).on(), defaultDirectory(i), sent.out().strip());
             }
             stop();
         }
     }
 
-    private String defaultDirectory(int machine) {
-        return home(machine).resolve("kindling/peer").toString();
+    private Path defaultDirectory(int machine) {
+        return home(machine).resolve("kindling/peer");
     }
 
     @Test
@@ -157,7 +165,7 @@ final class TutorialsInteropIT {
         try (NetworkNamespaces machines = NetworkNamespaces.lan(1)) {
             follow(Tutorial.read("A tracker and twenty peers, then without the tracker"), machines);
 
-            awaitBalance(machines, 0, "14", "anna.wallet", "newcomer");
+            awaitBalance(machines.on(0), home(0).resolve("newcomer"), home(0).resolve("anna.wallet"), 14);
             assertThat(ask(machines, 0, "status", "--data", "net/peer-20")).contains("rests up to 1h");
             stop();
         }
@@ -170,20 +178,18 @@ final class TutorialsInteropIT {
                 tutorial.machines().stream().map(List::of).toList())) {
             follow(tutorial, machines);
 
-            awaitBalance(machines, 2, "25", home(1).resolve("anna.wallet").toString(), defaultDirectory(2));
+            awaitBalance(machines.on(2), defaultDirectory(2), home(1).resolve("anna.wallet"), 25);
             stop();
         }
     }
 
-    private void awaitBalance(NetworkNamespaces machines, int machine, String units, String wallet, String data)
-            throws Exception {
-        Patience.until(
-                "the balance is " + units,
-                () -> Kindling.start(machines.on(machine), home(machine), "wallet", "balance", wallet, "--data", data)
-                        .end()
-                        .out()
-                        .strip()
-                        .equals(units));
+    private static void awaitBalance(List<String> on, Path data, Path wallet, long units) throws Exception {
+        String address = Address.of(WalletFile.publicKey(wallet)).text("kd");
+        Curl.await(
+                on,
+                data,
+                "/v1/accounts/" + address,
+                account -> account.path("balance").asLong() == units);
     }
 
     @Test
@@ -193,7 +199,7 @@ final class TutorialsInteropIT {
         try (NetworkNamespaces machines = NetworkNamespaces.lan(3)) {
             follow(tutorial, machines);
 
-            Patience.until("all three are members", () -> members(machines, 2) == 4);
+            awaitMembers(machines, 2, 4);
             stop();
         }
     }
@@ -205,23 +211,31 @@ final class TutorialsInteropIT {
         try (NetworkNamespaces machines = NetworkNamespaces.internet(
                 tutorial.machines().stream().map(List::of).toList())) {
             follow(tutorial, machines);
-            Patience.until("the members are validators", () -> members(machines, 3) == 5);
+            awaitMembers(machines, 3, 5);
+            await(
+                    machines,
+                    3,
+                    "/v1/finality",
+                    finality -> finality.path("validatorCount").asInt() == 4);
             Patience.until("their votes count", () -> ask(machines, 3, "status").contains("with 25 % of the votes"));
             // Until the block that appoints them is final, the server's vote is still needed.
-            long appointed = height(machines, "/head/height");
-            Patience.until("the appointment is final", () -> height(machines, "/finality/final/height") >= appointed);
+            long appointed =
+                    await(machines, 3, "/v1/head", any -> true).path("height").asLong();
+            await(
+                    machines,
+                    3,
+                    "/v1/finality",
+                    finality -> finality.at("/final/height").asLong() >= appointed);
             running.get(0).kill();
             running.get(1).kill();
 
-            ask(machines, 1, "wallet", "new", "my.wallet");
+            CommandOutput.by("wallet", "new", home(1).resolve("my.wallet").toString())
+                    .ok();
             String id = ask(machines, 1, "wallet", "send", "my.wallet", "--notarize", "homework.txt", "--wait", "final")
                     .strip();
 
             for (int machine = 1; machine < 4; machine++) {
-                int member = machine;
-                Patience.until(
-                        "it is final at machine " + machine,
-                        () -> ask(machines, member, "tx", id).contains("final"));
+                Curl.awaitFinal(machines.on(machine), defaultDirectory(machine), id);
             }
             stop();
         }
@@ -236,7 +250,7 @@ final class TutorialsInteropIT {
             machines.split(List.of(1), List.of(2));
             follow(tutorial, machines);
 
-            Patience.until("both sites are members", () -> members(machines, 2) == 4);
+            awaitMembers(machines, 2, 4);
             stop();
         }
     }

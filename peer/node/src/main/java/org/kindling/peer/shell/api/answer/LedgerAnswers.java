@@ -12,6 +12,7 @@ import org.kindling.api.books.BookingSummary;
 import org.kindling.api.chain.Assessment;
 import org.kindling.api.chain.Confirmation;
 import org.kindling.api.chain.FinalityTime;
+import org.kindling.api.internal.PayloadSummaries;
 import org.kindling.api.ledger.AccountAnswer;
 import org.kindling.api.ledger.HistoryAnswer;
 import org.kindling.api.ledger.KeysSummary;
@@ -52,19 +53,7 @@ public final class LedgerAnswers {
 
     /** @param reference what the payment is for */
     public TransactionSummary transaction(Transaction transaction, Optional<String> reference) {
-        Optional<PaymentReference> stored = PaymentReference.in(transaction);
-        return new TransactionSummary(
-                transaction.id(),
-                address(transaction.sender()),
-                transaction.body().nonce(),
-                transaction.body().fee().units(),
-                transaction.body().expiry().value(),
-                transaction.sizeBytes(),
-                transaction.body().payload().fold(new PayloadAnswers(this, transaction)),
-                PaymentReference.within(transaction).or(() -> reference).or(() -> stored.map(PaymentReference::text)),
-                transaction.body().validUntil().time(),
-                transaction.body().signers().map(any -> MemberAnswers.approvers(transaction.approvals())),
-                BookingSummary.of(transaction.body()));
+        return new PayloadSummaries(spec.addressPrefix(), transaction).whole(reference);
     }
 
     /** @param delay what keeps it out of the next block */
@@ -191,7 +180,7 @@ public final class LedgerAnswers {
     /** Rationale: with private debts, a batch from another ledger must not tell the payments of others. */
     private Optional<PledgeSummary> ownPart(String owner, Transaction transaction) {
         return Payloads.pledgeAct(transaction.body().payload())
-                .map(new PayloadAnswers(this, transaction)::summary)
+                .map(new PayloadSummaries(spec.addressPrefix(), transaction)::summary)
                 .map(all -> new PledgeSummary(
                         all.act(),
                         all.id(),

@@ -4,12 +4,11 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
+import org.kindling.api.internal.PayloadSummaries;
 import org.kindling.api.member.AccessRules;
 import org.kindling.api.member.ForecastAnswer;
-import org.kindling.api.member.JoinSummary;
 import org.kindling.api.member.MemberAnswer;
 import org.kindling.api.member.MembersAnswer;
-import org.kindling.api.member.RoleChange;
 import org.kindling.api.member.RoleName;
 import org.kindling.api.status.OwnMembership;
 import org.kindling.peer.boundary.Forecast;
@@ -23,8 +22,6 @@ import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.identity.NodeId;
 import org.kindling.protocol.internal.Payloads;
 import org.kindling.protocol.ledger.Address;
-import org.kindling.protocol.ledger.Payload;
-import org.kindling.protocol.ledger.Recovery;
 import org.kindling.protocol.ledger.Transaction;
 import org.kindling.protocol.membership.Grant;
 import org.kindling.protocol.membership.MemberChange;
@@ -143,7 +140,7 @@ public final class MemberAnswers {
             MemberChange change = Payloads.decision(transaction).orElse(null);
             if (change != null) {
                 waiting.add(new MembersAnswer.Waiting(
-                        change(change),
+                        PayloadSummaries.change(change),
                         change.content().sequence(),
                         transaction.id(),
                         Base64.getEncoder().encodeToString(MembershipCodec.encode(change))));
@@ -160,29 +157,6 @@ public final class MemberAnswers {
                 content.uses(),
                 content.last().value(),
                 MemberName.shown(content.name()),
-                approvers(grant.approvals()));
-    }
-
-    static JoinSummary joined(PublicKey member, Payload.Join join) {
-        Grant grant = join.credential().grant();
-        Grant.Content content = grant.content();
-        return new JoinSummary(
-                member,
-                RoleName.of(content.role()),
-                content.invitation(),
-                MemberName.shown(content.name()),
-                approvers(grant.approvals()));
-    }
-
-    static RoleChange change(MemberChange change) {
-        return new RoleChange(
-                change.content().member(),
-                RoleName.of(change.content().role()),
-                approvers(change.approvals()),
-                ifTrue(change.content().isNotice()));
-    }
-
-    static List<PublicKey> approvers(List<Recovery.Approval> approvals) {
-        return approvals.stream().map(Recovery.Approval::operator).toList();
+                PayloadSummaries.approvers(grant.approvals()));
     }
 }

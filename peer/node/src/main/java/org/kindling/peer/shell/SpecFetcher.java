@@ -485,7 +485,7 @@ public final class SpecFetcher {
             } else {
                 isPausing = true;
                 dialMillis = RETRY_TIMEOUT_FACTOR * timeoutMillis;
-                later(PAUSE_MILLIS, this::askAll);
+                later(Math.max(1, facilities.delays().applyAsLong(PAUSE_MILLIS)), this::askAll);
             }
         }
 

@@ -31,21 +31,7 @@ final class LanSeedIT {
     }
 
     @Test
-    void peersFindEachOtherOnTheLocalNetwork() throws Exception {
-        try (PeerNetworkFixture network = new PeerNetworkFixture()) {
-            PeerNode first = neighbour(network, directory.resolve("first"));
-            PeerNode second = neighbour(network, directory.resolve("second"));
-
-            until(first, view -> view.links().size() == 1);
-            until(second, view -> view.links().size() == 1);
-
-            assertThat(settle(first.ask(LanSeedIT::state)) + settle(second.ask(LanSeedIT::state)))
-                    .contains("this peer listens on 127.0.0.1, which only peers on this machine can reach");
-        }
-    }
-
-    @Test
-    void peersOfAnotherNetworkAreIgnored() throws Exception {
+    void peersFindEachOtherOnTheLocalNetworkAndIgnoreThoseOfAnother() throws Exception {
         try (PeerNetworkFixture network = new PeerNetworkFixture();
                 PeerNetworkFixture elsewhere = new PeerNetworkFixture()) {
             PeerNode stranger = neighbour(elsewhere, directory.resolve("stranger"));
@@ -55,6 +41,8 @@ final class LanSeedIT {
             until(first, view -> view.links().size() == 1);
             until(second, view -> view.links().size() == 1);
 
+            assertThat(settle(first.ask(LanSeedIT::state)) + settle(second.ask(LanSeedIT::state)))
+                    .contains("this peer listens on 127.0.0.1, which only peers on this machine can reach");
             assertThat(settle(stranger.ask(PeerView::links))).isEmpty();
             int known = settle(stranger.ask(view -> view.neighbourhood().known()));
             assertThat(known).isZero();

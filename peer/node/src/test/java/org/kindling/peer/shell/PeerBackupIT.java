@@ -24,7 +24,7 @@ final class PeerBackupIT {
     @Test
     void aPeerStartsFromTheCopyOfARunningOne() throws Exception {
         Path data = directory.resolve("peer");
-        try (PeerNetworkFixture network = new PeerNetworkFixture()) {
+        try (PeerNetworkFixture network = PeerNetworkFixture.quick()) {
             PeerNode miner = network.start(network.options(data).mining());
             for (int i = 1; i <= COPIES; i++) {
                 long blocks = 5L * i;

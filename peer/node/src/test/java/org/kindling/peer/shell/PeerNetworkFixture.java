@@ -6,6 +6,7 @@ import io.vertx.core.Future;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -15,6 +16,7 @@ import org.kindling.peer.boundary.PeerView;
 import org.kindling.protocol.Bytes;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.KeyPair;
+import org.kindling.protocol.crypto.NativeTls;
 import org.kindling.protocol.identity.Door;
 import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Amount;
@@ -38,7 +40,14 @@ public final class PeerNetworkFixture implements AutoCloseable {
     private static final double HASHES_PER_SECOND = 200;
     private static final long INTERVAL_MILLIS = 500;
 
-    final Facilities facilities = Facilities.open();
+    static {
+        // As the command does. The tests of local networks have the TLS of the JVM.
+        NativeTls.install();
+    }
+
+    /** Pauses between attempts are short. The core keeps its pace, because it goes by the clock. */
+    final Facilities facilities = Facilities.open().withTime(InstantSource.system(), delay -> Math.min(delay, 200));
+
     final NetworkSpec spec;
     private final List<PeerNode> peers = new ArrayList<>();
 
@@ -68,17 +77,26 @@ public final class PeerNetworkFixture implements AutoCloseable {
                 MembershipRules.Access.PRIVATE, Hash.sha256().bytes(), 1, List.of(RICH.publicKey()))));
     }
 
+    /** Ten blocks a second, for tests that wait for many. */
+    static PeerNetworkFixture quick() {
+        return new PeerNetworkFixture(byWork(100));
+    }
+
     private static NetworkSpec byWork() {
+        return byWork(INTERVAL_MILLIS);
+    }
+
+    private static NetworkSpec byWork(long intervalMillis) {
         return new NetworkSpec(
                 "village",
                 Instant.now().toEpochMilli(),
                 "kv",
                 1,
                 new NetworkSpec.Rules.ProofOfWork(
-                        INTERVAL_MILLIS,
-                        Target.forExpectedHashes(HASHES_PER_SECOND * INTERVAL_MILLIS / 1_000)
+                        intervalMillis,
+                        Target.forExpectedHashes(HASHES_PER_SECOND * intervalMillis / 1_000)
                                 .bits(),
-                        60 * INTERVAL_MILLIS),
+                        60 * intervalMillis),
                 Amount.of(50),
                 Amount.of(1),
                 List.of(new NetworkSpec.Allocation(Address.of(RICH.publicKey()), Amount.of(1_000_000))));
@@ -94,11 +112,18 @@ public final class PeerNetworkFixture implements AutoCloseable {
         Limits limits = Limits.standard();
         return PeerOptions.in(directory)
                 .of(spec)
-                .within(limits.withMining(new Limits.Mining(HASHES_PER_SECOND, 50, 500)));
+                .within(limits.withMining(new Limits.Mining(HASHES_PER_SECOND, 50, 500))
+                        .withDiscovery(
+                                Limits.standard().discovery().with(change -> change.trackerPatienceMillis = 250)));
     }
 
     PeerNode start(PeerOptions options) throws Exception {
-        PeerNode peer = settle(PeerNode.start(facilities, options));
+        return keep(PeerNode.start(facilities, options));
+    }
+
+    /** Closes it with the network. */
+    PeerNode keep(Future<PeerNode> starting) throws Exception {
+        PeerNode peer = settle(starting);
         peers.add(peer);
         return peer;
     }

@@ -64,7 +64,7 @@ final class PeerNodeIT {
 
     @Test
     void whatOnePeerSendsTheOtherReceives() throws Exception {
-        try (PeerNetworkFixture network = new PeerNetworkFixture()) {
+        try (PeerNetworkFixture network = PeerNetworkFixture.quick()) {
             PeerNode miner =
                     network.start(network.options(directory.resolve("miner")).mining());
             PeerNode other =
@@ -93,7 +93,7 @@ final class PeerNodeIT {
 
     @Test
     void aPeerRestartsFromItsDiskAlone() throws Exception {
-        try (PeerNetworkFixture network = new PeerNetworkFixture()) {
+        try (PeerNetworkFixture network = PeerNetworkFixture.quick()) {
             PeerNode first = network.start(network.options(directory).mining());
             settle(first.submit(network.payment(0)));
             until(first, view -> view.head().height().value() >= 3 && view.mempoolSize() == 0);

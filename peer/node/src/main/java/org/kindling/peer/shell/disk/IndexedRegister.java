@@ -17,7 +17,7 @@ import org.kindling.protocol.ledger.Transaction;
  * ends before a block that cannot be read, which the index then reports. Thread-safe.
  */
 public final class IndexedRegister<R> {
-    private static final long TURN_NANOS = 20_000_000;
+    static final long TURN_NANOS = 20_000_000;
 
     private final Set<Address> followed;
     private final Supplier<R> empty;

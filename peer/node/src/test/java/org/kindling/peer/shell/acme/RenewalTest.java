@@ -9,10 +9,12 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.security.KeyPairGenerator;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import org.bouncycastle.jce.provider.BouncyCastleProvider;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -21,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.kindling.protocol.crypto.NativeTls;
 import org.kindling.tracker.tls.CertifiedHosts;
 import org.shredzone.acme4j.util.KeyPairUtils;
 
@@ -28,7 +31,7 @@ final class RenewalTest {
     private static final Duration MINUTE = Duration.ofMinutes(1);
     private static final Duration YEAR = Duration.ofDays(365);
 
-    /** One for all tests, because an RSA key is slow to make. */
+    /** Rationale: an RSA key is slow to make, and signs each request slowly. One test lets the peer make its own. */
     private static final StringWriter ACCOUNT = new StringWriter();
 
     @TempDir
@@ -43,8 +46,11 @@ final class RenewalTest {
     private int port = 443;
 
     @BeforeAll
-    static void createAccount() throws IOException {
-        KeyPairUtils.writeKeyPair(KeyPairUtils.createKeyPair(2_048), ACCOUNT);
+    static void createAccount() throws Exception {
+        NativeTls.install();
+        KeyPairGenerator generator = KeyPairGenerator.getInstance("EC", new BouncyCastleProvider());
+        generator.initialize(256);
+        KeyPairUtils.writeKeyPair(generator.generateKeyPair(), ACCOUNT);
     }
 
     @BeforeEach
@@ -56,6 +62,7 @@ final class RenewalTest {
 
     @Test
     void oneOrderSurvivesALostAnswerAtEveryStep() throws Exception {
+        Files.delete(data.resolve("https/account.pem"));
         authority.afterCreation = "pending";
         for (String step : List.of(
                 "directory", "nonce", "account", "authorization", "challenge", "order", "finalize", "certificate")) {

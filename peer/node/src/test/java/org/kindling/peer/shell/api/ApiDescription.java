@@ -17,11 +17,14 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.Collections;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashSet;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.kindling.api.ApiRoute;
 import org.kindling.api.PeerRoutes;
@@ -33,13 +36,18 @@ import org.yaml.snakeyaml.Yaml;
 public final class ApiDescription {
     private static final String SCHEMAS = "#/components/schemas/";
 
+    /** Rationale: reading the document, or preparing a schema, takes far longer than a request. */
+    private static final Map<String, JsonObject> DOCUMENTS = new ConcurrentHashMap<>();
+
+    private static final Map<Map<String, Object>, Validator> VALIDATORS =
+            Collections.synchronizedMap(new IdentityHashMap<>());
+
     private final JsonObject document;
     private final Set<String> seen = new LinkedHashSet<>();
 
     /** As served by the API. */
     public ApiDescription(String yaml) {
-        Map<String, Object> read = new Yaml().load(yaml);
-        document = new JsonObject(read);
+        document = DOCUMENTS.computeIfAbsent(yaml, text -> new JsonObject(new Yaml().<Map<String, Object>>load(text)));
     }
 
     /** As in the build. */
@@ -148,6 +156,12 @@ public final class ApiDescription {
     }
 
     private OutputUnit validate(JsonObject schema, Object body) {
+        return VALIDATORS
+                .computeIfAbsent(schema.getMap(), first -> validator(schema))
+                .validate(body);
+    }
+
+    private Validator validator(JsonObject schema) {
         JsonObject whole = new JsonObject(schema.copy()
                 .put("$defs", document.getJsonObject("components").getJsonObject("schemas"))
                 .encode()
@@ -156,6 +170,6 @@ public final class ApiDescription {
                 .setBaseUri("https://kindling.example")
                 .setDraft(Draft.DRAFT202012)
                 .setOutputFormat(OutputFormat.Basic);
-        return Validator.create(JsonSchema.of(whole), options).validate(body);
+        return Validator.create(JsonSchema.of(whole), options);
     }
 }

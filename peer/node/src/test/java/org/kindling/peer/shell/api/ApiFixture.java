@@ -9,6 +9,7 @@ import io.vertx.core.json.JsonObject;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.Base64;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -58,13 +59,18 @@ public final class ApiFixture implements AutoCloseable {
     public final NetworkSpec spec;
     public final PeerNode node;
     final ApiServer server;
-    private final Facilities facilities = Facilities.open();
+    private final Facilities facilities;
 
     private ApiFixture(PeerOptions options) throws Exception {
         this(options, spec("loner"));
     }
 
     private ApiFixture(PeerOptions options, NetworkSpec spec) throws Exception {
+        this(Facilities.open(), options, spec);
+    }
+
+    private ApiFixture(Facilities facilities, PeerOptions options, NetworkSpec spec) throws Exception {
+        this.facilities = facilities;
         this.spec = spec;
         node = settle(PeerNode.start(facilities, options.of(spec).within(limits())));
         server = serve(ApiOptions.loopback(0, node.apiToken()));
@@ -104,6 +110,11 @@ public final class ApiFixture implements AutoCloseable {
 
     public Vertx vertx() {
         return facilities.vertx();
+    }
+
+    static ApiFixture idle(Path directory, InstantSource clock) throws Exception {
+        return new ApiFixture(
+                Facilities.open().withTime(clock, delay -> delay), PeerOptions.in(directory), spec("loner"));
     }
 
     public static ApiFixture idle(Path directory) throws Exception {
@@ -193,7 +204,9 @@ public final class ApiFixture implements AutoCloseable {
     }
 
     private static Limits limits() {
-        return Limits.standard().withMining(new Limits.Mining(HASHES_PER_SECOND, 50, 500));
+        return Limits.standard()
+                .withMining(new Limits.Mining(HASHES_PER_SECOND, 50, 500))
+                .withDiscovery(Limits.standard().discovery().with(change -> change.trackerPatienceMillis = 250));
     }
 
     private static KeyPair key(int number) {

@@ -9,6 +9,7 @@ import java.security.SecureRandom;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.kindling.peer.shell.disk.store.PeerFiles;
+import org.kindling.tracker.Patience;
 
 /** What {@code /v1/status} says about damaged files and an index that cannot be written. */
 final class DiskHealthIT {
@@ -53,9 +54,9 @@ final class DiskHealthIT {
 
             Files.delete(inTheWay);
             Files.delete(inTheWay.getParent());
-            while (!status(peer).getJsonObject("index").getBoolean("complete")) {
-                Thread.onSpinWait();
-            }
+            Patience.until(
+                    "the index is complete",
+                    () -> status(peer).getJsonObject("index").getBoolean("complete"));
         }
     }
 

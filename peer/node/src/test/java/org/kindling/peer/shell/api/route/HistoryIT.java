@@ -27,6 +27,7 @@ import org.kindling.protocol.ledger.Height;
 import org.kindling.protocol.ledger.PaymentReference;
 import org.kindling.protocol.ledger.Transaction;
 import org.kindling.protocol.ledger.TransactionBody;
+import org.kindling.tracker.Patience;
 
 /** The history of accounts, through the API of a real peer. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -55,9 +56,7 @@ final class HistoryIT {
         assertThat(peer.post("/v1/instructions/stop-mining", "{}").status()).isEqualTo(200);
         miner = peer.get("/v1/blocks/1").json().getString("producer");
         long head = peer.get("/v1/head").json().getLong("height");
-        while (page(rich, "").getLong("indexedTo") < head) {
-            Thread.onSpinWait();
-        }
+        Patience.until("the index has the head", () -> page(rich, "").getLong("indexedTo") >= head);
     }
 
     private void thePayerSaysWhatTheLastPaymentIsFor() throws Exception {

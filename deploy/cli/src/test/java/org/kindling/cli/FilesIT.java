@@ -203,7 +203,7 @@ final class FilesIT {
                             status -> status.at("/files/whole").asInt() == 1);
             assertThat(directory.resolve("lean/files")).doesNotExist();
 
-            club.peer("forked").spawn("--network ~/next --validator ~/next/validator-1.wallet");
+            club.peer("forked").serve("--network ~/next --validator ~/next/validator-1.wallet");
             club.peer("forked")
                     .await(
                             "it is a member",

@@ -17,7 +17,6 @@ import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.Base64;
-import java.util.Collections;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
@@ -28,7 +27,14 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 import org.kindling.api.ApiRoute;
 import org.kindling.api.PeerRoutes;
@@ -88,8 +94,56 @@ import org.kindling.protocol.proof.SignIn;
 import org.kindling.protocol.proof.WalletLink;
 import org.kindling.tracker.Patience;
 
-/** What the phones of a club with books get: those of earlier releases, and Cleo's while debts are private. */
+/**
+ * What the phones of a club with books get: those of earlier releases, and Cleo's while debts are private. All tests
+ * share the club, so those that change what Cleo sees come last.
+ */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class PrivateDebtsIT {
+    /** All routes of the public listener. One that is added needs a test here that it shows nothing foreign. */
+    private static final Set<ApiRoute<?, ?>> PUBLIC = Set.of(
+            SessionRoutes.CHALLENGE,
+            SessionRoutes.SIGN_IN,
+            PeerRoutes.LETTERS,
+            PeerRoutes.LETTERS_MEMBER,
+            PeerRoutes.SUBMIT,
+            PeerRoutes.SUBMIT_ALL,
+            PeerRoutes.SUBMIT_NEXT,
+            PeerRoutes.NETWORK,
+            PeerRoutes.HEAD,
+            PeerRoutes.NOTARISATIONS,
+            PeerRoutes.NONCE,
+            PeerRoutes.TRANSACTION,
+            PeerRoutes.ACCOUNT,
+            PeerRoutes.HISTORY,
+            PeerRoutes.MARKS,
+            PeerRoutes.MEMBERS,
+            PeerRoutes.MEMBER,
+            PeerRoutes.FORECAST,
+            PeerRoutes.WALLETS,
+            PeerRoutes.PROOF,
+            PeerRoutes.FINAL_EVENTS,
+            PeerRoutes.BOOKS,
+            PeerRoutes.SETTING,
+            PeerRoutes.REQUESTS,
+            PeerRoutes.REQUEST,
+            PeerRoutes.STATEMENT,
+            PeerRoutes.STATEMENT_CSV,
+            PeerRoutes.STATEMENT_JOURNAL,
+            PeerRoutes.STATEMENT_PROOF,
+            PeerRoutes.TABS,
+            PeerRoutes.TAB,
+            PeerRoutes.PARTNERS,
+            PeerRoutes.PARTNER,
+            PeerRoutes.PARTNER_MEMBER,
+            PeerRoutes.PARTNER_PAYMENTS,
+            PeerRoutes.EXIT_CHOICE,
+            PeerRoutes.FILES,
+            PeerRoutes.FILE,
+            PeerRoutes.FILE_SPACE,
+            PeerRoutes.FILE_CONTENT,
+            PeerRoutes.FILE_UPLOAD);
+
     private static final Purpose SECRET = Purpose.of(Purpose.Kind.PAYMENT, "secret");
     private static final Purpose SHARED = Purpose.of(Purpose.Kind.PAYMENT, "dinner");
 
@@ -105,16 +159,17 @@ final class PrivateDebtsIT {
 
     private final List<Hash> shared = new ArrayList<>();
     private final List<Hash> own = new ArrayList<>();
-    private final Set<String> asked = new HashSet<>();
 
-    @TempDir
     private Path directory;
 
+    @AutoClose
     private TestNetwork club;
+
     private KindlingClient operator;
     private Wallet founder;
     private WalletUrl url;
     private WalletLink link;
+    private String phone;
 
     private record Reply(int status, Bytes body) {
         String text() {
@@ -126,45 +181,17 @@ final class PrivateDebtsIT {
         }
     }
 
-    @Test
-    void aMemberReadsOnlyItsOwnAccountAndTheTotals() throws Exception {
-        try (TestNetwork network = Networks.withOneValidator(
-                directory, "--profile private --unit EUR --decimals 2 --idle 1h --reward 0 --vote-reward 0")) {
-            club = network;
-            url = club.me().serveWallets();
-            link = WalletLink.parse(club.me().run("wallet link").ok().out());
-            operator = KindlingClient.connect(directory.resolve("me"));
-            founder = Wallet.open(Path.of(club.founder()));
-            keepBooks();
-            String phone = signIn(cleo.key(), Optional.empty());
-
-            assertThat(ask(PeerRoutes.STATEMENT_PROOF.at(), phone).text()).contains("administrators-only");
-            earlierReleasesGetOnlyWhatTheyCanDecode(phone);
-            try (Stream<String> early = stream(PeerRoutes.FINAL_EVENTS.at().with("with", "books"), phone);
-                    Stream<String> ofBen =
-                            stream(PeerRoutes.FINAL_EVENTS.at().with("address", operator.address(ben)), phone)) {
-                send(founder, Payload.Configure.of(Setting.PRIVATE_DEBTS, 1));
-                foreign.add(send(anna, Payload.Booking.to(ben.address(), Amount.of(7), SECRET)));
-                own.add(send(anna, Payload.Transfer.to(cleo.address(), Amount.of(1))));
-                operator.awaitFinal(last(own));
-                assertNothingForeign(until(last(own), early.iterator()));
-                assertThat(ofBen.limit(10).toList())
-                        .as("a stream that has lost its access ends")
-                        .hasSizeLessThan(10);
-            }
-
-            routesShowNothingForeign(phone);
-            aPaymentToSeveralShowsOnlyItsOwnPart(phone);
-            proofsShowNothingForeign(phone);
-            submissionsTellNothingForeign(phone);
-            filesShowNothingForeign(phone);
-            pledgesShowNothingForeign(phone);
-            allOtherRoutesAreClosed(phone);
-            theJavaClientVerifiesItsOwnBooks();
-            anInvitationReadsNoMoreAndWithFewKeys();
-            aSignerOfTheTreasuryReadsAll(phone);
-            aRemovalNamesTheKeyThatStays();
-        }
+    @BeforeAll
+    void foundTheClub(@TempDir Path temporary) throws Exception {
+        directory = temporary;
+        club = Networks.withOneValidator(
+                directory, "--profile private --unit EUR --decimals 2 --idle 1h --reward 0 --vote-reward 0");
+        url = club.me().serveWallets();
+        link = WalletLink.parse(club.me().run("wallet link").ok().out());
+        operator = KindlingClient.connect(directory.resolve("me"));
+        founder = Wallet.open(Path.of(club.founder()));
+        keepBooks();
+        phone = signIn(cleo.key(), Optional.empty());
     }
 
     private void keepBooks() throws Exception {
@@ -218,7 +245,21 @@ final class PrivateDebtsIT {
         foreign.add(operator.awaitFinal(collection).id());
     }
 
-    private void earlierReleasesGetOnlyWhatTheyCanDecode(String phone) throws Exception {
+    @Test
+    void aStrangerReachesOnlyTheRoutesOfSessionsAndLetters() throws Exception {
+        assertThat(reached(""))
+                .containsExactlyInAnyOrder(
+                        SessionRoutes.CHALLENGE, SessionRoutes.SIGN_IN, PeerRoutes.LETTERS, PeerRoutes.LETTERS_MEMBER);
+    }
+
+    @Test
+    void aMemberReachesAllPublicRoutesButTheProofOfAStatement() throws Exception {
+        assertThat(reached(signIn(ben.key(), Optional.empty()))).isEqualTo(publicWithout(PeerRoutes.STATEMENT_PROOF));
+        assertThat(ask(PeerRoutes.STATEMENT_PROOF.at(), phone).text()).contains("administrators-only");
+    }
+
+    @Test
+    void earlierReleasesGetOnlyWhatTheyCanDecode() throws Exception {
         assertThat(operator.network().versionOfRules()).isGreaterThan(RuleSet.SECOND_VERSION);
         assertThat(proof(PeerRoutes.PROOF.at(), phone)
                         .charter()
@@ -251,371 +292,468 @@ final class PrivateDebtsIT {
         }
     }
 
-    private void routesShowNothingForeign(String phone) throws Exception {
-        String bens = operator.address(ben);
-        String treasury = operator.address(founder);
-        for (ApiRoute.Target<?, ?> refused : List.of(
-                PeerRoutes.ACCOUNT.at(bens),
-                PeerRoutes.HISTORY.at(bens),
-                PeerRoutes.MARKS.at().with("account", bens).with("marks", Hash.ZERO.hex()),
-                PeerRoutes.HISTORY.at(treasury),
-                PeerRoutes.HISTORY.at(text(EntryKind.REQUESTS.at())),
-                PeerRoutes.REQUESTS.at().with("account", bens),
-                PeerRoutes.SETTING
-                        .at("credit-limit")
-                        .with("member", ben.publicKey().hex()),
-                PeerRoutes.FINAL_EVENTS.at().with("address", bens))) {
-            assertRefused(refused, phone);
-        }
-        assertThat(operator.peer().call(PeerRoutes.NONCE.at(bens, "1")).id()).isIn(foreign);
-        assertThat(ask(PeerRoutes.NONCE.at(bens, "1"), phone).text()).contains("unused-nonce");
-        for (Hash id : foreign) {
-            assertThat(ask(PeerRoutes.TRANSACTION.at(id.hex()), phone).status())
-                    .as("transaction %s", id)
-                    .isEqualTo(404);
-        }
-        for (RequestAnswer request : requestsOf(ben)) {
-            assertThat(ask(PeerRoutes.REQUEST.at(request.id().hex()), phone).status())
-                    .isEqualTo(404);
-            assertThat(ask(PeerRoutes.REQUESTS.at().with("before", request.id().hex()), phone)
-                            .status())
-                    .isEqualTo(404);
-        }
-        for (ApiRoute<Void, ?> route :
-                List.of(PeerRoutes.STATEMENT, PeerRoutes.STATEMENT_CSV, PeerRoutes.STATEMENT_JOURNAL)) {
-            assertRefused(route.at(), phone);
-            assertRefused(route.at().with("account", bens), phone);
-            assertRefused(route.at().with("account", treasury), phone);
-            assertThat(read(route.at().with("account", operator.address(cleo)), phone))
-                    .contains("dinner")
-                    .containsPattern("300|3\\.00")
-                    .doesNotContain(bens, "543.21", "654.32", "765.43");
-        }
-        assertThat(read(PeerRoutes.NETWORK.at(), phone)).contains("club");
-        assertThat(read(PeerRoutes.HEAD.at(), phone)).contains("height");
-        assertThat(read(PeerRoutes.WALLETS.at(), phone)).contains(url.text());
-        assertThat(read(PeerRoutes.NOTARISATIONS.at(Hash.ZERO.hex()), phone)).contains("[]");
-        assertThat(read(PeerRoutes.BOOKS.at(), phone)).contains("owedToMembers", "\"restricted\":true");
-        assertThat(read(PeerRoutes.SETTING.at("credit-limit"), phone)).contains("5000");
-        assertThat(read(PeerRoutes.ACCOUNT.at(treasury), phone)).contains("balance");
-        assertThat(read(PeerRoutes.ACCOUNT.at(operator.address(cleo)), phone)).contains("\"debt\":600");
-        assertThat(read(PeerRoutes.TRANSACTION.at(own.get(0).hex()), phone)).contains("dinner");
-        assertThat(read(PeerRoutes.HISTORY.at(operator.address(cleo)), phone)).contains("\"received\":300", "cake");
-        assertThat(read(PeerRoutes.REQUESTS.at(), phone))
-                .contains("\"amount\":1000")
-                .doesNotContain(bens);
-        assertThat(read(PeerRoutes.REQUEST.at(requestsOf(cleo).get(0).id().hex()), phone))
-                .contains("paid");
-        assertThat(read(PeerRoutes.MEMBER.at(ben.publicKey().hex()), phone))
-                .doesNotContain("balance", "debt", "creditLimit", "freeBytes");
-        assertThat(read(PeerRoutes.MEMBERS.at().with("with", "books"), phone))
-                .contains("Anna", "Ben")
-                .containsOnlyOnce("\"balance\"");
-        assertThat(read(PeerRoutes.MEMBERS.at(), phone))
-                .as("for a wallet that proves all balances")
-                .doesNotContain(bens);
-        try (Stream<String> events =
-                stream(PeerRoutes.FINAL_EVENTS.at().with("after", 0).with("with", "books"), phone)) {
-            String all = until(last(own), events.iterator());
-            assertNothingForeign(all);
-            assertThat(all)
-                    .contains(own.get(0).hex())
-                    .doesNotContain(shared.get(0).hex(), shared.get(1).hex());
-        }
-    }
+    @Nested
+    @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+    @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+    final class WhileDebtsArePrivate {
+        private String early;
+        private List<String> ofBen;
+        private boolean isTreasuryShared;
 
-    private void aPaymentToSeveralShowsOnlyItsOwnPart(String phone) throws IOException {
-        try (Stream<String> events =
-                stream(PeerRoutes.FINAL_EVENTS.at().with("after", 0).with("with", "movements"), phone)) {
-            String all = until(last(own), events.iterator());
-            assertNothingForeign(all);
-            assertThat(all)
-                    .contains(
-                            shared.get(0).hex(), "\"amount\":300", "\"nonce\":0,\"fee\":0,\"expiry\":0,\"sizeBytes\":0")
-                    .containsOnlyOnce("\"partial\":true")
-                    .doesNotContain(shared.get(1).hex(), operator.address(ben));
+        @BeforeAll
+        void hideDebtsWhileStreamsAreOpen() throws Exception {
+            try (Stream<String> all = stream(PeerRoutes.FINAL_EVENTS.at().with("with", "books"), phone);
+                    Stream<String> bens =
+                            stream(PeerRoutes.FINAL_EVENTS.at().with("address", operator.address(ben)), phone)) {
+                send(founder, Payload.Configure.of(Setting.PRIVATE_DEBTS, 1));
+                foreign.add(send(anna, Payload.Booking.to(ben.address(), Amount.of(7), SECRET)));
+                own.add(send(anna, Payload.Transfer.to(cleo.address(), Amount.of(1))));
+                operator.awaitFinal(last(own));
+                early = until(last(own), all.iterator());
+                ofBen = bens.limit(10).toList();
+            }
         }
-        assertThat(read(PeerRoutes.HISTORY.at(operator.address(cleo)), phone)).doesNotContain(operator.address(ben));
-        assertThat(ask(
-                                PeerRoutes.FINAL_EVENTS
-                                        .at()
-                                        .with("after", 0)
-                                        .with("with", "books")
-                                        .with("kind", "payment"),
-                                phone)
-                        .text())
-                .as("the stream of the JavaScript library of a34d8bc")
-                .contains("unprovable-payment");
 
-        VerifiedClient client = VerifiedClient.connect(link, cleo);
-        FinalWatch watch =
-                FinalWatch.ofMovements(List.of(), Set.of(FinalEvent.Kind.PAYMENT), Optional.of(Cursor.endOf(0)));
-        List<Hash> seen = new ArrayList<>();
-        Predicate<VerifiedClient.Final> handler =
-                proven -> seen.add(proven.body().id()) && !seen.contains(last(own));
-        assertThatThrownBy(() -> client.watch(watch, handler)).isInstanceOf(UnprovablePaymentException.class);
-        client.watch(
-                watch,
-                handler,
-                part -> seen.add(part.transaction().orElseThrow().id()));
-        assertThat(seen)
-                .isEqualTo(Stream.concat(Stream.of(shared.get(0)), own.stream()).toList());
-    }
-
-    private void proofsShowNothingForeign(String phone) throws Exception {
-        List<Hash> all = Stream.concat(foreign.stream(), own.stream()).toList();
-        assertThat(proof(PeerRoutes.PROOF.at().with("transactions", hex(all)).with("with", "books"), phone)
-                        .transactions())
-                .extracting(proven -> proven.body().id())
-                .isEqualTo(own);
-        for (Address address : List.of(
-                ben.address(),
-                EntryKind.DEBT.at(ben.address(), 0),
-                EntryKind.LIMIT.at(ben.publicKey()),
-                EntryKind.USAGE.at(ben.publicKey()),
-                EntryKind.REQUEST.at(ben.address(), requestsOf(ben).get(0).id()),
-                EntryKind.SECRET.at(1),
-                EntryKind.DEBT.at(cleo.address(), 1),
-                EntryKind.MEMBER.at(Wallet.generate().publicKey()))) {
-            assertRefused(PeerRoutes.PROOF.at().with("accounts", text(address)), phone);
+        @Test
+        void anOpenStreamShowsNothingForeignFromThenOn() {
+            assertNothingForeign(early);
         }
-        Hash naming = operator.peer().call(PeerRoutes.MEMBERS.at()).members().stream()
-                .filter(member -> member.key().equals(ben.publicKey()))
-                .findFirst()
-                .orElseThrow()
-                .provenance()
-                .namedIn()
-                .orElseThrow();
-        String entries = text(EntryKind.MEMBER.at(ben.publicKey())) + "," + text(EntryKind.RENAMED.at(ben.publicKey()));
-        assertThat(proof(PeerRoutes.PROOF.at().with("accounts", entries).with("transactions", naming.hex()), phone)
-                        .transactions())
-                .as("the proof of Ben's name")
-                .hasSize(1);
-    }
 
-    private void submissionsTellNothingForeign(String phone) throws Exception {
-        PeerClient peer = PeerClient.ofWalletListener(url.text(), phone);
-        Request bens = requestsOf(ben).get(0).terms();
-        for (Transaction probe : List.of(
-                signed(ben, Payload.Transfer.to(cleo.address(), Amount.of(1))),
-                signed(cleo, new Payload.Answer(bens, Payload.Answer.Action.STOP)))) {
-            Patience.until("the submission is refused", () -> {
-                try {
-                    peer.submit(probe);
-                    throw new AssertionError("accepted: " + probe);
-                } catch (ProblemException refused) {
-                    return refused.code().equals("foreign-transaction");
+        @Test
+        void aStreamThatHasLostItsAccessEnds() {
+            assertThat(ofBen).hasSizeLessThan(10);
+        }
+
+        @Test
+        void accountsTransactionsAndRequestsOfOthersAreHidden() throws Exception {
+            String bens = operator.address(ben);
+            String treasury = operator.address(founder);
+            for (ApiRoute.Target<?, ?> refused : List.of(
+                    PeerRoutes.ACCOUNT.at(bens),
+                    PeerRoutes.HISTORY.at(bens),
+                    PeerRoutes.MARKS.at().with("account", bens).with("marks", Hash.ZERO.hex()),
+                    PeerRoutes.HISTORY.at(treasury),
+                    PeerRoutes.HISTORY.at(text(EntryKind.REQUESTS.at())),
+                    PeerRoutes.REQUESTS.at().with("account", bens),
+                    PeerRoutes.SETTING
+                            .at("credit-limit")
+                            .with("member", ben.publicKey().hex()),
+                    PeerRoutes.FINAL_EVENTS.at().with("address", bens))) {
+                assertRefused(refused, phone);
+            }
+            assertThat(operator.peer().call(PeerRoutes.NONCE.at(bens, "1")).id())
+                    .isIn(foreign);
+            assertThat(ask(PeerRoutes.NONCE.at(bens, "1"), phone).text()).contains("unused-nonce");
+            for (Hash id : foreign) {
+                assertThat(ask(PeerRoutes.TRANSACTION.at(id.hex()), phone).status())
+                        .as("transaction %s", id)
+                        .isEqualTo(404);
+            }
+            for (RequestAnswer request : requestsOf(ben)) {
+                assertThat(ask(PeerRoutes.REQUEST.at(request.id().hex()), phone).status())
+                        .isEqualTo(404);
+                assertThat(ask(
+                                        PeerRoutes.REQUESTS
+                                                .at()
+                                                .with("before", request.id().hex()),
+                                        phone)
+                                .status())
+                        .isEqualTo(404);
+            }
+        }
+
+        @Test
+        void aStatementIsOnlyOfTheOwnAccount() throws Exception {
+            String bens = operator.address(ben);
+            String treasury = operator.address(founder);
+            for (ApiRoute<Void, ?> route :
+                    List.of(PeerRoutes.STATEMENT, PeerRoutes.STATEMENT_CSV, PeerRoutes.STATEMENT_JOURNAL)) {
+                assertRefused(route.at(), phone);
+                assertRefused(route.at().with("account", bens), phone);
+                assertRefused(route.at().with("account", treasury), phone);
+                assertThat(read(route.at().with("account", operator.address(cleo)), phone))
+                        .contains("dinner")
+                        .containsPattern("300|3\\.00")
+                        .doesNotContain(bens, "543.21", "654.32", "765.43");
+            }
+        }
+
+        @Test
+        void aMemberReadsItsOwnAccountAndTheTotals() throws Exception {
+            String bens = operator.address(ben);
+            String treasury = operator.address(founder);
+            assertThat(read(PeerRoutes.NETWORK.at(), phone)).contains("club");
+            assertThat(read(PeerRoutes.HEAD.at(), phone)).contains("height");
+            assertThat(read(PeerRoutes.WALLETS.at(), phone)).contains(url.text());
+            assertThat(read(PeerRoutes.NOTARISATIONS.at(Hash.ZERO.hex()), phone))
+                    .contains("[]");
+            assertThat(read(PeerRoutes.BOOKS.at(), phone)).contains("owedToMembers", "\"restricted\":true");
+            assertThat(read(PeerRoutes.SETTING.at("credit-limit"), phone)).contains("5000");
+            assertThat(read(PeerRoutes.ACCOUNT.at(treasury), phone)).contains("balance");
+            assertThat(read(PeerRoutes.ACCOUNT.at(operator.address(cleo)), phone))
+                    .contains("\"debt\":600");
+            assertThat(read(PeerRoutes.TRANSACTION.at(own.get(0).hex()), phone)).contains("dinner");
+            assertThat(read(PeerRoutes.HISTORY.at(operator.address(cleo)), phone))
+                    .contains("\"received\":300", "cake");
+            assertThat(read(PeerRoutes.REQUESTS.at(), phone))
+                    .contains("\"amount\":1000")
+                    .doesNotContain(bens);
+            assertThat(read(PeerRoutes.REQUEST.at(requestsOf(cleo).get(0).id().hex()), phone))
+                    .contains("paid");
+            assertThat(read(PeerRoutes.MEMBER.at(ben.publicKey().hex()), phone))
+                    .doesNotContain("balance", "debt", "creditLimit", "freeBytes");
+            assertThat(read(PeerRoutes.MEMBERS.at().with("with", "books"), phone))
+                    .contains("Anna", "Ben")
+                    .containsOnlyOnce("\"balance\"");
+            assertThat(read(PeerRoutes.MEMBERS.at(), phone))
+                    .as("for a wallet that proves all balances")
+                    .doesNotContain(bens);
+        }
+
+        @Test
+        void aStreamOfThePastShowsNothingForeign() throws Exception {
+            try (Stream<String> events =
+                    stream(PeerRoutes.FINAL_EVENTS.at().with("after", 0).with("with", "books"), phone)) {
+                String all = until(last(own), events.iterator());
+                assertNothingForeign(all);
+                assertThat(all)
+                        .contains(own.get(0).hex())
+                        .doesNotContain(shared.get(0).hex(), shared.get(1).hex());
+            }
+        }
+
+        @Test
+        void aPaymentToSeveralShowsOnlyItsOwnPart() throws IOException {
+            try (Stream<String> events =
+                    stream(PeerRoutes.FINAL_EVENTS.at().with("after", 0).with("with", "movements"), phone)) {
+                String all = until(last(own), events.iterator());
+                assertNothingForeign(all);
+                assertThat(all)
+                        .contains(
+                                shared.get(0).hex(),
+                                "\"amount\":300",
+                                "\"nonce\":0,\"fee\":0,\"expiry\":0,\"sizeBytes\":0")
+                        .containsOnlyOnce("\"partial\":true")
+                        .doesNotContain(shared.get(1).hex(), operator.address(ben));
+            }
+            assertThat(read(PeerRoutes.HISTORY.at(operator.address(cleo)), phone))
+                    .doesNotContain(operator.address(ben));
+            assertThat(ask(
+                                    PeerRoutes.FINAL_EVENTS
+                                            .at()
+                                            .with("after", 0)
+                                            .with("with", "books")
+                                            .with("kind", "payment"),
+                                    phone)
+                            .text())
+                    .as("the stream of the JavaScript library of a34d8bc")
+                    .contains("unprovable-payment");
+
+            VerifiedClient client = VerifiedClient.connect(link, cleo);
+            FinalWatch watch =
+                    FinalWatch.ofMovements(List.of(), Set.of(FinalEvent.Kind.PAYMENT), Optional.of(Cursor.endOf(0)));
+            List<Hash> seen = new ArrayList<>();
+            Predicate<VerifiedClient.Final> handler =
+                    proven -> seen.add(proven.body().id()) && !seen.contains(last(own));
+            assertThatThrownBy(() -> client.watch(watch, handler)).isInstanceOf(UnprovablePaymentException.class);
+            client.watch(
+                    watch,
+                    handler,
+                    part -> seen.add(part.transaction().orElseThrow().id()));
+            assertThat(seen)
+                    .isEqualTo(Stream.concat(Stream.of(shared.get(0)), own.stream())
+                            .toList());
+        }
+
+        @Test
+        void proofsShowNothingForeign() throws Exception {
+            List<Hash> all = Stream.concat(foreign.stream(), own.stream()).toList();
+            assertThat(proof(
+                                    PeerRoutes.PROOF
+                                            .at()
+                                            .with("transactions", hex(all))
+                                            .with("with", "books"),
+                                    phone)
+                            .transactions())
+                    .extracting(proven -> proven.body().id())
+                    .isEqualTo(own);
+            for (Address address : List.of(
+                    ben.address(),
+                    EntryKind.DEBT.at(ben.address(), 0),
+                    EntryKind.LIMIT.at(ben.publicKey()),
+                    EntryKind.USAGE.at(ben.publicKey()),
+                    EntryKind.REQUEST.at(ben.address(), requestsOf(ben).get(0).id()),
+                    EntryKind.SECRET.at(1),
+                    EntryKind.DEBT.at(cleo.address(), 1),
+                    EntryKind.MEMBER.at(Wallet.generate().publicKey()))) {
+                assertRefused(PeerRoutes.PROOF.at().with("accounts", text(address)), phone);
+            }
+            Hash naming = operator.peer().call(PeerRoutes.MEMBERS.at()).members().stream()
+                    .filter(member -> member.key().equals(ben.publicKey()))
+                    .findFirst()
+                    .orElseThrow()
+                    .provenance()
+                    .namedIn()
+                    .orElseThrow();
+            String entries =
+                    text(EntryKind.MEMBER.at(ben.publicKey())) + "," + text(EntryKind.RENAMED.at(ben.publicKey()));
+            assertThat(proof(PeerRoutes.PROOF.at().with("accounts", entries).with("transactions", naming.hex()), phone)
+                            .transactions())
+                    .as("the proof of Ben's name")
+                    .hasSize(1);
+        }
+
+        @Test
+        void submissionsTellNothingForeign() throws Exception {
+            PeerClient peer = PeerClient.ofWalletListener(url.text(), phone);
+            Request bens = requestsOf(ben).get(0).terms();
+            for (Transaction probe : List.of(
+                    signed(ben, Payload.Transfer.to(cleo.address(), Amount.of(1))),
+                    signed(cleo, new Payload.Answer(bens, Payload.Answer.Action.STOP)))) {
+                Patience.until("the submission is refused", () -> {
+                    try {
+                        peer.submit(probe);
+                        throw new AssertionError("accepted: " + probe);
+                    } catch (ProblemException refused) {
+                        return refused.code().equals("foreign-transaction");
+                    }
+                });
+            }
+            SubmitRequest foreign = SubmitRequest.of(signed(ben, Payload.Transfer.to(cleo.address(), Amount.of(1))));
+            assertThat(peer.call(PeerRoutes.SUBMIT_NEXT.at(), new SubmitAllRequest(List.of(foreign)))
+                            .results())
+                    .singleElement()
+                    .matches(result -> result instanceof SubmitResult.Refused refused
+                            && refused.problem().code().equals("foreign-transaction"));
+        }
+
+        @Test
+        void filesShowNothingForeign() throws Exception {
+            SharedFiles files = operator.files();
+            FileSigner annas = operator.fileSigner(anna);
+            List<FileAnswer> hidden = List.of(
+                    attach(annas, "secret payment", foreign.get(2)),
+                    attach(annas, "secret split", shared.get(1)),
+                    attach(annas, "secret request", requestsOf(ben).get(1).id()),
+                    attach(annas, "secret of nothing", Hash.ZERO));
+            FileAnswer removed =
+                    files.add(annas, written("secret draft")).files().get(0);
+            files.remove(annas, List.of(removed.id()));
+            List<FileAnswer> shown = List.of(
+                    files.add(annas, written("minutes")).files().get(0),
+                    attach(annas, "cake bill", last(own)),
+                    attach(annas, "dinner bill", requestsOf(cleo).get(0).id()));
+            operator.awaitFinal(shown.get(2).transaction());
+
+            assertThat(read(PeerRoutes.FILES.at().with("state", "all"), phone))
+                    .contains("minutes", "cake bill", "dinner bill");
+            assertThat(read(PeerRoutes.FILES.at().with("attachedTo", hex(foreign)), phone))
+                    .contains("\"files\":[]");
+            assertThat(read(PeerRoutes.FILES.at().with("count", 3), phone))
+                    .as("a hint of further files")
+                    .doesNotContain("next");
+            for (FileAnswer file :
+                    Stream.concat(hidden.stream(), Stream.of(removed)).toList()) {
+                for (ApiRoute<?, ?> route : List.of(PeerRoutes.FILE, PeerRoutes.FILE_CONTENT, PeerRoutes.FILE_UPLOAD)) {
+                    assertThat(ask(route.at(file.id().hex()), phone).text())
+                            .as("%s of %s", route, file.name())
+                            .contains("unknown-file");
                 }
-            });
-        }
-        SubmitRequest foreign = SubmitRequest.of(signed(ben, Payload.Transfer.to(cleo.address(), Amount.of(1))));
-        assertThat(peer.call(PeerRoutes.SUBMIT_NEXT.at(), new SubmitAllRequest(List.of(foreign)))
-                        .results())
-                .singleElement()
-                .matches(result -> result instanceof SubmitResult.Refused refused
-                        && refused.problem().code().equals("foreign-transaction"));
-        asked.add(PeerRoutes.SUBMIT.toString());
-        asked.add(PeerRoutes.SUBMIT_NEXT.toString());
-    }
-
-    private void filesShowNothingForeign(String phone) throws Exception {
-        SharedFiles files = operator.files();
-        FileSigner annas = operator.fileSigner(anna);
-        List<FileAnswer> hidden = List.of(
-                attach(annas, "secret payment", foreign.get(2)),
-                attach(annas, "secret split", shared.get(1)),
-                attach(annas, "secret request", requestsOf(ben).get(1).id()),
-                attach(annas, "secret of nothing", Hash.ZERO));
-        FileAnswer removed = files.add(annas, written("secret draft")).files().get(0);
-        files.remove(annas, List.of(removed.id()));
-        List<FileAnswer> shown = List.of(
-                files.add(annas, written("minutes")).files().get(0),
-                attach(annas, "cake bill", last(own)),
-                attach(annas, "dinner bill", requestsOf(cleo).get(0).id()));
-        operator.awaitFinal(shown.get(2).transaction());
-
-        assertThat(read(PeerRoutes.FILES.at().with("state", "all"), phone))
-                .contains("minutes", "cake bill", "dinner bill");
-        assertThat(read(PeerRoutes.FILES.at().with("attachedTo", hex(foreign)), phone))
-                .contains("\"files\":[]");
-        assertThat(read(PeerRoutes.FILES.at().with("count", 3), phone))
-                .as("a hint of further files")
-                .doesNotContain("next");
-        for (FileAnswer file :
-                Stream.concat(hidden.stream(), Stream.of(removed)).toList()) {
-            for (ApiRoute<?, ?> route : List.of(PeerRoutes.FILE, PeerRoutes.FILE_CONTENT, PeerRoutes.FILE_UPLOAD)) {
-                assertThat(ask(route.at(file.id().hex()), phone).text())
-                        .as("%s of %s", route, file.name())
-                        .contains("unknown-file");
             }
+            assertRefused(
+                    PeerRoutes.FILE_SPACE.at().with("owner", anna.publicKey().hex()), phone);
+            assertThat(read(PeerRoutes.FILE_SPACE.at(), phone)).doesNotContain("usedBytes");
+            assertThat(proof(
+                                    PeerRoutes.PROOF
+                                            .at()
+                                            .with(
+                                                    "transactions",
+                                                    hex(hidden.stream()
+                                                            .map(FileAnswer::transaction)
+                                                            .toList())),
+                                    phone)
+                            .transactions())
+                    .isEmpty();
+            assertThat(ask(PeerRoutes.FILE_CONTENT.at(removed.id().hex()), signIn(anna.key(), Optional.empty()))
+                            .text())
+                    .as("for its owner")
+                    .isEqualTo("secret draft");
+
+            VerifiedClient client = VerifiedClient.connect(link, cleo);
+            List<FileAnswer> listed = client.files().list(FileQuery.ALL);
+            assertThat(listed)
+                    .extracting(FileAnswer::id)
+                    .isEqualTo(shown.stream().map(FileAnswer::id).toList());
+            assertThat(client.files().get(listed, directory.resolve("cleo"), SharedFiles.Existing.KEEP))
+                    .allSatisfy(saved ->
+                            assertThat(saved.path()).hasContent(saved.file().name()));
+            assertThat(client.files()
+                            .attach(client.fileSigner(), written("my photo"), last(own))
+                            .uploadedBytes())
+                    .isEqualTo("my photo".length());
         }
-        assertRefused(PeerRoutes.FILE_SPACE.at().with("owner", anna.publicKey().hex()), phone);
-        assertThat(read(PeerRoutes.FILE_SPACE.at(), phone)).doesNotContain("usedBytes");
-        assertThat(proof(
-                                PeerRoutes.PROOF
-                                        .at()
-                                        .with(
-                                                "transactions",
-                                                hex(hidden.stream()
-                                                        .map(FileAnswer::transaction)
-                                                        .toList())),
-                                phone)
-                        .transactions())
-                .isEmpty();
-        assertThat(ask(PeerRoutes.FILE_CONTENT.at(removed.id().hex()), signIn(anna.key(), Optional.empty()))
-                        .text())
-                .as("for its owner")
-                .isEqualTo("secret draft");
 
-        VerifiedClient client = VerifiedClient.connect(link, cleo);
-        List<FileAnswer> listed = client.files().list(FileQuery.ALL);
-        assertThat(listed)
-                .extracting(FileAnswer::id)
-                .isEqualTo(shown.stream().map(FileAnswer::id).toList());
-        assertThat(client.files().get(listed, directory.resolve("cleo"), SharedFiles.Existing.KEEP))
-                .allSatisfy(saved ->
-                        assertThat(saved.path()).hasContent(saved.file().name()));
-        assertThat(client.files()
-                        .attach(client.fileSigner(), written("my photo"), last(own))
-                        .uploadedBytes())
-                .isEqualTo("my photo".length());
-    }
+        private FileAnswer attach(FileSigner signer, String name, Hash id) throws IOException {
+            return operator.files().attach(signer, written(name), id).files().get(0);
+        }
 
-    private FileAnswer attach(FileSigner signer, String name, Hash id) throws IOException {
-        return operator.files().attach(signer, written(name), id).files().get(0);
-    }
+        /** A file that contains its name. */
+        private List<LocalFile> written(String name) throws IOException {
+            return LocalFile.all(Files.writeString(directory.resolve(name), name));
+        }
 
-    /** A file that contains its name. */
-    private List<LocalFile> written(String name) throws IOException {
-        return LocalFile.all(Files.writeString(directory.resolve(name), name));
-    }
+        @Test
+        void pledgesShowNothingForeign() throws Exception {
+            Tab atBen = openTabAt(ben);
+            Tab atCleo = openTabAt(cleo);
+            String bens = operator.address(ben);
 
-    /** Fails for a route that is opened to members and has no check above. */
-    private void pledgesShowNothingForeign(String phone) throws Exception {
-        Tab atBen = openTabAt(ben);
-        Tab atCleo = openTabAt(cleo);
-        String bens = operator.address(ben);
-
-        assertThat(read(PeerRoutes.TABS.at(), phone))
-                .contains(atCleo.id().hex())
-                .doesNotContain(atBen.id().hex());
-        assertThat(ask(PeerRoutes.TAB.at(atBen.id().hex()), phone).status()).isEqualTo(404);
-        assertRefused(PeerRoutes.TABS.at().with("account", bens), phone);
-        for (Tab tab : List.of(atBen, atCleo)) {
-            String collector = text(Address.of(tab.pledge().collector().publicKey()));
-            String entries = text(StoredTabs.entry(tab.pledge())) + "," + collector;
-            int status = tab.equals(atCleo) ? 200 : 403;
-            assertThat(ask(PeerRoutes.ACCOUNT.at(collector), phone).status()).isEqualTo(status);
-            assertThat(ask(PeerRoutes.PROOF.at().with("accounts", entries), phone)
+            assertThat(read(PeerRoutes.TABS.at(), phone))
+                    .contains(atCleo.id().hex())
+                    .doesNotContain(atBen.id().hex());
+            assertThat(ask(PeerRoutes.TAB.at(atBen.id().hex()), phone).status()).isEqualTo(404);
+            assertRefused(PeerRoutes.TABS.at().with("account", bens), phone);
+            for (Tab tab : List.of(atBen, atCleo)) {
+                String collector = text(Address.of(tab.pledge().collector().publicKey()));
+                String entries = text(StoredTabs.entry(tab.pledge())) + "," + collector;
+                int status = tab.equals(atCleo) ? 200 : 403;
+                assertThat(ask(PeerRoutes.ACCOUNT.at(collector), phone).status())
+                        .isEqualTo(status);
+                assertThat(ask(PeerRoutes.PROOF.at().with("accounts", entries), phone)
+                                .status())
+                        .isEqualTo(status);
+            }
+            assertThat(read(PeerRoutes.PARTNERS.at(), phone)).contains("[]");
+            assertThat(ask(PeerRoutes.PARTNER.at("rowing"), phone).status()).isEqualTo(404);
+            assertThat(ask(PeerRoutes.PARTNER_MEMBER.at("rowing").with("called", "Ben"), phone)
                             .status())
-                    .isEqualTo(status);
+                    .isEqualTo(404);
+            assertRefused(PeerRoutes.PARTNER_PAYMENTS.at("rowing").with("account", bens), phone);
+            assertThat(ask(PeerRoutes.LETTERS_MEMBER.at().with("called", "Ben"), phone)
+                            .status())
+                    .isEqualTo(403);
+            assertThat(ask(PeerRoutes.LETTERS.at(), phone).status()).isEqualTo(400);
+            assertThat(ask(PeerRoutes.EXIT_CHOICE.at(), phone).status()).isEqualTo(400);
         }
-        assertThat(read(PeerRoutes.PARTNERS.at(), phone)).contains("[]");
-        assertThat(ask(PeerRoutes.PARTNER.at("rowing"), phone).status()).isEqualTo(404);
-        assertThat(ask(PeerRoutes.PARTNER_MEMBER.at("rowing").with("called", "Ben"), phone)
-                        .status())
-                .isEqualTo(404);
-        assertRefused(PeerRoutes.PARTNER_PAYMENTS.at("rowing").with("account", bens), phone);
-        assertThat(ask(PeerRoutes.LETTERS_MEMBER.at().with("called", "Ben"), phone)
-                        .status())
-                .isEqualTo(403);
-        assertThat(ask(PeerRoutes.LETTERS.at(), phone).status()).isEqualTo(400);
-        assertThat(ask(PeerRoutes.EXIT_CHOICE.at(), phone).status()).isEqualTo(400);
-    }
 
-    private Tab openTabAt(Wallet payee) throws IOException {
-        long endMillis = System.currentTimeMillis() + Tab.NOTICE_MILLIS;
-        Tab tab = new Tab(
-                anna.publicKey(), payee.address(), anna.publicKey(), Amount.of(5), endMillis, Tab.NOTICE_MILLIS, 1);
-        send(anna, Payload.Pledging.of(new PledgeAct.OpenTab(tab)));
-        return tab;
-    }
+        private Tab openTabAt(Wallet payee) throws IOException {
+            long endMillis = System.currentTimeMillis() + Tab.NOTICE_MILLIS;
+            Tab tab = new Tab(
+                    anna.publicKey(), payee.address(), anna.publicKey(), Amount.of(5), endMillis, Tab.NOTICE_MILLIS, 1);
+            send(anna, Payload.Pledging.of(new PledgeAct.OpenTab(tab)));
+            return tab;
+        }
 
-    private void allOtherRoutesAreClosed(String phone) throws Exception {
-        for (Field field : PeerRoutes.class.getFields()) {
-            if (field.get(null) instanceof ApiRoute<?, ?> route
-                    && route.path().startsWith("/v1/")
-                    && !asked.contains(route.toString())) {
-                int parameters = route.path().split("\\{", -1).length - 1;
-                Reply reply = ask(
-                        route.at(Collections.nCopies(parameters, ben.publicKey().hex())
-                                .toArray(String[]::new)),
-                        phone);
-                assertThat(reply.text()).as("%s", route).containsAnyOf("\"private-debts\"", "\"unknown-path\"");
+        @Test
+        void aMemberReachesNoRouteThatIsAboutAllAccounts() throws Exception {
+            assertThat(reached(signIn(anna.key(), Optional.empty())))
+                    .isEqualTo(publicWithout(
+                            PeerRoutes.FORECAST,
+                            PeerRoutes.STATEMENT,
+                            PeerRoutes.STATEMENT_CSV,
+                            PeerRoutes.STATEMENT_JOURNAL,
+                            PeerRoutes.STATEMENT_PROOF));
+            assertRefused(PeerRoutes.STATEMENT_PROOF.at(), phone);
+            assertRefused(PeerRoutes.FORECAST.at(ben.publicKey().hex()), phone);
+        }
+
+        @Test
+        void anAdministratorReachesAllPublicRoutesAndNoOthers() throws Exception {
+            assertThat(reached(signIn(founder.key(), Optional.empty()))).isEqualTo(PUBLIC);
+        }
+
+        @Test
+        @Order(Order.DEFAULT + 1)
+        void theJavaClientVerifiesItsOwnBooks() throws Exception {
+            VerifiedClient client = VerifiedClient.connect(link, cleo);
+            assertThat(client.administrators()).contains(founder.publicKey()).doesNotContain(cleo.publicKey());
+            assertThat(client.books().balance(cleo.address())).isEqualTo(-600);
+            assertThat(client.books().creditLimit(cleo.publicKey())).isEqualTo(5_000);
+            assertThat(client.books().creditLimit(founder.publicKey()))
+                    .as("of the treasury")
+                    .isZero();
+            assertThat(client.books().requests(cleo.address()))
+                    .extracting(
+                            claim -> claim.terms().amount().units(),
+                            claim -> claim.progress().stage())
+                    .containsExactly(tuple(1_000L, Progress.Stage.PAID));
+            assertThatThrownBy(() -> client.books().balance(ben.address())).hasMessageContaining("ask the treasurer");
+            own.add(client.send(Payload.Transfer.to(ben.address(), Amount.of(1))));
+        }
+
+        @Test
+        void anInvitationReadsNoMoreAndWithFewKeys() throws Exception {
+            Invitation invitation = invitation("Dora");
+            List<Integer> answers = new ArrayList<>();
+            for (int i = 0; i < 6; i++) {
+                Wallet guest = Wallet.generate();
+                String token = signIn(guest.key(), Optional.of(invitation));
+                assertRefused(PeerRoutes.HISTORY.at(operator.address(ben)), token);
+                assertThat(ask(PeerRoutes.FILES.at(), token).text()).contains("not-a-member");
+                answers.add(ask(PeerRoutes.PROOF.at().with("accounts", operator.address(guest)), token)
+                        .status());
+            }
+            assertThat(answers).containsExactly(200, 200, 200, 200, 200, 403);
+        }
+
+        @Test
+        void anAdministratorReadsAll() throws Exception {
+            ApiRoute.Target<?, ?> history = PeerRoutes.HISTORY.at(operator.address(ben));
+            assertThat(ask(history, signIn(founder.key(), Optional.empty())).text())
+                    .as("for an administrator")
+                    .contains("secret");
+            assertThat(ask(PeerRoutes.STATEMENT_PROOF.at(), signIn(founder.key(), Optional.empty()))
+                            .text())
+                    .startsWith("kindling statement proof");
+        }
+
+        @Test
+        @Order(Order.DEFAULT + 2)
+        void aSignerOfTheTreasuryReadsAll() throws Exception {
+            shareTheTreasury();
+
+            assertThat(ask(PeerRoutes.HISTORY.at(operator.address(ben)), phone).text())
+                    .contains("secret");
+        }
+
+        private void shareTheTreasury() {
+            if (!isTreasuryShared) {
+                club.me()
+                        .run(
+                                "wallet set-keys %s --signer %s --signer %s --needed 1 --wait final",
+                                club.founder(),
+                                cleo.publicKey().hex(),
+                                bensPhone.publicKey().hex())
+                        .ok();
+                isTreasuryShared = true;
             }
         }
-    }
 
-    private void theJavaClientVerifiesItsOwnBooks() throws Exception {
-        VerifiedClient client = VerifiedClient.connect(link, cleo);
-        assertThat(client.administrators()).contains(founder.publicKey()).doesNotContain(cleo.publicKey());
-        assertThat(client.books().balance(cleo.address())).isEqualTo(-600);
-        assertThat(client.books().creditLimit(cleo.publicKey())).isEqualTo(5_000);
-        assertThat(client.books().creditLimit(founder.publicKey()))
-                .as("of the treasury")
-                .isZero();
-        assertThat(client.books().requests(cleo.address()))
-                .extracting(
-                        claim -> claim.terms().amount().units(),
-                        claim -> claim.progress().stage())
-                .containsExactly(tuple(1_000L, Progress.Stage.PAID));
-        assertThatThrownBy(() -> client.books().balance(ben.address())).hasMessageContaining("ask the treasurer");
-        own.add(client.send(Payload.Transfer.to(ben.address(), Amount.of(1))));
-    }
+        @Test
+        @Order(Order.DEFAULT + 3)
+        void aRemovalNamesTheKeyThatStays() throws Exception {
+            shareTheTreasury();
+            send(ben, new PayloadV2.SetKeys(new AccountKeys(Signers.of(bensPhone.publicKey()), 0)));
+            String bar = "member revoke " + bensPhone.publicKey().hex() + " --force";
 
-    private void anInvitationReadsNoMoreAndWithFewKeys() throws Exception {
-        Invitation invitation = invitation("Dora");
-        List<Integer> answers = new ArrayList<>();
-        for (int i = 0; i < 6; i++) {
-            Wallet guest = Wallet.generate();
-            String token = signIn(guest.key(), Optional.of(invitation));
-            assertRefused(PeerRoutes.HISTORY.at(operator.address(ben)), token);
-            assertThat(ask(PeerRoutes.FILES.at(), token).text()).contains("not-a-member");
-            answers.add(ask(PeerRoutes.PROOF.at().with("accounts", operator.address(guest)), token)
-                    .status());
+            assertThat(club.me()
+                            .admin("member revoke Ben --force --wait final")
+                            .ok()
+                            .err())
+                    .contains("also signs for the treasury", bar);
+
+            String barred = signIn(bensPhone.key(), Optional.empty());
+            club.me().admin(bar + " --wait final").ok();
+            Patience.until(
+                    "the key is barred", () -> ask(PeerRoutes.HEAD.at(), barred).status() == 401);
+            assertThatThrownBy(() -> operator.pay(bensPhone.signingFor(founder.address()), operator.address(ben), 1))
+                    .hasMessageContaining(Fault.SIGNER_REMOVED.text());
+            VerifiedBooks books = VerifiedClient.connect(link, cleo).books();
+            assertThat(books.creditLimit(ben.publicKey())).isZero();
+            assertThat(books.requests(ben.address()))
+                    .extracting(claim -> claim.progress().stage())
+                    .containsExactly(Progress.Stage.STOPPED, Progress.Stage.PAID);
         }
-        assertThat(answers).containsExactly(200, 200, 200, 200, 200, 403);
-    }
-
-    private void aSignerOfTheTreasuryReadsAll(String phone) throws Exception {
-        ApiRoute.Target<?, ?> history = PeerRoutes.HISTORY.at(operator.address(ben));
-        assertThat(ask(history, signIn(founder.key(), Optional.empty())).text())
-                .as("for an administrator")
-                .contains("secret");
-        assertThat(ask(PeerRoutes.STATEMENT_PROOF.at(), signIn(founder.key(), Optional.empty()))
-                        .text())
-                .startsWith("kindling statement proof");
-        club.me()
-                .run(
-                        "wallet set-keys %s --signer %s --signer %s --needed 1 --wait final",
-                        club.founder(),
-                        cleo.publicKey().hex(),
-                        bensPhone.publicKey().hex())
-                .ok();
-        assertThat(ask(history, phone).text()).contains("secret");
-    }
-
-    private void aRemovalNamesTheKeyThatStays() throws Exception {
-        send(ben, new PayloadV2.SetKeys(new AccountKeys(Signers.of(bensPhone.publicKey()), 0)));
-        String bar = "member revoke " + bensPhone.publicKey().hex() + " --force";
-
-        assertThat(club.me()
-                        .admin("member revoke Ben --force --wait final")
-                        .ok()
-                        .err())
-                .contains("also signs for the treasury", bar);
-
-        String phone = signIn(bensPhone.key(), Optional.empty());
-        club.me().admin(bar + " --wait final").ok();
-        Patience.until(
-                "the key is barred", () -> ask(PeerRoutes.HEAD.at(), phone).status() == 401);
-        assertThatThrownBy(() -> operator.pay(bensPhone.signingFor(founder.address()), operator.address(ben), 1))
-                .hasMessageContaining(Fault.SIGNER_REMOVED.text());
-        VerifiedBooks books = VerifiedClient.connect(link, cleo).books();
-        assertThat(books.creditLimit(ben.publicKey())).isZero();
-        assertThat(books.requests(ben.address()))
-                .extracting(claim -> claim.progress().stage())
-                .containsExactly(Progress.Stage.STOPPED, Progress.Stage.PAID);
     }
 
     // ------------------------------------------------------------------ the club
@@ -686,8 +824,32 @@ final class PrivateDebtsIT {
                 .token();
     }
 
+    /** The routes that do not refuse this reader as such. Their parameters are invalid, so nothing is changed. */
+    private Set<ApiRoute<?, ?>> reached(String token) throws Exception {
+        Set<ApiRoute<?, ?>> reached = new HashSet<>();
+        for (Class<?> routes : List.of(PeerRoutes.class, SessionRoutes.class)) {
+            for (Field field : routes.getFields()) {
+                ApiRoute<?, ?> route = (ApiRoute<?, ?>) field.get(null);
+                String uri = route.path().replaceAll("[{]\\w+[}]", "x") + "?after=x";
+                Reply reply = ask(new ApiRoute.Target<>(route, uri), token);
+                boolean isRefused = reply.status() == 401
+                        || (reply.status() >= 400
+                                && Stream.of("unknown-path", "private-debts", "administrators-only")
+                                        .anyMatch(reply.text()::contains));
+                // The wallet has the path of the operator's page.
+                if (!isRefused && !route.equals(PeerRoutes.PAGE)) {
+                    reached.add(route);
+                }
+            }
+        }
+        return reached;
+    }
+
+    private static Set<ApiRoute<?, ?>> publicWithout(ApiRoute<?, ?>... closed) {
+        return PUBLIC.stream().filter(route -> !List.of(closed).contains(route)).collect(Collectors.toSet());
+    }
+
     private HttpRequest request(ApiRoute.Target<?, ?> target, String token) {
-        asked.add(target.route().toString());
         return HttpRequest.newBuilder(URI.create(url.text() + target.uri()))
                 .method(target.route().method().name(), HttpRequest.BodyPublishers.noBody())
                 .header("Authorization", "Bearer " + token)

@@ -301,8 +301,8 @@ final class StatementIT {
         Patience.until(
                 "all have joined",
                 () -> names.keySet().stream()
-                        .allMatch(name ->
-                                club.me().run("member list --json").out().contains(club.key(name + ".wallet"))));
+                        .map(name -> club.key(name + ".wallet"))
+                        .allMatch(club.me().read("/v1/members").path("members").toString()::contains));
         Wallet anna = wallet(club, "anna");
         Wallet ben = wallet(club, "ben");
         client.books().book(treasury, client.address(anna), 5_000, Purpose.of(Purpose.Kind.DEPOSIT, ""));

@@ -834,7 +834,7 @@ final class PrivateDebtsIT {
                 Reply reply = ask(new ApiRoute.Target<>(route, uri), token);
                 boolean isRefused = reply.status() == 401
                         || (reply.status() >= 400
-                                && Stream.of("unknown-path", "private-debts", "administrators-only")
+                                && Stream.of("\"unknown-path\"", "\"private-debts\"", "\"administrators-only\"")
                                         .anyMatch(reply.text()::contains));
                 // The wallet has the path of the operator's page.
                 if (!isRefused && !route.equals(PeerRoutes.PAGE)) {

@@ -26,12 +26,16 @@ final class CrowdIT {
         try (PeerNetworkFixture network = new PeerNetworkFixture()) {
             PeerNode miner =
                     network.start(network.options(directory.resolve("miner")).mining());
+            until(miner, view -> view.head().height().value() >= 3);
+            // Otherwise a slow machine would make more blocks meanwhile, and each costs fifty checks.
+            settle(miner.instruct(new Instruction.StopMining()));
             List<PeerNode> crowd = new ArrayList<>();
             for (int i = 1; i < PEERS; i++) {
                 crowd.add(network.start(network.options(directory.resolve("peer" + i))
                         .knowing(List.of(PeerNetworkFixture.door(miner)))));
             }
 
+            settle(miner.instruct(new Instruction.StartMining()));
             settle(crowd.get(PEERS / 2).submit(network.payment(0)));
             until(miner, view -> view.account(PeerNetworkFixture.POOR).balance().equals(Amount.of(1_000)));
             settle(miner.instruct(new Instruction.StopMining()));

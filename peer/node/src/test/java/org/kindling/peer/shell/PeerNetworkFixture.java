@@ -45,8 +45,9 @@ public final class PeerNetworkFixture implements AutoCloseable {
         NativeTls.install();
     }
 
-    /** Pauses between attempts are short. The core keeps its pace, because it goes by the clock. */
-    final Facilities facilities = Facilities.open().withTime(InstantSource.system(), delay -> Math.min(delay, 200));
+    /** Pauses of seconds between attempts are short. The core keeps its pace, because it goes by the clock. */
+    final Facilities facilities =
+            Facilities.open().withTime(InstantSource.system(), delay -> delay > 1_000 ? 200 : delay);
 
     final NetworkSpec spec;
     private final List<PeerNode> peers = new ArrayList<>();

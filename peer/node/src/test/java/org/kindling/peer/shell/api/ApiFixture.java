@@ -204,9 +204,7 @@ public final class ApiFixture implements AutoCloseable {
     }
 
     private static Limits limits() {
-        return Limits.standard()
-                .withMining(new Limits.Mining(HASHES_PER_SECOND, 50, 500))
-                .withDiscovery(Limits.standard().discovery().with(change -> change.trackerPatienceMillis = 250));
+        return Limits.standard().withMining(new Limits.Mining(HASHES_PER_SECOND, 50, 500));
     }
 
     private static KeyPair key(int number) {

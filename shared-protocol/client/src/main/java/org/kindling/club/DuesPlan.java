@@ -3,7 +3,6 @@ package org.kindling.club;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -107,7 +106,7 @@ public final class DuesPlan {
     private Plan<Finding> plan() {
         List<RequestAnswer> requests = books.requests(wish.treasury(), /* isOnlyAlive= */ false);
         boolean hasPayers = false;
-        for (Payload.Ask.Share share : new LinkedHashSet<>(wish.shares())) {
+        for (Payload.Ask.Share share : wish.shares().stream().distinct().toList()) {
             String payer = books.text(Address.of(share.payer()));
             hasPayers |= add(
                     share, orders(requests, payer, Optional.of(wish.purpose().category())));

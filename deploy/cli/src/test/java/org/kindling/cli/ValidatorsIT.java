@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.kindling.tracker.Patience;
 
-/** Validators that fail. Those that start again are processes, and get {@code kill -9}. */
+/** Validators that fail. One that resumes its votes is a process, and gets {@code kill -9}. */
 @Tag("processes")
 final class ValidatorsIT {
     @TempDir
@@ -65,7 +65,7 @@ final class ValidatorsIT {
             network.peer(1).awaitNewFinalBlock();
             network.shell("cp -a " + network.validator(1) + " " + network.validator(2));
 
-            network.peer(2).spawnAsNew();
+            network.peer(2).serve(network.entrance());
             Patience.until("the copy has heard the other", () -> network.story().contains("--take-over"));
             network.peer(1).awaitNewFinalBlock();
             network.peer(1).kill();

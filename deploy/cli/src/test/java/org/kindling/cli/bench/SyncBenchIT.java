@@ -9,15 +9,12 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.kindling.api.json.Json;
 import org.kindling.bench.ledger.SyncBench;
-import org.kindling.cli.InstalledPeers;
 
 /** The sync benchmark with a short chain. */
 @Tag("processes")
-@ExtendWith(InstalledPeers.class)
 class SyncBenchIT {
     @TempDir
     private Path directory;

@@ -113,7 +113,7 @@ final class HolePunchingInteropIT {
             Kindling tracker = host.start("tracker", "--listen", "[::]:" + TRACKER_PORT, "--json");
             String ipv4 = "http://" + host.address() + ":" + TRACKER_PORT;
             String ipv6 = "http://[" + host.ipv6Address() + "]:" + TRACKER_PORT;
-            String invitation = invitationForTwo(homes, ipv4 + "," + ipv6);
+            String invitation = invitationForTwo(homes, ipv4, ipv6);
             tracker.ready();
             founder.start(
                             "--network",
@@ -170,8 +170,12 @@ final class HolePunchingInteropIT {
         }
     }
 
-    private static String invitationForTwo(Homes homes, String trackers) throws Exception {
-        return homes.createClub("--profile=private", "--invite=2", "--tracker=" + trackers)
+    private static String invitationForTwo(Homes homes, String... trackers) throws Exception {
+        List<String> options = new ArrayList<>(List.of("--profile=private", "--invite=2"));
+        for (String tracker : trackers) {
+            options.add("--tracker=" + tracker);
+        }
+        return homes.createClub(options.toArray(String[]::new))
                 .findValue("invitation")
                 .asText();
     }

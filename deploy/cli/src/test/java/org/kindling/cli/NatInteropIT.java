@@ -41,7 +41,7 @@ final class NatInteropIT {
 
     @Test
     void sixtyPeersBehindOneRouterFindEachOtherAndPeersOutside() throws Exception {
-        CommandOutput.by("network", "create", "club", "--idle=1h", "--out=" + directory.resolve("club"))
+        CommandOutput.by("network", "create", "club", "--out=" + directory.resolve("club"))
                 .ok();
         try (NetworkNamespaces machines = NetworkNamespaces.apart(4)) {
             try {

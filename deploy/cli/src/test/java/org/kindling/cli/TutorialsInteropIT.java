@@ -221,11 +221,13 @@ final class TutorialsInteropIT {
             // Until the block that appoints them is final, the server's vote is still needed.
             long appointed =
                     await(machines, 3, "/v1/head", any -> true).path("height").asLong();
+            // A network at rest has made all transactions final, but not its last, empty blocks.
             await(
                     machines,
                     3,
-                    "/v1/finality",
-                    finality -> finality.at("/final/height").asLong() >= appointed);
+                    "/v1/status",
+                    status -> status.at("/finality/final/height").asLong() >= appointed
+                            || status.path("rules").has("restsUntil"));
             running.get(0).kill();
             running.get(1).kill();
 

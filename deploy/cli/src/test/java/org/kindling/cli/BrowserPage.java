@@ -4,23 +4,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.BrowserContext;
-import com.microsoft.playwright.BrowserType;
 import com.microsoft.playwright.Page;
-import com.microsoft.playwright.Playwright;
 import com.microsoft.playwright.Response;
 import com.microsoft.playwright.options.ColorScheme;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.regex.Pattern;
 
 /**
- * A page in Debian's headless chromium, with an empty profile.
+ * The pages of one test in the shared {@link Chromium}, each with an empty profile.
  *
  * <p>Records the messages in the browser's console, and every request to another host than the page's own peer.
  */
@@ -28,35 +24,19 @@ final class BrowserPage implements AutoCloseable {
     /** Of the form that a peer announces in a local network; this browser takes it for 127.0.0.1. */
     static final String LOCAL_NAME = "kindling-0123456789ab.local";
 
-    private static final Path CHROMIUM = Path.of("/usr/bin/chromium");
     /** Violations that keep people from using the page, as axe-core rates them. */
     private static final String SERIOUS_VIOLATIONS = """
-            async () => (await axe.run()).violations
+            async () => (await axe.run({resultTypes: ['violations']})).violations
                 .filter(rule => ['serious', 'critical'].includes(rule.impact))
                 .flatMap(rule => rule.nodes.map(node => rule.id + ': ' + node.html))
             """;
 
-    private static final double PATIENCE_MILLIS = 60_000;
     private static final Pattern LOOPBACK = Pattern.compile("(http://127\\.0\\.0\\.1:\\d+|data:).*");
-    private static final List<String> QUIET = List.of(
-            "--no-sandbox",
-            "--disable-gpu",
-            "--disable-quic",
-            "--no-first-run",
-            "--disable-background-networking",
-            "--disable-component-update",
-            "--disable-sync",
-            "--host-resolver-rules=MAP club.test 127.0.0.1, MAP " + LOCAL_NAME
-                    + " 127.0.0.1, MAP * ~NOTFOUND, EXCLUDE 127.0.0.1");
+    /** Without a graphics card, sixty frames a second take a whole core. */
+    private static final String FEW_FRAMES =
+            "window.requestAnimationFrame = paint => setTimeout(() => paint(performance.now()), 400)";
 
-    private final Playwright playwright =
-            Playwright.create(new Playwright.CreateOptions().setEnv(Map.of("PLAYWRIGHT_SKIP_BROWSER_DOWNLOAD", "1")));
-    private final Browser browser = playwright
-            .chromium()
-            .launch(new BrowserType.LaunchOptions()
-                    .setExecutablePath(CHROMIUM)
-                    .setHeadless(true)
-                    .setArgs(QUIET));
+    private final Browser browser = Chromium.shared();
     private final List<String> complaints = new ArrayList<>();
     private final List<BrowserContext> screens = new ArrayList<>();
 
@@ -83,7 +63,8 @@ final class BrowserPage implements AutoCloseable {
                 .setViewportSize(screen.width, screen.height)
                 .setHasTouch(screen == Screen.PHONE)
                 .setColorScheme(scheme));
-        context.setDefaultTimeout(PATIENCE_MILLIS);
+        context.addInitScript(FEW_FRAMES);
+        context.setDefaultTimeout(Chromium.PATIENCE_MILLIS);
         screens.add(context);
         Page page = context.newPage();
         page.onPageError(complaints::add);
@@ -119,8 +100,7 @@ final class BrowserPage implements AutoCloseable {
 
     @Override
     public void close() {
-        browser.close();
-        playwright.close();
+        reset();
     }
 
     /** A new phone of 390 px, with an empty storage. It reports only errors of scripts, because its peers may die. */
@@ -129,9 +109,9 @@ final class BrowserPage implements AutoCloseable {
     }
 
     Page phone(Browser.NewContextOptions options) {
-        BrowserContext context = browser.newContext(
-                options.setViewportSize(390, 780).setDeviceScaleFactor(1.5).setHasTouch(true));
-        context.setDefaultTimeout(PATIENCE_MILLIS);
+        BrowserContext context =
+                browser.newContext(options.setViewportSize(390, 780).setHasTouch(true));
+        context.setDefaultTimeout(Chromium.PATIENCE_MILLIS);
         screens.add(context);
         Page page = context.newPage();
         page.onPageError(complaints::add);
@@ -140,8 +120,10 @@ final class BrowserPage implements AutoCloseable {
 
     @SuppressWarnings("unchecked")
     static List<String> seriousViolations(Page page) throws IOException {
-        try (InputStream script = BrowserPage.class.getResourceAsStream("/axe.min.js")) {
-            page.evaluate(new String(script.readAllBytes(), StandardCharsets.UTF_8));
+        if (page.evaluate("typeof axe").equals("undefined")) {
+            try (InputStream script = BrowserPage.class.getResourceAsStream("/axe.min.js")) {
+                page.evaluate(new String(script.readAllBytes(), StandardCharsets.UTF_8) + "; true");
+            }
         }
         return (List<String>) page.evaluate(SERIOUS_VIOLATIONS);
     }

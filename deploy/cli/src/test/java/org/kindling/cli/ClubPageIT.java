@@ -18,7 +18,6 @@ import org.kindling.tracker.Patience;
 
 /** The status page in a private network. */
 @Tag("ui")
-@Tag("alone")
 final class ClubPageIT {
     private static final Path PICTURES = Path.of("target", "ui");
 

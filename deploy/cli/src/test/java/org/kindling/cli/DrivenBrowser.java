@@ -25,7 +25,7 @@ import org.kindling.tracker.FreePort;
 import org.kindling.tracker.Patience;
 
 /**
- * One of Debian's browsers with an empty profile, driven by the commands of W3C WebDriver, behind a
+ * Debian's Firefox or WebKit with an empty profile, driven by the commands of W3C WebDriver, behind a
  * {@link LoopbackProxy}.
  *
  * <p>Rationale: Playwright drives only its own builds of Firefox and WebKit. Selenium needs geckodriver, which Debian
@@ -35,13 +35,6 @@ final class DrivenBrowser implements AutoCloseable {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final Duration ANSWER = Duration.ofMinutes(2);
     private static final String ELEMENT = "element-6066-11e4-a52e-4f735466cecf";
-    private static final List<String> CHROMIUM_OPTIONS = List.of(
-            "--headless",
-            "--no-sandbox",
-            "--disable-gpu",
-            "--disable-quic",
-            "--disable-component-update",
-            "--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1");
     private static final String FIREFOX_PREFERENCES = """
             user_pref("marionette.port", %d);
             user_pref("network.proxy.type", 1);
@@ -51,6 +44,10 @@ final class DrivenBrowser implements AutoCloseable {
             user_pref("network.proxy.allow_bypass", false);
             user_pref("network.proxy.failover_direct", false);
             user_pref("network.dns.disabled", true);
+            user_pref("network.notify.changed", false);
+            user_pref("fission.autostart", false);
+            user_pref("dom.ipc.processPrelaunch.enabled", false);
+            user_pref("layout.frame_rate", 10);
             user_pref("network.trr.mode", 5);
             user_pref("dom.security.https_first", false);
             """;
@@ -63,7 +60,6 @@ final class DrivenBrowser implements AutoCloseable {
     private Channel channel;
 
     enum Engine {
-        CHROMIUM,
         FIREFOX,
         WEBKIT
     }
@@ -104,13 +100,6 @@ final class DrivenBrowser implements AutoCloseable {
     void start(Engine engine) throws IOException {
         String proxyUrl = "socks5://127.0.0.1:" + proxy.port();
         channel = switch (engine) {
-            case CHROMIUM -> {
-                run("chromedriver", "--port=" + port);
-                List<String> options = new ArrayList<>(CHROMIUM_OPTIONS);
-                options.add("--user-data-dir=" + home.resolve("profile"));
-                options.add("--proxy-server=" + proxyUrl);
-                yield overHttp(Map.of("goog:chromeOptions", Map.of("args", options)));
-            }
             case FIREFOX -> {
                 Path profile = Files.createDirectory(home.resolve("profile"));
                 Files.writeString(profile.resolve("user.js"), FIREFOX_PREFERENCES.formatted(port, proxy.port()));

@@ -19,7 +19,6 @@ import org.kindling.client.wallet.Wallet;
 
 /** Files on the status page of a peer. */
 @Tag("ui")
-@Tag("alone")
 final class FilesPageIT {
 
     private static final String NAME = "minutes/<b>a-name-without-any-spaces-that-is-longer-than-a-phone-is-wide.pdf";

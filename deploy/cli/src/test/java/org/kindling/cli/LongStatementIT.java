@@ -29,7 +29,6 @@ import org.kindling.protocol.crypto.KeyPair;
 
 /** A statement with more rows than the wallet shows at once. */
 @Tag("ui")
-@Tag("alone")
 final class LongStatementIT {
     private static final int PAGE_ROWS = 1_000;
 
@@ -52,7 +51,7 @@ final class LongStatementIT {
         WalletFile.create(directory.resolve("validator.wallet"), ClubChain.VALIDATOR);
         String line = "peer --data peer --network . --validator validator.wallet --listen 127.0.0.1:0"
                 + " --public-listen 127.0.0.1:0 --no-map-port --no-punch --json";
-        try (Kindling peer = Kindling.start(directory, line.split(" "))) {
+        try (Kindling peer = InJvm.start(directory, line.split(" "))) {
             peer.ready();
             PeerClient api = PeerClient.of(directory.resolve("peer"));
             ZoneId zone = ZoneId.systemDefault();

@@ -164,6 +164,15 @@ final class Phone {
         sees("cannot be taken back");
     }
 
+    /** From its next refresh on, the wallet pauses for 2 s where it would for 30 s. Its clock stays right. */
+    void shortenPauses() {
+        page.evaluate("""
+                () => {
+                  const plain = setTimeout;
+                  window.setTimeout = (task, millis) => plain(task, millis === 30_000 ? 2_000 : millis);
+                }""");
+    }
+
     /** All that the screen shows. */
     String text() {
         return page.locator("main").innerText();
@@ -177,7 +186,7 @@ final class Phone {
 
     /** Checks the screen with axe-core, and keeps a picture of it. */
     void inspect(String name) throws IOException {
-        page.screenshot(new Page.ScreenshotOptions().setPath(PICTURES.resolve("wallet-" + name + ".png")));
+        photograph(name);
         assertThat(BrowserPage.seriousViolations(page)).as(name).isEmpty();
         assertThat(PageReadability.of(page).scrollsSideways()).as(name).isFalse();
     }

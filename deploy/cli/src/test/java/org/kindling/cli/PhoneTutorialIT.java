@@ -18,7 +18,6 @@ import org.kindling.tracker.Patience;
 
 /** The case of the README, as its tutorial has it, with a phone. All listeners are moved to loopback. */
 @Tag("ui")
-@Tag("alone")
 final class PhoneTutorialIT {
     private static final String TITLE = "A club with phones";
 
@@ -63,14 +62,14 @@ final class PhoneTutorialIT {
         List<String> words = new ArrayList<>(command);
         words.set(words.indexOf(placeholder), value);
         words.addAll(List.of("--listen", "127.0.0.1:0", "--json"));
-        Kindling peer = Kindling.start(directory, words.toArray(String[]::new));
+        Kindling peer = InJvm.start(directory, words.toArray(String[]::new));
         running.add(peer);
         peer.ready();
     }
 
     private String run(List<String> command) throws Exception {
         Kindling.Said said =
-                Kindling.start(directory, command.toArray(String[]::new)).end();
+                InJvm.start(directory, command.toArray(String[]::new)).end();
         assertThat(said.exitCode()).as(said.line() + ": " + said.err()).isZero();
         return said.out();
     }

@@ -100,7 +100,6 @@ final class ProxiedFilesIT {
 
     @Test
     @Tag("ui")
-    @Tag("alone")
     void theWalletUploadsItsLargestFile() throws Exception {
         try (BrowserPage browser = new BrowserPage()) {
             Phone anna = new Phone(browser.phone(ColorScheme.LIGHT))

@@ -18,7 +18,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The page of {@code kindling show} in a browser, with three live networks. */
 @Tag("ui")
-@Tag("alone")
 final class ShowPageIT {
     private static final Path PICTURES = Path.of("target", "ui");
 
@@ -89,7 +88,7 @@ final class ShowPageIT {
     @Test
     void theServerWinsInASplitAndPureP2pWhenTheTrackerLies() throws Exception {
         PlaywrightAssertions.setDefaultAssertionTimeout(120_000);
-        try (Kindling show = Kindling.start(directory, "show", "--peers", "4", "--json");
+        try (Kindling show = InJvm.start(directory, "show", "--peers", "4", "--json");
                 BrowserPage browser = new BrowserPage()) {
             Page page = browser.open(show.ready().path("page").asText(), BrowserPage.Screen.DESKTOP, ColorScheme.DARK);
             Network server = Network.of(page, "Client-server");
@@ -126,7 +125,7 @@ final class ShowPageIT {
     @Test
     void homesMeetOnlyAtTheTrackerAndGoOnWithoutIt() throws Exception {
         PlaywrightAssertions.setDefaultAssertionTimeout(120_000);
-        try (Kindling show = Kindling.start(directory, "show", "--homes", "--peers", "4", "--json");
+        try (Kindling show = InJvm.start(directory, "show", "--homes", "--peers", "4", "--json");
                 BrowserPage browser = new BrowserPage()) {
             Page page = browser.open(show.ready().path("page").asText(), BrowserPage.Screen.DESKTOP, ColorScheme.DARK);
             Network pure = Network.of(page, "Pure P2P");
@@ -150,7 +149,7 @@ final class ShowPageIT {
     @Test
     void aServerSendsACopyToEachMemberAndIsKilledHalfway() throws Exception {
         PlaywrightAssertions.setDefaultAssertionTimeout(120_000);
-        try (Kindling show = Kindling.start(directory, "show", "--peers", "5", "--json");
+        try (Kindling show = InJvm.start(directory, "show", "--peers", "5", "--json");
                 BrowserPage browser = new BrowserPage()) {
             Page page = browser.open(show.ready().path("page").asText(), BrowserPage.Screen.DESKTOP, ColorScheme.DARK);
             Network server = Network.of(page, "Client-server");
@@ -188,7 +187,7 @@ final class ShowPageIT {
     @Test
     void aTabPaysWhileAllAreKilledAndIsSettledExactly() throws Exception {
         PlaywrightAssertions.setDefaultAssertionTimeout(120_000);
-        try (Kindling show = Kindling.start(directory, "show", "--peers", "4", "--json");
+        try (Kindling show = InJvm.start(directory, "show", "--peers", "4", "--json");
                 BrowserPage browser = new BrowserPage()) {
             Page page = browser.open(show.ready().path("page").asText(), BrowserPage.Screen.DESKTOP, ColorScheme.DARK);
             Network server = Network.of(page, "Client-server");
@@ -228,10 +227,10 @@ final class ShowPageIT {
             Network network = Network.of(page, "Hybrid");
             network.shows("no payments at the moment");
 
-            String payee = Kindling.ask(directory, "wallet", "address", "net/dev-2.wallet", "--json")
+            String payee = InJvm.ask(directory, "wallet", "address", "net/dev-2.wallet", "--json")
                     .path("address")
                     .asText();
-            Kindling.ask(
+            InJvm.ask(
                     directory,
                     "wallet",
                     "send",

@@ -30,7 +30,6 @@ import org.kindling.tracker.Patience;
 
 /** The status page of a peer in a browser. */
 @Tag("ui")
-@Tag("alone")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class StatusPageIT {
     /**
@@ -58,9 +57,9 @@ final class StatusPageIT {
         PlaywrightAssertions.setDefaultAssertionTimeout(60_000);
         network = Networks.mined(directory);
         account = new DevAccount(network.spec());
-        network.spawnTracker();
+        network.startTracker();
         for (String name : List.of("a", "b", "c")) {
-            network.peer(name).spawnAsNew("--mine");
+            network.peer(name).start(network.entrance() + " --mine");
         }
         browserPage = new BrowserPage();
     }
@@ -165,7 +164,7 @@ final class StatusPageIT {
         assertThat(page.getByRole(AriaRole.TABLE)).hasCount(4);
         assertReadableAndWithinTheScreen(page);
         picture(page, "gone-phone-dark");
-        network.peer("mortal").spawnAsNew("--mine --api-listen " + api.substring("http://".length()));
+        network.peer("mortal").serve(network.entrance() + " --mine --api-listen " + api.substring("http://".length()));
         assertThat(alert).isHidden();
         page.waitForCondition(() -> shownHeight(page) > height && lastListedHeight(page) > height);
         assertThat(browserPage.complaints()).allMatch(LOST_CONNECTION.asMatchPredicate());
@@ -230,7 +229,7 @@ final class StatusPageIT {
 
     @Test
     void peersAreAddedDisconnectedAndBannedWithTheToken() throws Exception {
-        network.peer("managed").spawn("--network hamlet");
+        network.peer("managed").serve("--network ~/hamlet");
         String address = "127.0.0.1:" + stored("managed", "listen.port");
         Page page = open("a");
         page.getByText("Manage peers").click();

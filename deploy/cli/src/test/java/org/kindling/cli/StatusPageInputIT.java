@@ -29,7 +29,6 @@ import org.kindling.protocol.ledger.Transaction;
 
 /** The status page of a peer with hostile texts, without answers, and for screen readers. */
 @Tag("ui")
-@Tag("alone")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class StatusPageInputIT {
     private static final String SCRIPT = "<script>document.title='executed'</script>";
@@ -48,9 +47,9 @@ final class StatusPageInputIT {
         PlaywrightAssertions.setDefaultAssertionTimeout(60_000);
         network = Networks.mined(directory);
         account = new DevAccount(network.spec());
-        network.spawnTracker();
-        network.peer("a").spawnAsNew("--mine");
-        network.peer("b").spawnAsNew("--mine");
+        network.startTracker();
+        network.peer("a").start(network.entrance() + " --mine");
+        network.peer("b").start(network.entrance() + " --mine");
         browserPage = new BrowserPage();
     }
 

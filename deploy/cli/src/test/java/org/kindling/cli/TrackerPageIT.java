@@ -29,7 +29,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** The status page of a tracker in a browser. */
 @Tag("ui")
-@Tag("alone")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class TrackerPageIT {
     private static final Path PICTURES = Path.of("target", "ui");
@@ -49,7 +48,7 @@ final class TrackerPageIT {
         PlaywrightAssertions.setDefaultAssertionTimeout(60_000);
         network = Networks.mined(directory);
         tracker = network.spawnTracker();
-        network.peer("a").spawnAsNew("--mine");
+        network.peer("a").start(network.entrance());
         browserPage = new BrowserPage();
         for (int i = 10; i < 40; i++) {
             ask(SWARM + "&peer_id=-TR3000-abcdefghij" + i + "&port=68" + i + "&left=0");

@@ -3,16 +3,12 @@ package org.kindling.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.BrowserContext;
-import com.microsoft.playwright.BrowserType;
-import com.microsoft.playwright.Playwright;
 import java.net.URI;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -24,7 +20,6 @@ import org.kindling.tracker.Patience;
 /** How a phone reaches its club: a server, an authority and Chromium, each in a network namespace. */
 @Tag("ui")
 @Tag("interop")
-@Tag("alone")
 final class WalletAddressIT {
     private static final int SERVER = 0;
     private static final int AUTHORITY = 1;
@@ -34,18 +29,14 @@ final class WalletAddressIT {
     private Path directory;
 
     private NetworkNamespaces machines;
-    private Playwright playwright;
 
     @BeforeEach
     void connect() throws Exception {
         machines = NetworkNamespaces.lan(3);
-        playwright = Playwright.create(
-                new Playwright.CreateOptions().setEnv(Map.of("PLAYWRIGHT_SKIP_BROWSER_DOWNLOAD", "1")));
     }
 
     @AfterEach
     void disconnect() throws Exception {
-        playwright.close();
         machines.close();
     }
 
@@ -143,23 +134,9 @@ final class WalletAddressIT {
 
     /** Chromium on the phone's machine, with the storage of its last start. */
     private BrowserContext browser(String host, String... options) throws Exception {
-        Path program = directory.resolve("chromium.sh");
-        Files.writeString(
-                program, "#!/bin/sh\nexec " + String.join(" ", machines.on(PHONE)) + " /usr/bin/chromium \"$@\"\n");
-        assertThat(program.toFile().setExecutable(true)).isTrue();
-        BrowserContext browser = playwright
-                .chromium()
-                .launchPersistentContext(
-                        directory.resolve("profile"),
-                        new BrowserType.LaunchPersistentContextOptions()
-                                .setExecutablePath(program)
-                                .setViewportSize(390, 780)
-                                .setHasTouch(true)
-                                .setLocale("en-US")
-                                .setArgs(Namespaces.concat(
-                                        List.of("--disable-gpu", "--no-proxy-server", "--host-resolver-rules=" + host),
-                                        options)));
-        browser.setDefaultTimeout(60_000);
-        return browser;
+        return Chromium.start(
+                Namespaces.concat(machines.on(PHONE), Chromium.LAUNCHER.toString()),
+                directory,
+                Namespaces.concat(List.of("--host-resolver-rules=" + host), options));
     }
 }

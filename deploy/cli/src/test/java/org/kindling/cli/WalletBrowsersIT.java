@@ -2,14 +2,17 @@ package org.kindling.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.microsoft.playwright.options.ColorScheme;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -17,7 +20,6 @@ import org.kindling.cli.DrivenBrowser.Engine;
 
 /** A member joins, pays and restores in each engine: over plain HTTP, and then in a secure context with WebCrypto. */
 @Tag("ui")
-@Tag("alone")
 final class WalletBrowsersIT {
     private static final String ENTER = "\ue007";
 
@@ -27,12 +29,18 @@ final class WalletBrowsersIT {
     @AutoClose
     private static TestNetwork club;
 
-    @AutoClose
     private DrivenBrowser browser;
 
     @BeforeAll
     static void found() throws Exception {
-        club = Networks.forWalletsAsProcesses(directory, LoopbackProxy.HOST);
+        club = Networks.forWallets(directory, LoopbackProxy.HOST);
+    }
+
+    @AfterEach
+    void closeBrowser() throws IOException {
+        if (browser != null) {
+            browser.close();
+        }
     }
 
     @ParameterizedTest
@@ -63,6 +71,33 @@ final class WalletBrowsersIT {
         // The validator's history has everything that is final before this payment.
         Treasurer.pay(club, name + "=1", "last");
         assertThat(Treasurer.bills(club, name)).containsExactly("bill-after", "bill-before");
+    }
+
+    @Test
+    void theSameInChromium() {
+        try (BrowserPage chromium = new BrowserPage()) {
+            Phone anna =
+                    new Phone(chromium.phone(ColorScheme.LIGHT)).join(Treasurer.invitation(club, "Anna", "member"));
+            assertThat(anna.page.evaluate("isSecureContext")).isEqualTo(false);
+            Treasurer.pay(club, "Anna=€100", "start");
+            anna.hasBalance("100.00 EUR");
+            anna.preparePayment("Treasurer", "25.-", "bill-before");
+            anna.button("Pay 25.00 EUR").press("Enter");
+            anna.isFinal("bill-before");
+            anna.hasBalance("75.00 EUR");
+
+            anna.page.navigate(club.me().run("wallet link").text().replace(LoopbackProxy.HOST, "127.0.0.1"));
+            assertThat(anna.page.evaluate("isSecureContext")).isEqualTo(true);
+            anna.restore(anna.words()).isFinal("bill-before");
+            anna.hasBalance("75.00 EUR");
+            anna.preparePayment("Treasurer", ",5", "bill-after");
+            anna.tap("Pay 0.50 EUR");
+            anna.isFinal("bill-after");
+
+            anna.hasBalance("74.50 EUR");
+            Treasurer.pay(club, "Anna=1", "last");
+            assertThat(Treasurer.bills(club, "Anna")).containsExactly("bill-after", "bill-before");
+        }
     }
 
     private String join(String link) throws IOException {

@@ -10,7 +10,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A published link on a phone. */
 @Tag("ui")
-@Tag("alone")
 final class WalletCommunityIT {
     @TempDir
     private Path directory;

@@ -28,7 +28,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Members attach receipts and share documents on phones. The page has plain HTTP, and so no WebCrypto. */
 @Tag("ui")
-@Tag("alone")
 final class WalletFilesIT {
     private static final Locator.WaitForOptions GONE =
             new Locator.WaitForOptions().setState(WaitForSelectorState.DETACHED);
@@ -152,19 +151,19 @@ final class WalletFilesIT {
         anna.field("Reference").fill("Boards");
         choose(anna, "Photo or PDF", "boards.jpeg", taken);
         anna.sees("without the place");
-        inspect(anna, "files-pay");
+        anna.inspect("files-pay");
         anna.tap("Review");
         anna.sees("boards.jpg (");
         anna.tap("Pay 12.50 EUR");
         anna.sees("Is attached once");
-        inspect(anna, "files-offline");
+        anna.inspect("files-offline");
 
         anna.page.context().setOffline(false);
         anna.shows(anna.line("To Ben").getByText("boards.jpg, added by Anna"));
         anna.page.locator(".uploads li").waitFor(GONE);
 
         anna.hasBalance("37.50 EUR");
-        inspect(anna, "files-history");
+        anna.inspect("files-history");
     }
 
     private void thePayeeSeesOnlyTheTruePhoto() throws IOException {
@@ -192,7 +191,7 @@ final class WalletFilesIT {
                 .isEqualTo(2000);
         ben.sees("has checked 2 copies");
         assertThat(ben.text()).contains("✓ Verified").doesNotContain("Remove", "Erase");
-        inspect(ben, "files-photo");
+        ben.inspect("files-photo");
         ben.page.unroute(CONTENT);
     }
 
@@ -210,7 +209,7 @@ final class WalletFilesIT {
         anna.shows(anna.waiting("pizza.pdf, added by Ben"));
         anna.open("Pizza");
         anna.shows(anna.line("pizza.pdf"));
-        inspect(anna, "files-request");
+        anna.inspect("files-request");
         anna.tap("Pay 4.00 EUR");
         anna.isFinal("−4.00 EUR");
 
@@ -218,14 +217,14 @@ final class WalletFilesIT {
         choose(anna, "Attach a photo", "<b>warranty.pdf", "%PDF-1.4 warranty".getBytes(UTF_8));
         anna.tap("Attach");
         anna.shows(anna.line("<b>warranty.pdf").getByText("Anna ·"));
-        inspect(anna, "files-payment");
+        anna.inspect("files-payment");
         anna.page.reload();
         anna.tap("More", "Statement");
 
         anna.sees("Bookings: 3");
         assertThat(anna.text())
                 .contains("boards.jpg, added by Anna", "<b>warranty.pdf, added by Anna", "pizza.pdf, added by Ben");
-        inspect(anna, "files-statement");
+        anna.inspect("files-statement");
     }
 
     private void pagesAreSavedAndNeverOpened() throws IOException {
@@ -261,7 +260,7 @@ final class WalletFilesIT {
         choose(anna, "Add a document", "minutes.pdf", minutes);
         anna.tap("Add");
         anna.sees("Sending: 50 %");
-        inspect(anna, "files-upload");
+        anna.inspect("files-upload");
         anna.page.waitForCondition(() -> !held.isEmpty());
         String sent = held.get(0).request().url().replace("=" + 2 * CHUNK_BYTES, "=" + CHUNK_BYTES);
         anna.page.close();
@@ -295,7 +294,7 @@ final class WalletFilesIT {
         anna.isFinal("Removed a file");
         anna.tap("More", "Documents");
         anna.page.getByText("Removed files").tap();
-        inspect(anna, "files-documents");
+        anna.inspect("files-documents");
         anna.open("minutes.pdf");
         anna.tap("Restore");
         anna.isFinal("Restored a file");
@@ -308,7 +307,7 @@ final class WalletFilesIT {
         clara.open("logo.svg");
         clara.tap("Erase at once");
         clara.sees("erased too: logo.png, added by Ben");
-        inspect(clara, "files-erase");
+        clara.inspect("files-erase");
         clara.tap("Erase at once");
         clara.isFinal("Chose to erase");
 
@@ -340,7 +339,7 @@ final class WalletFilesIT {
         anna.button("Cancel").press("Enter");
 
         anna.sees("The file was not sent");
-        inspect(anna, "files-not-sent");
+        anna.inspect("files-not-sent");
         assertThat(saved(anna, "mistake.jpg")).isEqualTo(photo);
         anna.button("Cancel").press("Enter");
         anna.page.waitForCondition(() -> anna.page.evaluate(COUNT_KEPT_CONTENTS).equals(0));
@@ -411,10 +410,5 @@ final class WalletFilesIT {
                 .setStatus(status)
                 .setHeaders(Map.of("Access-Control-Allow-Origin", "*"))
                 .setBodyBytes(body));
-    }
-
-    private static void inspect(Phone phone, String name) throws IOException {
-        phone.inspect(name);
-        phone.photograph(name);
     }
 }

@@ -21,7 +21,6 @@ import org.kindling.tracker.Patience;
 
 /** Three tabs and a second device pay from one account at the same time. {@code -Dkindling.payments} says how often. */
 @Tag("ui")
-@Tag("alone")
 final class WalletLoadIT {
     /** A multiple of {@link #PER_ROUND}. */
     private static final int PAYMENTS = Integer.getInteger("kindling.payments", 32);
@@ -65,7 +64,7 @@ final class WalletLoadIT {
 
     @Test
     void eachPaymentIsMadeOnceDespiteIncomingPaymentsReloadsAndAKilledPeer() throws Exception {
-        club = Networks.forWalletsAsProcesses(directory, "127.0.0.1");
+        club = Networks.forWalletsWithProcess("second", directory, "127.0.0.1");
         List<Phone> pages = tabsAndSecondDevice();
         Address anna = addressOf(pages.get(0).words());
         PeerClient validator = PeerClient.of(Path.of(club.path("me")));
@@ -91,7 +90,7 @@ final class WalletLoadIT {
                     .ok();
             if (round == rounds / 3) {
                 club.peer("second").kill();
-                club.peer("second").spawn();
+                club.peer("second").start();
             }
             pages.forEach(phone -> phone.page.evaluate("window.paying"));
             awaitPayments(validator, anna, before);

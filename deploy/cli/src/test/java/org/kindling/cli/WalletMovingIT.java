@@ -26,7 +26,6 @@ import org.kindling.protocol.proof.WalletLink;
 
 /** A wallet outlives its URL, its device and the absence of the club's machines. */
 @Tag("ui")
-@Tag("alone")
 final class WalletMovingIT {
     private static final String WORDS_OF_A_STRANGER = "abandon ".repeat(23) + "art";
 
@@ -87,7 +86,7 @@ final class WalletMovingIT {
 
     @Test
     void theWordsAloneRestoreAWalletAtAnotherUrlOfTheClubAndAStrangerLearnsNothing() throws Exception {
-        club = Networks.forWalletsAsProcesses(directory, "club.test");
+        club = Networks.forWalletsWithProcess("second", directory, "club.test");
         String spent = Treasurer.invitation(club, "Anna", "member");
         Phone anna = withMoney(phone().join(spent));
         club.peer("second").kill();
@@ -164,7 +163,7 @@ final class WalletMovingIT {
 
     @Test
     void aPaymentSaysThatItWaitsForTheValidatorAndThePageOpensWithoutItsSilentHost() throws Exception {
-        club = Networks.forWalletsAsProcesses(directory, "127.0.0.1");
+        club = Networks.forWalletsWithProcess("me", directory, "127.0.0.1");
         Phone anna = withMoney(phone().join(Treasurer.invitation(club, "Anna", "member")));
         anna.page.evaluate("navigator.serviceWorker.ready.then(() => true)");
 
@@ -174,7 +173,7 @@ final class WalletMovingIT {
                 .getByText(Pattern.compile("^Waits until the club’s computer is on$"))
                 .waitFor();
         anna.inspect("waits");
-        club.me().spawn(club.asFounder());
+        club.me().start(club.asFounder());
         anna.isFinal("bill-on-the-bus");
         anna.hasBalance("99.00 EUR");
 
@@ -202,7 +201,9 @@ final class WalletMovingIT {
                 browser.phone(new Browser.NewContextOptions().setLocale("en-US").setUserAgent(userAgent)));
         phone.page.navigate(link);
         phone.sees("You are invited");
-        return phone.text();
+        String text = phone.text();
+        phone.page.context().close();
+        return text;
     }
 
     /** An invitation as a peer in a local network makes it. */

@@ -23,6 +23,7 @@ import java.util.function.BiFunction;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -49,11 +50,17 @@ import org.kindling.protocol.proof.ProofCodec;
 import org.kindling.protocol.proof.ValidatorStep;
 import org.kindling.protocol.proof.WalletLink;
 
-/** The wallet page in Chromium, with peers in processes. */
+/** The wallet page in Chromium. A peer that is killed is a process. */
 @Tag("ui")
-@Tag("alone")
 final class WalletPageIT {
     private static final String MARKUP = "<script>alert(1)</script>";
+    private static final AtomicInteger TESTS = new AtomicInteger();
+
+    /** For the tests that need only a member of their own. */
+    @AutoClose
+    private static TestNetwork shared;
+
+    private final String name = "Anna " + TESTS.incrementAndGet();
 
     @TempDir
     private Path directory;
@@ -61,8 +68,19 @@ final class WalletPageIT {
     @AutoClose
     private final BrowserPage browser = new BrowserPage();
 
-    @AutoClose
     private TestNetwork club;
+
+    @BeforeAll
+    static void found(@TempDir Path home) throws Exception {
+        shared = Networks.forWallets(home, "club.test");
+    }
+
+    @AfterEach
+    void closeOwnClub() {
+        if (club != null) {
+            club.close();
+        }
+    }
 
     @AfterEach
     void noScriptHasFailed() {
@@ -71,7 +89,7 @@ final class WalletPageIT {
 
     @Test
     void overPlainHttpAMemberJoinsPaysAndPaysAgainWhenItsPeerIsKilledAndWhenItIsOffline() throws Exception {
-        club = Networks.forWalletsAsProcesses(directory, "club.test");
+        club = Networks.forWalletsWithProcess("second", directory, "club.test");
         Phone anna = phone(ColorScheme.LIGHT).join(Treasurer.invitation(club, "Anna", "member"));
         assertThat(anna.page.evaluate("typeof crypto.subtle + location.hash")).isEqualTo("undefined");
         Treasurer.pay(club, "Anna=100", "Prize of the winter cup");
@@ -110,8 +128,7 @@ final class WalletPageIT {
 
     @Test
     void aPageThatLosesAFileLoadsAgainOnceAndThenAsks() throws Exception {
-        found("club.test");
-        String link = Treasurer.invitation(club, "Anna", "member");
+        String link = Treasurer.invitation(shared, name, "member");
         Phone anna = phone(ColorScheme.LIGHT);
         AtomicInteger lost = new AtomicInteger();
         anna.page.route("**/kindling/proofs.js", route -> {
@@ -131,12 +148,11 @@ final class WalletPageIT {
 
     @Test
     void aBrowserWithTheFunctionsOfSafari15JoinsAndAMistakeIsNotCalledAMissingConnection() throws Exception {
-        found("club.test");
         Phone anna = phone(ColorScheme.LIGHT);
         anna.page.addInitScript("""
                 delete AbortSignal.timeout; delete Array.prototype.at; delete Array.prototype.findLast;
                 delete window.BroadcastChannel; delete window.structuredClone; delete Object.hasOwn;""");
-        anna.join(Treasurer.invitation(club, "Anna", "member"));
+        anna.join(Treasurer.invitation(shared, name, "member"));
 
         anna.page.addInitScript("delete Response.prototype.arrayBuffer");
         anna.page.reload();
@@ -147,7 +163,6 @@ final class WalletPageIT {
 
     @Test
     void aBrowserThatCannotReadTheScriptsIsToldThatItIsTooOld() throws Exception {
-        found("club.test");
         Phone anna = phone(ColorScheme.LIGHT);
         anna.page.addInitScript("addEventListener('error', event => event.preventDefault())");
         anna.page.route(
@@ -156,15 +171,14 @@ final class WalletPageIT {
                         .setContentType("text/javascript")
                         .setBody("syntax of a later year")));
 
-        anna.page.navigate(club.me().url());
+        anna.page.navigate(shared.me().url());
 
         anna.sees("too old");
     }
 
     @Test
     void aLinkStaysInTheAddressUntilItIsUsed() throws Exception {
-        found("club.test");
-        String link = Treasurer.invitation(club, "Anna", "member");
+        String link = Treasurer.invitation(shared, name, "member");
         Phone anna = phone(ColorScheme.LIGHT);
         anna.page.navigate(link);
         anna.tap("I already have 24 words");
@@ -172,7 +186,7 @@ final class WalletPageIT {
         anna.page.navigate("about:blank");
         anna.join(link);
         assertThat(anna.page.url()).doesNotContain("#");
-        Treasurer.pay(club, "Anna=10", "start");
+        Treasurer.pay(shared, name + "=10", "start");
         anna.hasBalance("10.00 EUR");
         anna.tap("Receive");
         String request = anna.field("Request for any").inputValue() + "&units=300&for=Cake";
@@ -195,14 +209,13 @@ final class WalletPageIT {
 
     @Test
     void noLieOfAPeerIsShownAsVerified() throws Exception {
-        found("club.test");
-        Phone anna = phone(ColorScheme.LIGHT).join(Treasurer.invitation(club, "Anna", "member"));
+        Phone anna = phone(ColorScheme.LIGHT).join(Treasurer.invitation(shared, name, "member"));
         Map<String, byte[]> earlier = new HashMap<>();
         intercept(anna, "**", (accounts, bytes) -> earlier.computeIfAbsent(withoutTime(accounts), first -> bytes));
         anna.page.reload();
         anna.sees("Verified");
         anna.page.unrouteAll();
-        Treasurer.pay(club, "Anna=7", "true payment");
+        Treasurer.pay(shared, name + "=7", "true payment");
         anna.isFinal("true payment");
         anna.hasBalance("7.00 EUR");
 
@@ -219,7 +232,7 @@ final class WalletPageIT {
                     .doesNotContain("Verified");
             anna.page.unrouteAll();
 
-            intercept(anna, club.peer("second").url(), lie);
+            intercept(anna, shared.peer("second").url(), lie);
             anna.page.reload();
             anna.sees("Verified");
             assertThat(anna.page.locator(".amount").textContent()).isEqualTo("7.00 EUR");
@@ -227,7 +240,7 @@ final class WalletPageIT {
         }
 
         intercept(anna, "**", (accounts, bytes) -> changed(bytes, Lies::payments));
-        Treasurer.pay(club, "Anna=1", "altered payment");
+        Treasurer.pay(shared, name + "=1", "altered payment");
         anna.page.reload();
         anna.sees("damaged or forged");
         assertThat(anna.line("altered payment").count()).isZero();
@@ -242,7 +255,7 @@ final class WalletPageIT {
 
     @Test
     void aTreasurerInvitesRenamesExportsAndRemovesAndIsRefusedAsByTheCommands() throws Exception {
-        club = Networks.forWalletsAsProcesses(directory, "127.0.0.1");
+        club = Networks.forWalletsWithProcess("second", directory, "127.0.0.1");
         Phone admin = phone(ColorScheme.DARK).join(Treasurer.invitation(club, "Clara", "admin"));
         admin.tap("More", "Treasurer", "Invite");
         admin.field("Name").fill(MARKUP);
@@ -286,7 +299,7 @@ final class WalletPageIT {
 
     @Test
     void membersRequestAPaymentNotariseCosignAndStopARecovery() throws Exception {
-        found("127.0.0.1");
+        club = Networks.forWallets(directory, "127.0.0.1");
         Phone anna = phone(ColorScheme.DARK).join(Treasurer.invitation(club, "Anna", "member"));
         String link = Treasurer.invitation(club, "Ben", "member");
         Phone ben = phone(ColorScheme.LIGHT).join(link);
@@ -376,10 +389,6 @@ final class WalletPageIT {
         Phone restored = phone(ColorScheme.LIGHT);
         restored.page.navigate(club.me().run("wallet link").text());
         restored.restore(anna.words()).hasBalance("6.00 EUR");
-    }
-
-    private void found(String host) throws Exception {
-        club = Networks.forWallets(directory, host);
     }
 
     private Phone phone(ColorScheme scheme) {

@@ -15,7 +15,6 @@ import org.kindling.tracker.Patience;
 
 /** Members pay another club, and leave a child ledger, with their phones. */
 @Tag("ui")
-@Tag("alone")
 final class WalletPartnersIT {
     private static final String CAMP_VALIDATOR = "--validator ~/camp/validator-1.wallet";
 
@@ -117,6 +116,7 @@ final class WalletPartnersIT {
         club.play("me$ partner locate camp %s %s --wait final", club.founder(), camp.url());
         Phone guest = phone().join(camp.run("invite create --phone --name Guest --admin-key ~/camp/founder.wallet")
                 .text());
+        anna.shortenPauses();
         review(anna, "Guest@camp", "20");
         anna.tap("Pay 20.00 EUR");
         guest.hasBalance("20.00 EUR");

@@ -15,7 +15,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** What a member reads in the wallet: names, its own language, and large text. */
 @Tag("ui")
-@Tag("alone")
 final class WalletReadingIT {
     /** Words and numbers that are spread over two lines, other than addresses, keys and URLs. */
     private static final String BROKEN_WORDS = """
@@ -184,7 +183,10 @@ final class WalletReadingIT {
 
     private static void check(Phone phone, String screen) {
         String name = phone.page.getAttribute("html", "lang") + "-" + screen;
-        phone.photograph(name);
+        // German has the longest words.
+        if (name.startsWith("de-")) {
+            phone.photograph(name);
+        }
         assertThat((List<?>) phone.page.evaluate(BROKEN_WORDS)).as(name).isEmpty();
         assertThat(PageReadability.of(phone.page).beyondTheEdge()).as(name).isEmpty();
     }

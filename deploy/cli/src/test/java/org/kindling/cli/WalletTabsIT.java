@@ -19,10 +19,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -30,26 +32,33 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A payment is made once, with several tabs, devices and releases; over plain HTTP, which has no Web Locks. */
 @Tag("ui")
-@Tag("alone")
 final class WalletTabsIT {
     private static final int TABS = 7;
+    private static final AtomicInteger TESTS = new AtomicInteger();
 
     @TempDir
-    private Path directory;
+    private static Path directory;
 
     @AutoClose
     private final BrowserPage browser = new BrowserPage();
 
     @AutoClose
-    private TestNetwork club;
+    private static TestNetwork club;
 
     private final List<String> failures = new ArrayList<>();
+    /** Each test has a member of its own. */
+    private final String name = "Anna " + TESTS.incrementAndGet();
+
     private Phone anna;
     private BrowserContext context;
 
-    @BeforeEach
-    void found() throws Exception {
+    @BeforeAll
+    static void found() throws Exception {
         club = Networks.forWallets(directory, "club.test");
+    }
+
+    @BeforeEach
+    void openPhone() {
         anna = new Phone(browser.phone(ColorScheme.LIGHT));
         context = anna.page.context();
         context.onWebError(failure -> failures.add(failure.error()));
@@ -94,7 +103,7 @@ final class WalletTabsIT {
         anna.hasBalance("98.00 EUR");
         // That is how the released page stops.
         failures.removeIf(failure -> failure.contains("removed from this browser"));
-        assertThat(Treasurer.bills(club, "Anna")).containsExactly("bill-not-signed", "bill-without-answer");
+        assertThat(Treasurer.bills(club, name)).containsExactly("bill-not-signed", "bill-without-answer");
         assertThat(localStorage(anna)).doesNotContain(anna.words());
         anna.tap("More", "Show my 24 words");
         assertThat(String.join(" ", anna.page.locator(".words li").allTextContents()))
@@ -120,7 +129,7 @@ final class WalletTabsIT {
 
         updated.isFinal("bill-late");
         updated.hasBalance("98.00 EUR");
-        assertThat(Treasurer.bills(club, "Anna")).containsExactly("bill-early", "bill-late");
+        assertThat(Treasurer.bills(club, name)).containsExactly("bill-early", "bill-late");
     }
 
     @Test
@@ -143,13 +152,13 @@ final class WalletTabsIT {
         tabs.forEach(tab -> tab.tap("Pay 1.00 EUR"));
 
         tabs.forEach(tab -> tab.hasBalance("93.00 EUR"));
-        assertThat(Treasurer.bills(club, "Anna")).hasSize(TABS).doesNotHaveDuplicates();
+        assertThat(Treasurer.bills(club, name)).hasSize(TABS).doesNotHaveDuplicates();
         context.waitForCondition(() -> streams.size() == 1);
         tabs.forEach(tab -> setHidden(tab, true));
         context.waitForCondition(streams::isEmpty);
         setHidden(anna, false);
         context.waitForCondition(() -> streams.size() == 1);
-        Treasurer.pay(club, "Anna=7", "refund");
+        Treasurer.pay(club, name + "=7", "refund");
         anna.isFinal("refund");
     }
 
@@ -168,7 +177,7 @@ final class WalletTabsIT {
         anna.page.unrouteAll();
 
         anna.isFinal("bill-of-phone");
-        assertThat(Treasurer.bills(club, "Anna")).containsExactly("bill-of-pc", "bill-of-phone");
+        assertThat(Treasurer.bills(club, name)).containsExactly("bill-of-pc", "bill-of-phone");
     }
 
     @Test
@@ -202,14 +211,14 @@ final class WalletTabsIT {
 
         second.sees("You have paid this already, on");
         second.inspect("paid-already");
-        assertThat(Treasurer.bills(club, "Anna")).containsExactly("bill-cake");
+        assertThat(Treasurer.bills(club, name)).containsExactly("bill-cake");
         second.tap("Pay 3.00 EUR again");
         anna.hasBalance("94.00 EUR");
     }
 
     private void joinWithMoney() {
-        anna.join(Treasurer.invitation(club, "Anna", "member"));
-        Treasurer.pay(club, "Anna=100", "start");
+        anna.join(Treasurer.invitation(club, name, "member"));
+        Treasurer.pay(club, name + "=100", "start");
         anna.hasBalance("100.00 EUR");
     }
 

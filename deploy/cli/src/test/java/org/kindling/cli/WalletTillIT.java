@@ -2,8 +2,8 @@ package org.kindling.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.Locator;
-import com.microsoft.playwright.options.ColorScheme;
 import com.microsoft.playwright.options.WaitForSelectorState;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -20,7 +20,6 @@ import org.kindling.protocol.ledger.Cheque;
 
 /** A member pays from a tab at a till, while no peer runs. */
 @Tag("ui")
-@Tag("alone")
 final class WalletTillIT {
     /** Chromium for Linux has neither a camera here nor a detector of codes; these two see the given text. */
     private static final String FILM = """
@@ -260,7 +259,9 @@ final class WalletTillIT {
         return phone;
     }
 
+    /** With enough pixels for a dense code. */
     private Phone phone() {
-        return new Phone(browser.phone(ColorScheme.LIGHT));
+        return new Phone(
+                browser.phone(new Browser.NewContextOptions().setLocale("en-US").setDeviceScaleFactor(1.5)));
     }
 }

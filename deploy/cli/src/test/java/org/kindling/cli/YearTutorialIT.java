@@ -36,7 +36,6 @@ import org.kindling.tracker.FreePort;
 
 /** The tutorial docs/year.md. Anna, Ben and Clara have phones; the other members use the Java client. */
 @Tag("ui")
-@Tag("alone")
 final class YearTutorialIT {
     private static final String MARKUP = "<script>alert(1)</script>";
     private static final List<String> NAMES = List.of(("Anna,Ben,Clara,Dora,Emil,Finn,Greta,Hugo,Ines,Jonas,Kira,Luis,"
@@ -147,7 +146,6 @@ final class YearTutorialIT {
         clara.field("No payment after").fill(today.toString());
         clara.field("Category").fill("Membership");
         clara.inspect("year-new-dues");
-        clara.photograph("year-new-dues-whole");
         clara.tap("Review", "Send the request");
 
         for (Phone member : List.of(anna, ben, clara)) {
@@ -291,7 +289,7 @@ final class YearTutorialIT {
     private Kindling start(List<String> command, String... more) throws IOException {
         List<String> words = new ArrayList<>(command);
         words.addAll(List.of(more));
-        return Kindling.start(directory, words.toArray(String[]::new));
+        return InJvm.start(directory, words.toArray(String[]::new));
     }
 
     private Kindling.Said run(List<String> command, String... more) throws Exception {

@@ -77,6 +77,9 @@ final class OneAnswerIT {
                 "wallet send ~/club/founder.wallet --to Ben=20 --kind write-off --id second",
                 "order new ~/club/founder.wallet --to Ben=20 --kind write-off --every year --last 2200-01-01",
                 "request pay ~/club/founder.wallet " + request,
+                "order new ~/club/founder.wallet --to Ben=2 --kind write-off --every year --last 2200-01-01",
+                "wallet send ~/club/founder.wallet --to Ben=20 --to Ben=20 --kind write-off",
+                "wallet send ~/club/founder.wallet --to Ben=20 --to Cleo=1 --kind write-off",
                 "import payments ~/debts.csv ~/club/founder.wallet --kind write-off --yes")) {
             club.play("me$ " + line + "\nexit: 4\nerr: can still come back");
         }
@@ -118,6 +121,12 @@ final class OneAnswerIT {
         assertThat(asked).hasSize(1);
         client.books().answer(anna, asked.get(0).id(), Payload.Answer.Action.ACCEPT);
         Clubs.awaitBalance(club, "Anna", "-12.00 EUR");
+
+        expectObjection(
+                () -> verified.ask(shares(400, "anna"), Purpose.of(Purpose.Kind.DUES, "second child"), quarter));
+        Schedule next = Schedule.every(1, LocalDate.of(2021, 4, 1), LocalDate.of(2021, 6, 30), ZoneOffset.UTC);
+        assertThat(verified.ask(shares(400, "anna"), DUES, next)).isNotEqualTo(first);
+        assertThat(verified.ask(shares(400, "anna"), DUES, quarter)).isEqualTo(first);
     }
 
     @Test

@@ -74,7 +74,7 @@ public final class Books {
      * recurring dues it asks only for the periods that no dues of their category cover.
      *
      * @return that of the last transaction, if it takes several; that of earlier dues, if nothing is left to ask
-     * @throws RefusedException if a payer's dues for these periods have other terms
+     * @throws RefusedException if a payer's dues for these periods have other terms or another reference
      */
     public Receipt ask(Wallet payee, List<Payload.Ask.Share> shares, Purpose purpose, Schedule schedule)
             throws IOException {

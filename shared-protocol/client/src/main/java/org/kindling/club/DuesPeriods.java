@@ -164,7 +164,7 @@ final class DuesPeriods {
                 && !schedule.day(order.periods() - 1).isBefore(terms.schedule().day(0));
     }
 
-    private static BitSet days(Schedule schedule, int first, int until) {
+    static BitSet days(Schedule schedule, int first, int until) {
         BitSet days = new BitSet();
         days.set(
                 Math.toIntExact(schedule.day(first).toEpochDay()),

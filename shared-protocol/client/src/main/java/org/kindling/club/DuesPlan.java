@@ -92,6 +92,12 @@ public final class DuesPlan {
                 .toList();
     }
 
+    /** Whether an order charges a day of this schedule. */
+    public static boolean charges(RequestAnswer order, Schedule schedule) {
+        return DuesPeriods.days(BooksView.terms(order).schedule(), 0, order.periods())
+                .intersects(DuesPeriods.days(schedule, 0, schedule.periods()));
+    }
+
     /** Whether further periods can begin. */
     public static boolean runs(RequestAnswer order) {
         return order.waits() || order.state() == RequestAnswer.State.ACTIVE;

@@ -1,6 +1,7 @@
 package org.kindling.club;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -61,11 +62,13 @@ public final class WriteOffPlan {
                 amount.units() > certain(books, wish.debtor(), debt) ? List.of(doubt) : List.of());
     }
 
-    /** What a booking, or the consent to a request, writes off. */
+    /** What a booking, or the consent to a request, writes off: one payment for each period. */
     public static List<Payment> in(Payload act) {
         if (act instanceof Payload.Answer answer && answer.action() == Payload.Answer.Action.ACCEPT) {
             Request request = answer.request();
-            return in(Payload.Booking.to(request.payee(), request.amount(), request.purpose()));
+            return request.purpose().kind() == Purpose.Kind.WRITE_OFF
+                    ? Collections.nCopies(request.schedule().periods(), new Payment(request.payee(), request.amount()))
+                    : List.of();
         }
         return Payloads.booking(act)
                 .filter(booking -> booking.purpose().kind() == Purpose.Kind.WRITE_OFF)
@@ -73,12 +76,29 @@ public final class WriteOffPlan {
                 .orElse(List.of());
     }
 
-    /** What refuses write-offs that were not planned here, such as the rows of a list. */
-    public static Optional<Reason> refusal(BooksView books, List<Payment> payments) {
+    /**
+     * Whether an act that was not planned here can write off more than is certain. The ledger refuses what exceeds the
+     * debt, but it takes the parts that fit, and a standing order also meets later debts.
+     */
+    public static boolean isUncertain(BooksView books, Payload act) {
+        boolean isStanding = act instanceof Payload.Answer answer
+                && answer.request().schedule().isRecurring();
+        return sums(in(act)).entrySet().stream().anyMatch(sum -> {
+            long debt = books.debt(sum.getKey());
+            return (isStanding ? sum.getValue() : Math.min(sum.getValue(), debt)) > certain(books, sum.getKey(), debt);
+        });
+    }
+
+    private static Map<Address, Long> sums(List<Payment> payments) {
         Map<Address, Long> sums = new TreeMap<>();
         payments.forEach(
                 each -> sums.merge(each.to(), each.amount().units(), (a, b) -> Math.min(a + b, Amount.MAX_UNITS)));
-        return sums.entrySet().stream()
+        return sums;
+    }
+
+    /** What refuses the write-offs of a list. */
+    public static Optional<Reason> refusal(BooksView books, List<Payment> payments) {
+        return sums(payments).entrySet().stream()
                 .map(sum ->
                         new Wish(sum.getKey(), Optional.of(Amount.of(sum.getValue())), PURPOSE, /* isForced= */ false))
                 .flatMap(wish -> of(books, wish).refusal().stream())

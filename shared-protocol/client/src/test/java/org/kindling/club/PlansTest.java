@@ -166,6 +166,23 @@ final class PlansTest {
                 .isEmpty();
     }
 
+    @ParameterizedTest
+    @CsvSource({"6, 1, false", "7, 1, true", "99, 1, true", "3, 2, false", "4, 2, true", "6, 12, true"})
+    void allPeriodsOfAWriteOffMustBeCertain(long units, int periods, boolean isUncertain) throws Exception {
+        ExampleClub club = ExampleClub.of("""
+                {'accounts': [{'name': 'Ben', 'debt': 10}],
+                 'tabs': [{'payer': 'Ben', 'payee': 'Anna', 'amount': 4, 'paid': 0}]}""");
+        Schedule schedule = periods == 1 ? Schedule.ONCE : new Schedule(20_000, 0, 1, periods);
+        Function<String, Payload> consent = name -> new Payload.Answer(
+                new Request(CLUB, address(name), Amount.of(units), WRITE_OFF, schedule, 0),
+                Payload.Answer.Action.ACCEPT);
+
+        assertThat(WriteOffPlan.isUncertain(club, consent.apply("Ben"))).isEqualTo(isUncertain);
+        assertThat(WriteOffPlan.isUncertain(club, consent.apply("Anna")))
+                .as("without a debt so far")
+                .isEqualTo(periods > 1);
+    }
+
     @Test
     void aLaterKeyOfAMemberIsNamedWithThePresentAccountsForWhichItSigns() throws Exception {
         ExampleClub club = ExampleClub.of("""

@@ -385,11 +385,10 @@ public final class Club extends PeerBooks implements ClubView {
 
     /** Fails if an act writes off what 'treasury write-off' refuses. */
     public void requireCertain(Payload act) {
-        List<Payment> writeOffs = WriteOffPlan.in(act);
-        if (!writeOffs.isEmpty()) {
+        if (!WriteOffPlan.in(act).isEmpty()) {
             treasuryKey().ifPresent(this::awaitBlock);
         }
-        if (WriteOffPlan.refusal(this, writeOffs).equals(Optional.of(WriteOffPlan.Reason.DEBT_UNCERTAIN))) {
+        if (WriteOffPlan.isUncertain(this, act)) {
             throw debtUncertain("nothing was signed; 'kindling treasury write-off --force' overrides this");
         }
     }

@@ -14,13 +14,13 @@ import org.kindling.api.ledger.AccountAnswer;
 import org.kindling.client.internal.LedgerAccess;
 import org.kindling.client.internal.Retries;
 import org.kindling.club.Acts;
+import org.kindling.club.BooksView;
 import org.kindling.club.DuesPlan;
 import org.kindling.club.Plan;
 import org.kindling.club.WriteOffPlan;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Payload;
-import org.kindling.protocol.ledger.Payment;
 
 /** Sends an act on the books for either Java client, as far as its plan allows. */
 public final class PlannedBooks extends PeerBooks {
@@ -50,10 +50,7 @@ public final class PlannedBooks extends PeerBooks {
 
     /** The same act, unless it writes off an uncertain debt. The ledger itself refuses one that does not exist. */
     public Payload checked(Address payer, Payload act) throws IOException {
-        List<Payment> writeOffs = WriteOffPlan.in(act);
-        if (!writeOffs.isEmpty()
-                && afterBlock(payer, () -> WriteOffPlan.refusal(this, writeOffs))
-                        .equals(Optional.of(WriteOffPlan.Reason.DEBT_UNCERTAIN))) {
+        if (!WriteOffPlan.in(act).isEmpty() && afterBlock(payer, () -> WriteOffPlan.isUncertain(this, act))) {
             throw refusal.apply(
                     "money of this debtor can still come back from a tab or another ledger; nothing was sent");
         }
@@ -67,9 +64,7 @@ public final class PlannedBooks extends PeerBooks {
     public <R> R ask(Address payee, Payload.Ask ask, Submit<R> submit, Function<Hash, R> earlier) throws IOException {
         List<Payload> acts = DuesPlan.covers(ask.purpose(), ask.schedule()) ? missingDues(payee, ask) : List.of(ask);
         if (acts.isEmpty()) {
-            String payer = text(Address.of(ask.shares().get(0).payer()));
-            List<RequestAnswer> known = list(Optional.of(payer), /* isOnlyAlive= */ false);
-            return DuesPlan.orders(known, payer, Optional.of(ask.purpose().category())).stream()
+            return overlapping(payee, ask).stream()
                     .findFirst()
                     .map(order -> earlier.apply(order.transaction()))
                     .orElseThrow(() -> refusal.apply("these dues were asked for before the fork; nothing was sent"));
@@ -108,7 +103,27 @@ public final class PlannedBooks extends PeerBooks {
                         + found.gap().get().first());
             }
         }
+        for (RequestAnswer order : overlapping(payee, ask)) {
+            if (!BooksView.terms(order)
+                    .purpose()
+                    .reference()
+                    .equals(ask.purpose().reference())) {
+                throw refusal.apply(
+                        order.payer() + " has dues with another reference for these periods; nothing was sent;"
+                                + " give further dues a category of their own, or repeat that reference");
+            }
+        }
         return plan.payloads();
+    }
+
+    private List<RequestAnswer> overlapping(Address payee, Payload.Ask ask) throws IOException {
+        List<RequestAnswer> known = list(Optional.of(text(payee)), /* isOnlyAlive= */ false);
+        return ask.shares().stream()
+                .map(share -> text(Address.of(share.payer())))
+                .flatMap(payer ->
+                        DuesPlan.orders(known, payer, Optional.of(ask.purpose().category())).stream())
+                .filter(order -> DuesPlan.charges(order, ask.schedule()))
+                .toList();
     }
 
     /** Plans once all that the account has sent so far is in a block, so that the view shows it. */

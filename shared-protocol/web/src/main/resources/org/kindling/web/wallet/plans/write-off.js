@@ -1,6 +1,7 @@
 // Gives up a debt, as far as it is certain. Units that come back from a tab or another ledger repay the debt; once
 // that is written off, they are a gift.
-import {booking} from '../../kindling/payloads.js';
+import {movements} from '../../kindling/index.js';
+import {ACTIONS, KINDS, booking} from '../../kindling/payloads.js';
 import {plan} from './plan.js';
 
 /** @import {Fields} from '../../kindling/schema.js' */
@@ -13,6 +14,13 @@ import {plan} from './plan.js';
  * @property {{relation: string, state: string, sent: {state: string, amount: number}[]}[]} ledgers with its payments
  */
 /** @typedef {{reason: 'no-such-debt' | 'debt-uncertain', refuses: boolean}} Objection */
+
+/** The consent to a standing order counts with all its periods. @param {Fields<'Body'>} body */
+export function writeOffsIn(body) {
+  const order = body.answer && ACTIONS[body.answer.action] === 'accept' ? body.answer.request : undefined;
+  const whole = order?.schedule.months ? {...body, collect: {order, first: 0, periods: order.schedule.periods}} : body;
+  return movements(whole).filter(({purpose}) => KINDS[purpose.kind] === 'write-off');
+}
 
 /** The part of a debt that remains if everything comes back. @param {Debtor} debtor */
 export function certainDebt({text, debt, tabs, ledgers}) {

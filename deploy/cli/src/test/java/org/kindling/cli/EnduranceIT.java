@@ -9,14 +9,13 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.SplittableRandom;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.kindling.protocol.internal.Wait;
 import org.kindling.tracker.Patience;
 
 /**
@@ -163,8 +162,8 @@ final class EnduranceIT {
     }
 
     /** Lets the network run for up to {@link #PAUSE_SECONDS_MAX}. */
-    private void pass() throws InterruptedException {
-        new CountDownLatch(1).await(1 + random.nextInt(PAUSE_SECONDS_MAX), TimeUnit.SECONDS);
+    private void pass() throws Exception {
+        Wait.pause(Duration.ofSeconds(1 + random.nextInt(PAUSE_SECONDS_MAX)));
     }
 
     // ------------------------------------------------------------------ small disk

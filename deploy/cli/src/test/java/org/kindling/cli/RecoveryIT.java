@@ -6,12 +6,11 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.SplittableRandom;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.kindling.protocol.internal.Wait;
 
 /**
  * Random faults with real processes: validators and followers are suspended, killed or cut off, and other programs load
@@ -116,7 +115,7 @@ final class RecoveryIT {
     }
 
     /** Waits for the end of a fault, not for a result. */
-    private static void pass(Duration duration) throws InterruptedException {
-        new CountDownLatch(1).await(duration.toMillis(), TimeUnit.MILLISECONDS);
+    private static void pass(Duration duration) throws Exception {
+        Wait.pause(duration);
     }
 }

@@ -34,6 +34,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.kindling.api.ledger.PayloadSummary;
 import org.kindling.cli.transaction.TransactionWords;
+import org.kindling.cli.transaction.journal.Continuation;
 import org.kindling.client.PeerClient;
 import org.kindling.peer.boundary.Instruction;
 import org.kindling.protocol.Bytes;
@@ -328,6 +329,10 @@ final class ArchitectureTest {
                 .haveNameNotMatching(".*\\.(TransactionSender|NetworkConflictCommand)")
                 .should()
                 .callMethod(PeerClient.class, "submit", Transaction.class));
+        assertThat(KINDLING.get(Continuation.class).getMethodCallsToSelf())
+                .filteredOn(call -> call.getName().equals("send"))
+                .extracting(call -> call.getOriginOwner().getSimpleName())
+                .containsOnly("Sender");
     }
 
     /** Rationale: a handler that sees the wiring could reach every component. */

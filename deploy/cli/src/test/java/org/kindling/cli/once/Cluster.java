@@ -22,9 +22,9 @@ import org.kindling.cli.TestNetwork;
 import org.kindling.cli.TestPeer;
 import org.kindling.client.KindlingClient;
 import org.kindling.client.PeerClient;
-import org.kindling.client.http.Backoff;
 import org.kindling.client.wallet.Wallet;
 import org.kindling.protocol.identity.WalletUrl;
+import org.kindling.protocol.internal.Wait;
 import org.kindling.protocol.proof.WalletLink;
 import org.kindling.tracker.FreePort;
 import org.kindling.tracker.Patience;
@@ -278,7 +278,7 @@ final class Cluster implements AutoCloseable {
 
     /** The length of a fault, or of the wait before a repetition; no verdict depends on it. */
     static void pause(long millis) throws InterruptedIOException {
-        new Backoff(Duration.ofMillis(millis), Duration.ofMillis(millis)).pause();
+        Wait.pause(Duration.ofMillis(millis));
     }
 
     @Override

@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.kindling.cli.InJvm;
 import org.kindling.cli.Kindling;
 import org.kindling.tracker.Patience;
 
@@ -76,7 +77,8 @@ final class Tour implements AutoCloseable {
         String[] words = List.of((line + " --json").split(" ", -1)).stream()
                 .map(see::filled)
                 .toArray(String[]::new);
-        processes.add(Kindling.start(directory, words));
+        // 'kindling stop' needs a process.
+        processes.add(line.startsWith("host") ? Kindling.start(directory, words) : InJvm.start(directory, words));
         return processes.get(processes.size() - 1);
     }
 

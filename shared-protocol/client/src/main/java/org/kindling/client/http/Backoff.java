@@ -4,7 +4,12 @@ import java.io.InterruptedIOException;
 import java.time.Duration;
 import org.kindling.protocol.internal.Wait;
 
-/** The wait between two requests. */
+/**
+ * The wait between two requests.
+ *
+ * @deprecated the clients no longer use it
+ */
+@Deprecated
 public final class Backoff {
     private final Wait wait;
 

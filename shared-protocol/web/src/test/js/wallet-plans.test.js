@@ -6,7 +6,7 @@ import {addressOf, fromHex, hex, payloads, requestId, schedules} from 'kindling-
 import {duesPlan} from '../../main/resources/org/kindling/web/wallet/plans/dues.js';
 import {handoverPlan} from '../../main/resources/org/kindling/web/wallet/plans/handover.js';
 import {removalPlan, signsWithLaterKey} from '../../main/resources/org/kindling/web/wallet/plans/removal.js';
-import {writeOffPlan} from '../../main/resources/org/kindling/web/wallet/plans/write-off.js';
+import {writeOffPlan, writeOffsIn} from '../../main/resources/org/kindling/web/wallet/plans/write-off.js';
 
 /** @typedef {Record<string, any>} Json */
 
@@ -145,4 +145,13 @@ test('each part of a divided booking names what it corrects, and one with a mark
     payments.map(payment => ({booking: {...booking, payments: [payment]}}))
   );
   assert.equal(payloads.oneForEach({booking: {...booking, once: new Uint8Array(32)}}).length, 1);
+});
+
+test('the consent to a standing write-off counts with all its periods', () => {
+  const sender = fromHex(key('Club'));
+  const order = {...duesOf({amount: 3, kind: 'write-off', first: '2030-01-01', periods: 4}), payer: sender};
+  const amounts = action => writeOffsIn({...payloads.answer(order, action), sender}).map(({amount}) => amount);
+
+  assert.deepEqual(amounts('accept'), [12]);
+  assert.deepEqual(amounts('decline'), []);
 });

@@ -17,7 +17,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.kindling.cli.option.PublicOption;
-import org.kindling.cli.peer.PeerService;
+import org.kindling.cli.peer.PeerLaunch;
 import org.kindling.cli.peer.ProductionOption;
 import org.kindling.client.wallet.WalletFile;
 import org.kindling.localnet.LocalPeer;
@@ -107,7 +107,7 @@ public final class TestPeer {
 
     /** Starts it in this JVM, on loopback. */
     public TestPeer start(String options, Object... values) {
-        PeerService service = new PeerService();
+        PeerLaunch service = new PeerLaunch();
         CommandLine command = new CommandLine(service);
         Path validator = command.parseArgs(words(options, values).toArray(String[]::new))
                 .matchedOptionValue("--validator", null);

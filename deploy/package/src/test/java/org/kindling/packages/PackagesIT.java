@@ -18,7 +18,6 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
 import org.yaml.snakeyaml.Yaml;
 
@@ -128,8 +127,6 @@ final class PackagesIT {
 
     /** The copy of {@link #original} that belongs to this test. */
     private Path system;
-
-
 
     @BeforeAll
     static void createSystem(@TempDir Path temporary) throws Exception {
@@ -310,8 +307,8 @@ final class PackagesIT {
         List<String> line = new ArrayList<>(List.of("unshare", "--mount", "--pid", "--net", "--fork", "--kill-child"));
         line.addAll(List.of("sh", "-c", ENTER, system.toString(), "--userspec=" + user, system.toString()));
         // These processes end before the optimising compiler pays.
-line.addAll(List.of("env", "JDK_JAVA_OPTIONS=-XX:TieredStopAtLevel=1"));
-line.addAll(List.of(command));
+        line.addAll(List.of("env", "JDK_JAVA_OPTIONS=-XX:TieredStopAtLevel=1"));
+        line.addAll(List.of(command));
         return run(line.toArray(String[]::new));
     }
 

@@ -111,8 +111,8 @@ public final class ClubBench {
         ClubChain.Size smallSize = new ClubChain.Size(plan.payments() / FACTOR);
         ClubChain.Size largeSize = new ClubChain.Size(plan.payments());
         try (Browser browser = Browser.start(plan.browser(), directory.resolve("browser"))) {
-            Club small = club(smallSize);
-            Club large = club(largeSize);
+            BenchClub small = club(smallSize);
+            BenchClub large = club(largeSize);
             for (int round = 0; round < plan.rounds(); round++) {
                 small.measure(browser);
                 large.measure(browser);
@@ -131,10 +131,10 @@ public final class ClubBench {
         }
     }
 
-    private Club club(ClubChain.Size size) throws IOException {
+    private BenchClub club(ClubChain.Size size) throws IOException {
         String name = "club-" + size.payments();
         Path kept = plan.kept().orElse(directory.resolve("clubs")).resolve(name);
-        return new Club(size, plan, kept, directory.resolve(name), progress);
+        return new BenchClub(size, plan, kept, directory.resolve(name), progress);
     }
 
     private static Work compared(Figure small, Figure large) {

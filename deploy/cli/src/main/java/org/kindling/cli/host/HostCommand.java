@@ -16,7 +16,7 @@ import org.kindling.cli.option.DirectoryOption;
 import org.kindling.cli.option.DirectoryProbe;
 import org.kindling.cli.option.HostPort;
 import org.kindling.cli.option.VerboseOption;
-import org.kindling.cli.peer.PeerService;
+import org.kindling.cli.peer.PeerLaunch;
 import org.kindling.cli.peer.StartReport;
 import org.kindling.cli.settings.Settings;
 import org.kindling.cli.settings.StoredOptions;
@@ -85,7 +85,7 @@ public final class HostCommand implements Runnable {
     private String trackerListen;
 
     @Mixin
-    private PeerService peer;
+    private PeerLaunch peer;
 
     @Mixin
     private TrackerOption tracker;
@@ -119,7 +119,7 @@ public final class HostCommand implements Runnable {
             throw new CommandFailed(ExitCode.USAGE, "--public-address needs a port other than 0 in --listen");
         }
         // A peer refuses a directory that others can read, once it has the files of the tracker.
-        PeerService.prepare(data);
+        PeerLaunch.prepare(data);
         Printer printer = new Printer(spec);
         warnAboutIgnored(options, printer);
         TrackerOption.Place place =

@@ -41,7 +41,7 @@ public final class PeerRun {
     private ListenOption listening;
 
     @Mixin
-    private PeerService service;
+    private PeerLaunch service;
 
     @Mixin
     private VerboseOption verbosity;

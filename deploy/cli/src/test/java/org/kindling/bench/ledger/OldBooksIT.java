@@ -34,7 +34,7 @@ import org.kindling.peer.club.books.statement.AuditReader;
 import org.kindling.peer.club.books.statement.Bookkeeper;
 import org.kindling.peer.club.books.statement.Daybook;
 import org.kindling.peer.club.books.statement.IndexedBooks;
-import org.kindling.peer.club.books.statement.Selection;
+import org.kindling.peer.club.books.statement.StatementScope;
 import org.kindling.peer.club.books.statement.TooLarge;
 import org.kindling.peer.shell.Facilities;
 import org.kindling.peer.shell.PeerOptions;
@@ -158,7 +158,7 @@ final class OldBooksIT {
         StatementQuery query =
                 account.map(own -> period.of(own.text(spec.addressPrefix()))).orElse(period);
         IndexedBooks.Wanted wanted = ask(view -> new IndexedBooks.Wanted(
-                new Selection(query.beginMillis(), query.endMillis(), account),
+                new StatementScope(query.beginMillis(), query.endMillis(), account),
                 view.header(view.head().block()).orElseThrow(),
                 view.stateAfter(view.head().block())));
         Index index = index(Function.identity());

@@ -1,6 +1,5 @@
 package org.kindling.cli.partner;
 
-
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;

@@ -107,7 +107,7 @@ final class ListenOptionTest {
                 .get(1);
         Map<String, CommandSpec> parts =
                 peer.getCommandSpec().mixins().get("peer").mixins();
-        PeerService service = (PeerService) parts.get("service").userObject();
+        PeerLaunch service = (PeerLaunch) parts.get("service").userObject();
         return ((ListenOption) parts.get("listening").userObject()).choose(service.options(data), service.isProxied());
     }
 

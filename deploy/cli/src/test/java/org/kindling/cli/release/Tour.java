@@ -77,8 +77,9 @@ final class Tour implements AutoCloseable {
         String[] words = List.of((line + " --json").split(" ", -1)).stream()
                 .map(see::filled)
                 .toArray(String[]::new);
-        // 'kindling stop' needs a process.
-        processes.add(line.startsWith("host") ? Kindling.start(directory, words) : InJvm.start(directory, words));
+        // 'kindling stop' and 'tracker networks' look for a process.
+        processes.add(
+                line.matches("(host|tracker) .*") ? Kindling.start(directory, words) : InJvm.start(directory, words));
         return processes.get(processes.size() - 1);
     }
 

@@ -119,7 +119,7 @@ public final class Demonstration {
         demoOutput.event(
                 "stopped submitting after " + acknowledged.size() + " transactions; waiting for the peers to agree");
         settle();
-        LedgerComparison ledgers = LedgerComparison.of(network.running());
+        DemoLedgers ledgers = DemoLedgers.of(network.running());
         long finalAtEnd = wait.awaitAnswer(this::finalHeight);
         return new DemoResult(
                 network.founders(),
@@ -281,7 +281,7 @@ public final class Demonstration {
     private boolean hasConverged() {
         int equalPolls = 0;
         for (int poll = 0; poll < POLLS_MAX && equalPolls < EQUAL_POLLS; poll++) {
-            equalPolls = LedgerComparison.isEqual(network.running()) ? equalPolls + 1 : 0;
+            equalPolls = DemoLedgers.isEqual(network.running()) ? equalPolls + 1 : 0;
             progress("waiting for one tip");
             wait.pause();
         }

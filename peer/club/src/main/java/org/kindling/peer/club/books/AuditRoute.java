@@ -15,7 +15,7 @@ import java.util.concurrent.TimeUnit;
 import org.kindling.api.PeerRoutes;
 import org.kindling.peer.club.books.statement.AuditWriter;
 import org.kindling.peer.club.books.statement.IndexedBooks;
-import org.kindling.peer.club.books.statement.Selection;
+import org.kindling.peer.club.books.statement.StatementScope;
 import org.kindling.peer.shell.PeerAccess;
 import org.kindling.peer.shell.api.answer.ApiReply;
 import org.kindling.peer.shell.api.answer.IndexAnswer;
@@ -96,7 +96,7 @@ final class AuditRoute {
     }
 
     private Future<Needs> needs(BlockHeader last, long beginMillis, List<Address> also) {
-        return books.upTo(last, Selection.since(beginMillis), (keeper, reached) -> {
+        return books.upTo(last, StatementScope.since(beginMillis), (keeper, reached) -> {
             Set<Address> accounts = new HashSet<>(keeper.accounts(beginMillis));
             accounts.addAll(also);
             return new Needs(

@@ -7,7 +7,7 @@ import java.util.function.BiFunction;
 import org.kindling.peer.boundary.PeerView;
 import org.kindling.peer.club.books.statement.Bookkeeper;
 import org.kindling.peer.club.books.statement.IndexedBooks;
-import org.kindling.peer.club.books.statement.Selection;
+import org.kindling.peer.club.books.statement.StatementScope;
 import org.kindling.peer.shell.PeerAccess;
 import org.kindling.peer.shell.api.answer.IndexAnswer;
 import org.kindling.peer.shell.api.request.ApiError;
@@ -56,7 +56,7 @@ final class BooksReader {
     }
 
     /** @param reader runs on the disk thread, with this block or a later one */
-    <T> Future<T> upTo(BlockHeader last, Selection selection, BiFunction<Bookkeeper, BlockHeader, T> reader) {
+    <T> Future<T> upTo(BlockHeader last, StatementScope selection, BiFunction<Bookkeeper, BlockHeader, T> reader) {
         Promise<T> done = Promise.promise();
         peer.ask(view -> new IndexedBooks.Wanted(selection, last, view.stateAfter(last.id())))
                 .onFailure(done::fail)

@@ -17,7 +17,7 @@ import org.kindling.api.books.StatementQuery;
 import org.kindling.files.Csv;
 import org.kindling.http.Problem;
 import org.kindling.peer.club.books.statement.Daybook;
-import org.kindling.peer.club.books.statement.Selection;
+import org.kindling.peer.club.books.statement.StatementScope;
 import org.kindling.peer.club.books.statement.TooLarge;
 import org.kindling.peer.club.books.statement.format.StatementCsv;
 import org.kindling.peer.club.books.statement.format.StatementJournal;
@@ -112,7 +112,7 @@ final class StatementRoutes {
                 .compose(treasury -> books.lastFinal()
                         .compose(last -> books.upTo(
                                 last,
-                                new Selection(
+                                new StatementScope(
                                         query.beginMillis(),
                                         query.endMillis(),
                                         // The statement of the treasury is about all other accounts.

@@ -1,6 +1,6 @@
 package org.kindling.peer.lab.search;
 
-import static org.kindling.peer.lab.scenario.membership.Club.view;
+import static org.kindling.peer.lab.scenario.membership.LabClub.view;
 
 import java.time.Duration;
 import java.util.List;
@@ -11,8 +11,8 @@ import org.kindling.peer.boundary.PeerView;
 import org.kindling.peer.core.membership.ReadAccess;
 import org.kindling.peer.lab.engine.LabClaims;
 import org.kindling.peer.lab.engine.LabPeer;
-import org.kindling.peer.lab.scenario.membership.Club;
-import org.kindling.peer.lab.scenario.rules.Bookkeeper;
+import org.kindling.peer.lab.scenario.membership.LabClub;
+import org.kindling.peer.lab.scenario.rules.LabTreasurer;
 import org.kindling.peer.lab.scenario.rules.LedgerAudit;
 import org.kindling.protocol.crypto.KeyPair;
 import org.kindling.protocol.crypto.PublicKey;
@@ -37,14 +37,14 @@ final class BooksCheck {
     private final Submissions submissions;
     private final FinalBlocks finals;
     private final LabClaims<?, ?> collector;
-    private final Bookkeeper.Staff staff;
+    private final LabTreasurer.Staff staff;
 
     BooksCheck(SmallClub club, Submissions submissions, MemberCommands commands, FinalBlocks finals) {
         this.club = club;
         this.submissions = submissions;
         this.finals = finals;
         this.collector = LabClaims.ofOrders(club.simulation());
-        this.staff = new Bookkeeper.Staff(
+        this.staff = new LabTreasurer.Staff(
                         club.founding().admins(),
                         List.of(Founding.ANNA, Founding.BOB, Founding.EVE),
                         () -> Stream.concat(commands.keysOfAnna().stream(), club.people().stream())
@@ -54,7 +54,7 @@ final class BooksCheck {
                 .using(submissions::submit, at -> club.awaitRest(SETTLE_SLOTS));
     }
 
-    Bookkeeper at(LabPeer running) {
+    LabTreasurer at(LabPeer running) {
         return staff.at(running);
     }
 
@@ -105,8 +105,8 @@ final class BooksCheck {
         submissions.submit(
                 at,
                 Founding.FOUNDER,
-                new PayloadV2.RecoverKeys(
-                        new KeyRecovery(content, Club.approvals(club.founding().admins(), content::sign))));
+                new PayloadV2.RecoverKeys(new KeyRecovery(
+                        content, LabClub.approvals(club.founding().admins(), content::sign))));
         boolean isSound = club.await(() -> hasRecovery(at, account), SETTLE_SLOTS)
                 && club.isWhole()
                 && club.isLinked()

@@ -1,6 +1,6 @@
 package org.kindling.peer.lab.search;
 
-import static org.kindling.peer.lab.scenario.membership.Club.view;
+import static org.kindling.peer.lab.scenario.membership.LabClub.view;
 
 import java.time.Duration;
 import java.util.Comparator;
@@ -14,12 +14,12 @@ import java.util.stream.Stream;
 import org.kindling.peer.boundary.Instruction;
 import org.kindling.peer.core.chain.StateReplay;
 import org.kindling.peer.lab.engine.LabPeer;
-import org.kindling.peer.lab.scenario.membership.Club;
+import org.kindling.peer.lab.scenario.membership.LabClub;
 import org.kindling.peer.lab.scenario.pledge.Lockstep;
 import org.kindling.peer.lab.scenario.pledge.LyingValidators;
 import org.kindling.peer.lab.scenario.pledge.PledgeTrace;
 import org.kindling.peer.lab.scenario.pledge.SimulatedLedger;
-import org.kindling.peer.lab.scenario.rules.Bookkeeper;
+import org.kindling.peer.lab.scenario.rules.LabTreasurer;
 import org.kindling.peer.lab.scenario.rules.LedgerAudit;
 import org.kindling.peer.lab.scenario.rules.RuleCommands;
 import org.kindling.protocol.crypto.Hash;
@@ -114,7 +114,7 @@ final class ClubLedger {
                 .findFirst();
     }
 
-    Bookkeeper office(LabPeer at) {
+    LabTreasurer office(LabPeer at) {
         return run.books().at(at);
     }
 
@@ -217,7 +217,7 @@ final class ClubLedger {
             lockstep.align();
             lockstep.run(Founding.SLOT);
             ledger.running().stream()
-                    .filter(machine -> Club.view(machine).unconfirmedTimeMillis() != 0)
+                    .filter(machine -> LabClub.view(machine).unconfirmedTimeMillis() != 0)
                     .forEach(machine -> ledger.simulation()
                             .instruct(machine, new Instruction.ConfirmTime(OptionalLong.of(machine.clockMillis()))));
         }

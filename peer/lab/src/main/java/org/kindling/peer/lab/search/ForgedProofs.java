@@ -7,7 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.kindling.peer.lab.scenario.membership.Club;
+import org.kindling.peer.lab.scenario.membership.LabClub;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.KeyPair;
 import org.kindling.protocol.crypto.PublicKey;
@@ -74,13 +74,13 @@ final class ForgedProofs {
         MemberChange.Content promotion =
                 new MemberChange.Content(club.spec().id(), Founding.EVE.publicKey(), Optional.of(MemberRole.ADMIN), 0);
         RoleDecision promoted =
-                new RoleDecision.Promoted(new MemberChange(promotion, Club.approvals(signers, promotion::sign)));
+                new RoleDecision.Promoted(new MemberChange(promotion, LabClub.approvals(signers, promotion::sign)));
         signers.set(0, Founding.EVE);
         Recovery.Content content = allBut(lightest());
         return Optional.of(signedBy(
                 club.machineOf(lightest()).plan().validator(),
                 List.of(new ValidatorStep.Recovered(
-                        new Recovery(content, Club.approvals(signers, content::sign)), List.of(promoted)))));
+                        new Recovery(content, LabClub.approvals(signers, content::sign)), List.of(promoted)))));
     }
 
     private PublicKey lightest() {
@@ -112,7 +112,7 @@ final class ForgedProofs {
                 .subList(0, club.spec().membership().adminsNeeded());
         Invitation spent = club.founding().invitation(club.spec(), "Eve", MemberRole.ADMIN);
         return new ValidatorStep.Recovered(
-                new Recovery(content, Club.approvals(signers, content::sign)),
+                new Recovery(content, LabClub.approvals(signers, content::sign)),
                 Founding.sorted(signers).stream()
                         .<RoleDecision>map(key -> new RoleDecision.Invited(key, spent.credentialOf(key)))
                         .toList());

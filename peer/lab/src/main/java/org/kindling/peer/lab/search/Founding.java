@@ -10,7 +10,7 @@ import org.kindling.peer.boundary.Limits;
 import org.kindling.peer.lab.engine.Simulation;
 import org.kindling.peer.lab.model.PeerPlan;
 import org.kindling.peer.lab.scenario.ScenarioRun;
-import org.kindling.peer.lab.scenario.membership.Club;
+import org.kindling.peer.lab.scenario.membership.LabClub;
 import org.kindling.protocol.Slug;
 import org.kindling.protocol.crypto.KeyPair;
 import org.kindling.protocol.crypto.PublicKey;
@@ -67,7 +67,7 @@ record Founding(int validators, Voting.Stall stall, Kind kind) {
     private static final int PORT = 7_000;
 
     static KeyPair key(String name) {
-        return KEYS.computeIfAbsent(name, Club::key);
+        return KEYS.computeIfAbsent(name, LabClub::key);
     }
 
     /** The second ledgers. Rationale for so few: each is founded once, which costs more than a history. */
@@ -144,7 +144,7 @@ record Founding(int validators, Voting.Stall stall, Kind kind) {
         KeyPair key = key("invitation of " + name);
         Grant.Content content = new Grant.Content(spec.id(), key.publicKey(), role, 1, Height.of(1_000_000), name);
         return new Invitation(
-                spec.membership().secret(), key.seed(), new Grant(content, Club.approvals(admins(), content::sign)));
+                spec.membership().secret(), key.seed(), new Grant(content, LabClub.approvals(admins(), content::sign)));
     }
 
     PeerPlan machine(NetworkSpec spec, int index) {

@@ -1,6 +1,6 @@
 package org.kindling.peer.lab.search;
 
-import static org.kindling.peer.lab.scenario.membership.Club.view;
+import static org.kindling.peer.lab.scenario.membership.LabClub.view;
 
 import java.time.Duration;
 import java.util.ArrayList;
@@ -21,8 +21,8 @@ import org.kindling.peer.lab.engine.LabDisk;
 import org.kindling.peer.lab.engine.LabPeer;
 import org.kindling.peer.lab.engine.Simulation;
 import org.kindling.peer.lab.model.PeerPlan;
-import org.kindling.peer.lab.scenario.membership.Club;
-import org.kindling.peer.lab.scenario.rules.Bookkeeper;
+import org.kindling.peer.lab.scenario.membership.LabClub;
+import org.kindling.peer.lab.scenario.rules.LabTreasurer;
 import org.kindling.protocol.Check;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.KeyPair;
@@ -259,7 +259,7 @@ final class HistoryRun {
         List<LabPeer> order = club.from(event.machine());
         LabPeer machine = order.get(0);
         Optional<LabPeer> place = order.stream().filter(SmallClub::runs).findFirst();
-        Optional<Bookkeeper> office = place.map(books::at);
+        Optional<LabTreasurer> office = place.map(books::at);
         return switch (event.kind()) {
             case SLEEP -> () -> sleepOrWake(machine);
             case OFF -> () -> off(machine);
@@ -283,25 +283,25 @@ final class HistoryRun {
             case LINGER -> () -> club.awaitRest(LINGER_SLOTS);
             case ADVICE -> this::advise;
             case HEAL -> club::heal;
-            case ADOPT -> () -> office.ifPresent(Bookkeeper::adopt);
-            case DEPOSIT -> () -> office.ifPresent(Bookkeeper::deposit);
-            case SPEND -> () -> office.ifPresent(Bookkeeper::spend);
-            case LIMIT -> () -> office.ifPresent(Bookkeeper::limit);
-            case ASK -> () -> office.ifPresent(Bookkeeper::ask);
-            case SPLIT_BILL -> () -> office.ifPresent(Bookkeeper::splitBill);
-            case PAY_REQUEST -> () -> office.ifPresent(Bookkeeper::payRequest);
-            case DECLINE -> () -> office.ifPresent(Bookkeeper::decline);
-            case WITHDRAW -> () -> office.ifPresent(Bookkeeper::withdraw);
-            case ORDER -> () -> office.ifPresent(Bookkeeper::order);
-            case DUES -> () -> office.ifPresent(Bookkeeper::dues);
-            case STOP -> () -> office.ifPresent(Bookkeeper::stop);
-            case COSIGN -> () -> office.ifPresent(Bookkeeper::cosign);
-            case PAY_BACK -> () -> office.ifPresent(Bookkeeper::payBack);
-            case WRITE_OFF -> () -> office.ifPresent(Bookkeeper::writeOff);
-            case CONFIGURE -> () -> office.ifPresent(Bookkeeper::configure);
-            case HAND_OVER -> () -> office.ifPresent(Bookkeeper::handOver);
-            case RECOVER_TREASURY -> () -> office.ifPresent(Bookkeeper::recoverTreasury);
-            case OTHER_KEY -> () -> office.ifPresent(Bookkeeper::useOtherKey);
+            case ADOPT -> () -> office.ifPresent(LabTreasurer::adopt);
+            case DEPOSIT -> () -> office.ifPresent(LabTreasurer::deposit);
+            case SPEND -> () -> office.ifPresent(LabTreasurer::spend);
+            case LIMIT -> () -> office.ifPresent(LabTreasurer::limit);
+            case ASK -> () -> office.ifPresent(LabTreasurer::ask);
+            case SPLIT_BILL -> () -> office.ifPresent(LabTreasurer::splitBill);
+            case PAY_REQUEST -> () -> office.ifPresent(LabTreasurer::payRequest);
+            case DECLINE -> () -> office.ifPresent(LabTreasurer::decline);
+            case WITHDRAW -> () -> office.ifPresent(LabTreasurer::withdraw);
+            case ORDER -> () -> office.ifPresent(LabTreasurer::order);
+            case DUES -> () -> office.ifPresent(LabTreasurer::dues);
+            case STOP -> () -> office.ifPresent(LabTreasurer::stop);
+            case COSIGN -> () -> office.ifPresent(LabTreasurer::cosign);
+            case PAY_BACK -> () -> office.ifPresent(LabTreasurer::payBack);
+            case WRITE_OFF -> () -> office.ifPresent(LabTreasurer::writeOff);
+            case CONFIGURE -> () -> office.ifPresent(LabTreasurer::configure);
+            case HAND_OVER -> () -> office.ifPresent(LabTreasurer::handOver);
+            case RECOVER_TREASURY -> () -> office.ifPresent(LabTreasurer::recoverTreasury);
+            case OTHER_KEY -> () -> office.ifPresent(LabTreasurer::useOtherKey);
             case DISMISS -> () -> place.ifPresent(commands::dismissOrRecall);
             case CHOOSE_STALL -> () -> office.ifPresent(at -> at.chooseStall(BooksCheck.PERIOD.toMillis()));
             case OBJECT -> () -> place.ifPresent(books::objectDuringSleep);
@@ -397,7 +397,7 @@ final class HistoryRun {
         places.stream().filter(at -> view(at).rules().isResting()).forEach(commands::pay);
         club.await(
                 () -> places.stream()
-                        .map(Club::view)
+                        .map(LabClub::view)
                         .allMatch(view ->
                                 view.rules().isResting() || view.finality().isStalled()),
                 EVENT_SLOTS);

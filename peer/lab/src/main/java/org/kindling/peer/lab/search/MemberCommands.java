@@ -1,6 +1,6 @@
 package org.kindling.peer.lab.search;
 
-import static org.kindling.peer.lab.scenario.membership.Club.view;
+import static org.kindling.peer.lab.scenario.membership.LabClub.view;
 import static org.kindling.peer.lab.search.Founding.ANNA;
 import static org.kindling.peer.lab.search.Founding.BOB;
 import static org.kindling.peer.lab.search.Founding.EVE;
@@ -14,7 +14,7 @@ import org.kindling.peer.boundary.Forecast;
 import org.kindling.peer.boundary.KeyStatus;
 import org.kindling.peer.core.chain.entry.StateView;
 import org.kindling.peer.lab.engine.LabPeer;
-import org.kindling.peer.lab.scenario.membership.Club;
+import org.kindling.peer.lab.scenario.membership.LabClub;
 import org.kindling.protocol.crypto.KeyPair;
 import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.internal.MemberEntry;
@@ -99,8 +99,8 @@ final class MemberCommands {
         return submissions.submit(
                 at,
                 FOUNDER,
-                new Payload.ChangeMember(
-                        new MemberChange(content, Club.approvals(club.founding().admins(), content::sign))));
+                new Payload.ChangeMember(new MemberChange(
+                        content, LabClub.approvals(club.founding().admins(), content::sign))));
     }
 
     /** Signed in turn with the invited administrator, by the founding ones, and by the operators if there are any. */
@@ -119,7 +119,7 @@ final class MemberCommands {
                 validators.stream().sorted().toList());
         club.note(validators.stream().map(club::machineOf).toList() + " are excluded");
         submissions.submit(
-                at, signers.get(0), new Payload.GoOn(new Recovery(content, Club.approvals(signers, content::sign))));
+                at, signers.get(0), new Payload.GoOn(new Recovery(content, LabClub.approvals(signers, content::sign))));
     }
 
     void dismissOrRecall(LabPeer at) {
@@ -176,8 +176,8 @@ final class MemberCommands {
         submissions.submit(
                 at,
                 FOUNDER,
-                new PayloadV2.RecoverKeys(
-                        new KeyRecovery(content, Club.approvals(club.founding().admins(), content::sign))));
+                new PayloadV2.RecoverKeys(new KeyRecovery(
+                        content, LabClub.approvals(club.founding().admins(), content::sign))));
     }
 
     private KeyPair nextKeyOfAnna() {

@@ -1,6 +1,6 @@
 package org.kindling.peer.lab.search;
 
-import static org.kindling.peer.lab.scenario.membership.Club.view;
+import static org.kindling.peer.lab.scenario.membership.LabClub.view;
 
 import java.time.Duration;
 import java.time.LocalDate;
@@ -21,7 +21,7 @@ import org.kindling.club.WriteOffPlan;
 import org.kindling.peer.core.chain.entry.StateView;
 import org.kindling.peer.lab.engine.LabPeer;
 import org.kindling.peer.lab.scenario.pledge.SimulatedTabs;
-import org.kindling.peer.lab.scenario.rules.Bookkeeper;
+import org.kindling.peer.lab.scenario.rules.LabTreasurer;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.KeyPair;
 import org.kindling.protocol.crypto.PublicKey;
@@ -45,11 +45,11 @@ final class PlansCheck {
     private final SmallClub club;
     private final MemberCommands commands;
     private final LabPeer at;
-    private final Bookkeeper office;
+    private final LabTreasurer office;
     private final StateView state;
 
     /** @param at a running peer */
-    PlansCheck(SmallClub club, MemberCommands commands, LabPeer at, Bookkeeper office) {
+    PlansCheck(SmallClub club, MemberCommands commands, LabPeer at, LabTreasurer office) {
         this.club = club;
         this.commands = commands;
         this.at = at;

@@ -1,7 +1,7 @@
 package org.kindling.peer.lab.search;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.kindling.peer.lab.scenario.membership.Club.view;
+import static org.kindling.peer.lab.scenario.membership.LabClub.view;
 
 import java.time.Duration;
 import java.util.List;
@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.kindling.peer.boundary.KeyStatus;
 import org.kindling.peer.boundary.PeerView;
 import org.kindling.peer.lab.engine.LabPeer;
-import org.kindling.peer.lab.scenario.membership.Club;
+import org.kindling.peer.lab.scenario.membership.LabClub;
 import org.kindling.protocol.crypto.KeyPair;
 import org.kindling.protocol.ledger.AccountKeys;
 import org.kindling.protocol.ledger.Address;
@@ -53,7 +53,7 @@ final class DeadlineStory {
                 peer,
                 Founding.FOUNDER,
                 new PayloadV2.RecoverKeys(
-                        new KeyRecovery(recovery, Club.approvals(List.of(Founding.FOUNDER), recovery::sign))));
+                        new KeyRecovery(recovery, LabClub.approvals(List.of(Founding.FOUNDER), recovery::sign))));
         club.simulation().run(DELAY.dividedBy(2));
         long dueMillis =
                 view.keys(account).flatMap(KeyStatus::recovery).orElseThrow().dueMillis();

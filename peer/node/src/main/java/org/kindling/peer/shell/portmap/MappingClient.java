@@ -4,14 +4,14 @@ import java.io.IOException;
 import org.kindling.peer.boundary.nat.PortMapping.Protocol;
 
 /**
- * One protocol for mapping one TCP port at one router. Each method throws a {@link Refusal} if the router says no, and
- * another exception if it does not answer in this protocol.
+ * One protocol for mapping one TCP port at one router. Each method throws a {@link MappingRefusal} if the router says
+ * no, and another exception if it does not answer in this protocol.
  */
 interface MappingClient {
     Protocol protocol();
 
     /** Creates or renews the mapping, with the external port of the last one if that is free. */
-    Grant map() throws IOException;
+    MappingGrant map() throws IOException;
 
     /** Whether the last grant still holds, as far as a request that changes nothing can tell. */
     boolean isIntact() throws IOException;

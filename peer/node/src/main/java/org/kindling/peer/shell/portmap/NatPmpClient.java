@@ -40,12 +40,12 @@ final class NatPmpClient implements MappingClient {
     }
 
     @Override
-    public Grant map() throws IOException {
+    public MappingGrant map() throws IOException {
         IpAddress address = askAddress();
         if (address.isUnspecified()) {
-            throw Refusal.noExternalAddress();
+            throw MappingRefusal.noExternalAddress();
         }
-        Grant grant = grant(address, ask(mapRequest(port, externalPort, timing.lifetime())));
+        MappingGrant grant = grant(address, ask(mapRequest(port, externalPort, timing.lifetime())));
         externalAddress = address;
         externalPort = grant.external().port();
         return grant;
@@ -110,17 +110,17 @@ final class NatPmpClient implements MappingClient {
     }
 
     /** §3.5. */
-    private static Refusal refusal(int result) {
+    private static MappingRefusal refusal(int result) {
         return switch (result) {
-            case 2 -> new Refusal("its settings do not allow it");
-            case 3 -> Refusal.noExternalAddress();
-            case 4 -> new Refusal("it has no free port");
-            default -> new Refusal("NAT-PMP error " + result);
+            case 2 -> new MappingRefusal("its settings do not allow it");
+            case 3 -> MappingRefusal.noExternalAddress();
+            case 4 -> new MappingRefusal("it has no free port");
+            default -> new MappingRefusal("NAT-PMP error " + result);
         };
     }
 
-    static Grant grant(IpAddress address, ByteBuffer answer) throws Refusal {
-        return Grant.of(
+    static MappingGrant grant(IpAddress address, ByteBuffer answer) throws MappingRefusal {
+        return MappingGrant.of(
                 address,
                 Short.toUnsignedInt(answer.getShort(BODY_AT + Short.BYTES)),
                 Duration.ofSeconds(Integer.toUnsignedLong(answer.getInt(BODY_AT + Integer.BYTES))));

@@ -49,9 +49,9 @@ final class PcpClient implements MappingClient {
     }
 
     @Override
-    public Grant map() throws IOException {
+    public MappingGrant map() throws IOException {
         ByteBuffer answer = ask(mapRequest(timing.lifetime(), externalPort));
-        Grant grant = grant(answer);
+        MappingGrant grant = grant(answer);
         externalPort = grant.external().port();
         epoch = epoch(answer);
         return grant;
@@ -126,20 +126,20 @@ final class PcpClient implements MappingClient {
     }
 
     /** §7.4. */
-    private static Refusal refusal(int result) {
+    private static MappingRefusal refusal(int result) {
         return switch (result) {
-            case 2 -> new Refusal("its settings do not allow it");
-            case 7 -> Refusal.noExternalAddress();
-            case 8, 10, 11 -> new Refusal("it has no free port");
-            case 12 -> new Refusal("another router is between it and this machine");
-            default -> new Refusal("PCP error " + result);
+            case 2 -> new MappingRefusal("its settings do not allow it");
+            case 7 -> MappingRefusal.noExternalAddress();
+            case 8, 10, 11 -> new MappingRefusal("it has no free port");
+            case 12 -> new MappingRefusal("another router is between it and this machine");
+            default -> new MappingRefusal("PCP error " + result);
         };
     }
 
-    static Grant grant(ByteBuffer answer) throws Refusal {
+    static MappingGrant grant(ByteBuffer answer) throws MappingRefusal {
         byte[] address = new byte[MAP_BYTES - EXTERNAL_ADDRESS_AT];
         answer.get(EXTERNAL_ADDRESS_AT, address);
-        return Grant.of(
+        return MappingGrant.of(
                 new IpAddress(Bytes.wrap(address)),
                 Short.toUnsignedInt(answer.getShort(EXTERNAL_PORT_AT)),
                 Duration.ofSeconds(Integer.toUnsignedLong(answer.getInt(4))));

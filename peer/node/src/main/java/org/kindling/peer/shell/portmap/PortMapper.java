@@ -28,7 +28,7 @@ public final class PortMapper implements AutoCloseable {
     private final Thread thread = new Thread(this::run, "kindling-port-mapping");
     private final Semaphore addressChanges = new Semaphore(0);
     /** Used only by the thread. */
-    private final Map<Gateway.Family, Lease> leases = new EnumMap<>(Gateway.Family.class);
+    private final Map<Gateway.Family, MappingLease> leases = new EnumMap<>(Gateway.Family.class);
 
     private String noGateway = "";
     private @Nullable PortMapping reported;
@@ -98,11 +98,11 @@ public final class PortMapper implements AutoCloseable {
                 }
                 Duration idle = leases.isEmpty() ? searchPause : timing.pauseMax();
                 searchPause = leases.isEmpty()
-                        ? Lease.shorter(searchPause.multipliedBy(2), timing.pauseMax())
+                        ? MappingLease.shorter(searchPause.multipliedBy(2), timing.pauseMax())
                         : timing.pauseMin();
                 maintain();
-                for (Lease lease : leases.values()) {
-                    idle = Lease.shorter(idle, lease.idle());
+                for (MappingLease lease : leases.values()) {
+                    idle = MappingLease.shorter(idle, lease.idle());
                 }
                 isChanged = addressChanges.tryAcquire(idle.toNanos(), TimeUnit.NANOSECONDS);
                 isChanged |= addressChanges.drainPermits() > 0;
@@ -112,11 +112,11 @@ public final class PortMapper implements AutoCloseable {
         } finally {
             // An interrupt that is still pending would end the requests.
             Thread.interrupted();
-            leases.values().forEach(Lease::release);
+            leases.values().forEach(MappingLease::release);
         }
     }
 
-    private static boolean isRetryDue(Lease lease) {
+    private static boolean isRetryDue(MappingLease lease) {
         return lease.isDue() && lease.state().external().isEmpty();
     }
 
@@ -125,7 +125,7 @@ public final class PortMapper implements AutoCloseable {
             report(PortMapping.failed(Optional.empty(), noGateway));
         }
         boolean isFirst = true;
-        for (Lease lease : leases.values()) {
+        for (MappingLease lease : leases.values()) {
             if (lease.isDue()) {
                 lease.maintain();
             }
@@ -144,14 +144,14 @@ public final class PortMapper implements AutoCloseable {
         }
         for (Gateway.Family family : Gateway.Family.values()) {
             Gateway gateway = found.get(family);
-            Lease old = leases.get(family);
+            MappingLease old = leases.get(family);
             if (gateway == null) {
                 leases.remove(family);
             } else if (old == null || !old.gateway().equals(gateway)) {
                 if (old != null && old.gateway().address().equals(gateway.address())) {
                     old.release();
                 }
-                leases.put(family, new Lease(gateway, port, secret, timing));
+                leases.put(family, new MappingLease(gateway, port, secret, timing));
             } else if (isChanged) {
                 old.doubt();
             }

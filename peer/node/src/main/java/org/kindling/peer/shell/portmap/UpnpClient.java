@@ -86,7 +86,7 @@ final class UpnpClient implements MappingClient {
     }
 
     @Override
-    public Grant map() throws IOException {
+    public MappingGrant map() throws IOException {
         IpAddress address = connect();
         externalAddress = address;
         Map<Integer, Entry> entries = new LinkedHashMap<>();
@@ -98,7 +98,7 @@ final class UpnpClient implements MappingClient {
                 entries.put(candidate, entry(candidate));
             }
         }
-        Refusal refusal = new Refusal("it has no free port");
+        MappingRefusal refusal = new MappingRefusal("it has no free port");
         for (Map.Entry<Integer, Entry> candidate :
                 entries.entrySet().stream().sorted(Map.Entry.comparingByValue()).toList()) {
             Entry entry = candidate.getValue();
@@ -114,7 +114,7 @@ final class UpnpClient implements MappingClient {
             // Some routers cannot renew an entry; it is made again when it has expired.
             isGranted = answer.isSuccess() || (entry == Entry.OURS && answer.error() == CONFLICT);
             if (isGranted) {
-                return Grant.of(address, externalPort, timing.lifetime());
+                return MappingGrant.of(address, externalPort, timing.lifetime());
             }
             if (!isConflict(answer)) {
                 refusal = refusal(answer);
@@ -144,7 +144,7 @@ final class UpnpClient implements MappingClient {
             return known.get();
         }
         services = Ssdp.search(http, timing);
-        return choose().orElseThrow(Refusal::noExternalAddress);
+        return choose().orElseThrow(MappingRefusal::noExternalAddress);
     }
 
     /**
@@ -257,8 +257,8 @@ final class UpnpClient implements MappingClient {
                         + element("NewLeaseDuration", lease.toSeconds()));
     }
 
-    private static Refusal refusal(SoapAnswer answer) {
-        return new Refusal(
+    private static MappingRefusal refusal(SoapAnswer answer) {
+        return new MappingRefusal(
                 answer.error() == NOT_AUTHORIZED
                         ? "its settings do not allow it"
                         : ("UPnP error " + answer.error() + " " + answer.field("errorDescription")).strip());

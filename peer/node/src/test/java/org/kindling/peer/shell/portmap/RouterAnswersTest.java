@@ -68,7 +68,7 @@ final class RouterAnswersTest {
 
     @Test
     void grantsAreRead() throws IOException {
-        Grant grant = new Grant(new Endpoint("60.0.1.2", 7002), Duration.ofMinutes(2));
+        MappingGrant grant = new MappingGrant(new Endpoint("60.0.1.2", 7002), Duration.ofMinutes(2));
 
         assertThat(pcp(hex(PCP_ANSWER))).contains(grant);
         assertThat(natPmp(hex(PMP_ANSWER))).contains(grant);
@@ -84,7 +84,7 @@ final class RouterAnswersTest {
     @Test
     void aGrantWithoutAnAddressIsARefusal() {
         assertThatThrownBy(() -> pcp(hex(PCP_ANSWER.replace("3c000102", "00000000"))))
-                .isInstanceOf(Refusal.class)
+                .isInstanceOf(MappingRefusal.class)
                 .hasMessageContaining("behind another router");
     }
 
@@ -185,7 +185,7 @@ final class RouterAnswersTest {
 
     @Test
     void textOfTheRouterIsMadePrintable() {
-        assertThat(new Refusal("a\u001b[2J\n" + "b".repeat(999)).getMessage())
+        assertThat(new MappingRefusal("a\u001b[2J\n" + "b".repeat(999)).getMessage())
                 .startsWith("a?[2J?b")
                 .hasSize(200);
     }
@@ -279,12 +279,12 @@ final class RouterAnswersTest {
         return bytes;
     }
 
-    private static Optional<Grant> pcp(byte[] datagram) throws IOException {
+    private static Optional<MappingGrant> pcp(byte[] datagram) throws IOException {
         Optional<ByteBuffer> answer = PcpClient.answer(PCP_REQUEST, datagram);
         return answer.isEmpty() ? Optional.empty() : Optional.of(PcpClient.grant(answer.get()));
     }
 
-    private static Optional<Grant> natPmp(byte[] datagram) throws IOException {
+    private static Optional<MappingGrant> natPmp(byte[] datagram) throws IOException {
         Optional<ByteBuffer> answer = NatPmpClient.answer(PMP_REQUEST, datagram);
         IpAddress external = IpAddress.parse("60.0.1.2").orElseThrow();
         return answer.isEmpty() ? Optional.empty() : Optional.of(NatPmpClient.grant(external, answer.get()));

@@ -54,7 +54,7 @@ public final class Bookkeeper {
     private final Issuance issuance;
     private final VoteRewards voteRewards;
     private final long cutMillis;
-    private final Selection selection;
+    private final StatementScope selection;
     private final int postingsMax;
     private final List<Posting> postings = new ArrayList<>();
     private final Map<Address, Long> balances = new HashMap<>();
@@ -79,14 +79,14 @@ public final class Bookkeeper {
 
     /** @param cutMillis a statement may end at this time within a day, so no posting spans it */
     public Bookkeeper(NetworkSpec spec, long cutMillis) {
-        this(spec, cutMillis, Selection.ALL, POSTINGS_MAX);
+        this(spec, cutMillis, StatementScope.ALL, POSTINGS_MAX);
     }
 
-    Bookkeeper(NetworkSpec spec, Selection selection, int postingsMax) {
+    Bookkeeper(NetworkSpec spec, StatementScope selection, int postingsMax) {
         this(spec, Long.MAX_VALUE, selection, postingsMax);
     }
 
-    private Bookkeeper(NetworkSpec spec, long cutMillis, Selection selection, int postingsMax) {
+    private Bookkeeper(NetworkSpec spec, long cutMillis, StatementScope selection, int postingsMax) {
         this.spec = spec;
         this.selection = selection;
         this.postingsMax = postingsMax;

@@ -24,7 +24,7 @@ public final class IndexedBooks {
 
     private final NetworkSpec spec;
     private final int postingsMax;
-    private final Deque<Selection> tooLarge = new ArrayDeque<>();
+    private final Deque<StatementScope> tooLarge = new ArrayDeque<>();
     private boolean mayUseState = true;
     private Reading reading;
     private long reservedUntilNanos = System.nanoTime();
@@ -34,7 +34,7 @@ public final class IndexedBooks {
      * @param last a block in the index
      * @param state after that block, if the peer has it
      */
-    public record Wanted(Selection selection, BlockHeader last, Optional<PeerView.State> state) {}
+    public record Wanted(StatementScope selection, BlockHeader last, Optional<PeerView.State> state) {}
 
     /** @param postingsMax how many are kept in memory */
     public IndexedBooks(NetworkSpec spec, int postingsMax) {
@@ -44,11 +44,11 @@ public final class IndexedBooks {
     }
 
     private Reading none() {
-        return Reading.fromGenesis(spec, Selection.since(Long.MAX_VALUE), postingsMax);
+        return Reading.fromGenesis(spec, StatementScope.since(Long.MAX_VALUE), postingsMax);
     }
 
     /** Whether this selection has to wait. Rationale: two that replace each other's reading would never end. */
-    public boolean isReadingOtherThan(Selection selection) {
+    public boolean isReadingOtherThan(StatementScope selection) {
         return !reading.selection().covers(selection) && System.nanoTime() - reservedUntilNanos < 0;
     }
 
@@ -85,11 +85,12 @@ public final class IndexedBooks {
 
     /** The widest selection that is not known to be too large. */
     private Reading begin(Index index, Wanted wanted) {
-        Selection needed = wanted.selection();
+        StatementScope needed = wanted.selection();
         Optional<PeerView.State> state = wanted.state()
                 .filter(known -> mayUseState && StateView.of(known::account).supply() > 0);
-        Selection since = Selection.since(needed.beginMillis());
-        Selection chosen = Stream.of(state.isPresent() ? since : Selection.ALL, since, needed.ofAllAccounts(), needed)
+        StatementScope since = StatementScope.since(needed.beginMillis());
+        StatementScope chosen = Stream.of(
+                        state.isPresent() ? since : StatementScope.ALL, since, needed.ofAllAccounts(), needed)
                 .filter(candidate -> tooLarge.stream().noneMatch(candidate::covers))
                 .findFirst()
                 .orElseThrow(() -> Bookkeeper.tooLarge(postingsMax));

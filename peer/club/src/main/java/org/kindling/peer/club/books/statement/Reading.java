@@ -64,7 +64,7 @@ final class Reading {
     private record Due(long height, Address address, List<Height> later) {}
 
     private final NetworkSpec spec;
-    private final Selection selection;
+    private final StatementScope selection;
     private final Bookkeeper keeper;
     private final Set<Address> followed = new HashSet<>();
     private final Queue<Due> agenda = new PriorityQueue<>(Comparator.comparingLong(Due::height));
@@ -87,7 +87,7 @@ final class Reading {
     /** The highest block up to which a turn has looked. */
     private Optional<BlockHeader> horizon = Optional.empty();
 
-    private Reading(NetworkSpec spec, Selection selection, int postingsMax, long start) {
+    private Reading(NetworkSpec spec, StatementScope selection, int postingsMax, long start) {
         this.spec = spec;
         this.selection = selection;
         this.keeper = new Bookkeeper(spec, selection, postingsMax);
@@ -99,11 +99,11 @@ final class Reading {
         spec.inheritance().ifPresent(parts -> follow(Address.of(parts.executor().publicKey())));
     }
 
-    static Reading fromGenesis(NetworkSpec spec, Selection selection, int postingsMax) {
+    static Reading fromGenesis(NetworkSpec spec, StatementScope selection, int postingsMax) {
         return new Reading(spec, selection, postingsMax, 1);
     }
 
-    static Reading fromState(NetworkSpec spec, Selection selection, int postingsMax, Anchor anchor) {
+    static Reading fromState(NetworkSpec spec, StatementScope selection, int postingsMax, Anchor anchor) {
         Reading reading =
                 new Reading(spec, selection, postingsMax, anchor.before().value() + 1);
         if (!anchor.before().isGenesis()) {
@@ -244,7 +244,7 @@ final class Reading {
         }
     }
 
-    Selection selection() {
+    StatementScope selection() {
         return selection;
     }
 

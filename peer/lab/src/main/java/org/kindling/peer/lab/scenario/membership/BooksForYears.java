@@ -19,7 +19,7 @@ import org.kindling.peer.lab.engine.Simulation;
 import org.kindling.peer.lab.model.PeerPlan;
 import org.kindling.peer.lab.scenario.ScenarioRun;
 import org.kindling.peer.lab.scenario.finality.FaultsForMonths;
-import org.kindling.peer.lab.scenario.rules.Bookkeeper;
+import org.kindling.peer.lab.scenario.rules.LabTreasurer;
 import org.kindling.peer.lab.scenario.rules.LedgerAudit;
 import org.kindling.peer.lab.scenario.rules.RuleCommands;
 import org.kindling.peer.lab.scenario.setup.ConsensusSetup;
@@ -107,9 +107,9 @@ public final class BooksForYears extends PrivateScenario {
         private final SplittableRandom random;
         private final KeyPair admin;
         private final List<KeyPair> members = IntStream.range(0, MEMBERS)
-                .mapToObj(number -> Club.key("member " + number))
+                .mapToObj(number -> LabClub.key("member " + number))
                 .toList();
-        private final Bookkeeper.Staff staff;
+        private final LabTreasurer.Staff staff;
         private final LedgerAudit audit;
 
         /** That of the first network, and later that of the fork. */
@@ -122,7 +122,7 @@ public final class BooksForYears extends PrivateScenario {
             this.run = run;
             this.random = run.simulation().random().stream("years");
             this.admin = run.participants().operators().get(0);
-            this.staff = new Bookkeeper.Staff(List.of(admin), members, List::of, /* recoveryMillis= */ 0, random)
+            this.staff = new LabTreasurer.Staff(List.of(admin), members, List::of, /* recoveryMillis= */ 0, random)
                     .using(this::submit, this::settle);
             this.audit = new LedgerAudit(run.participants().spec(), peers());
             this.collector = start();
@@ -166,8 +166,8 @@ public final class BooksForYears extends PrivateScenario {
         }
 
         private void admit() {
-            Invitation invitation = Club.invitation(
-                    run.participants().spec(), Club.key("members"), MemberRole.MEMBER, MEMBERS, List.of(admin));
+            Invitation invitation = LabClub.invitation(
+                    run.participants().spec(), LabClub.key("members"), MemberRole.MEMBER, MEMBERS, List.of(admin));
             simulation().run(SLOT.multipliedBy(SETTLE_SLOTS));
             for (KeyPair member : members) {
                 books().sendAlone(member, new Payload.Join(invitation.credentialOf(member.publicKey())));
@@ -278,7 +278,7 @@ public final class BooksForYears extends PrivateScenario {
             report.expect(taken.unexplained() == 0, "the fork cannot explain " + taken.unexplained() + " entries");
             NetworkSpec spec = taken.spec(
                     "lab-2",
-                    Club.key("secret of the fork").seed(),
+                    LabClub.key("secret of the fork").seed(),
                     old.spec().voting().founders().stream()
                             .map(Voting.Founder::validator)
                             .toList(),
@@ -319,7 +319,7 @@ public final class BooksForYears extends PrivateScenario {
 
         private void settle(LabPeer at) {
             simulation().run(SLOT);
-            simulation().runUntil(() -> Club.view(at).rules().isResting(), SLOT, SLOT.multipliedBy(SETTLE_SLOTS));
+            simulation().runUntil(() -> LabClub.view(at).rules().isResting(), SLOT, SLOT.multipliedBy(SETTLE_SLOTS));
         }
 
         private KeyPair anyMember() {
@@ -330,12 +330,12 @@ public final class BooksForYears extends PrivateScenario {
             return Address.of(admin.publicKey());
         }
 
-        private Bookkeeper books() {
+        private LabTreasurer books() {
             return staff.at(office());
         }
 
         private PeerView view() {
-            return Club.view(office());
+            return LabClub.view(office());
         }
 
         private LabPeer office() {

@@ -44,7 +44,7 @@ final class ClubCommands {
     private static final Set<Forecast.Objection> HARMLESS =
             Set.of(Forecast.Objection.LAST_VALIDATOR, Forecast.Objection.CARRIES_VALIDATOR);
 
-    private final Club club;
+    private final LabClub club;
     private final Treasury treasury;
     private final SideBooks books;
     private final List<Invitation> invitations = new ArrayList<>();
@@ -56,7 +56,7 @@ final class ClubCommands {
     @SuppressWarnings("OptionalUsedAsFieldOrParameterType")
     private record Decision(PublicKey key, Optional<MemberRole> role) {}
 
-    ClubCommands(Club club) {
+    ClubCommands(LabClub club) {
         this.club = club;
         this.treasury = new Treasury(club.run());
         this.books = new SideBooks(club.run(), club.submissions()::submitUnfollowed);
@@ -80,7 +80,7 @@ final class ClubCommands {
         Command(ClubStep step, LabPeer place) {
             this.step = step;
             this.place = place;
-            this.view = Club.view(place);
+            this.view = LabClub.view(place);
         }
 
         void give() {
@@ -147,7 +147,7 @@ final class ClubCommands {
 
         private Optional<Invitation> invite(MemberRole role, int uses) {
             Invitation invitation =
-                    Club.invitation(club.spec(), club.newKey(), role, uses, approvers(role != MemberRole.MEMBER));
+                    LabClub.invitation(club.spec(), club.newKey(), role, uses, approvers(role != MemberRole.MEMBER));
             invitations.add(invitation);
             return Optional.of(invitation);
         }
@@ -220,7 +220,7 @@ final class ClubCommands {
                     isNotice);
             KeyPair sender = approvers.get(0);
             Payload payload =
-                    new Payload.ChangeMember(new MemberChange(content, Club.approvals(approvers, content::sign)));
+                    new Payload.ChangeMember(new MemberChange(content, LabClub.approvals(approvers, content::sign)));
             club.submissions().submit(place, sender, view.nextNonce(Address.of(sender.publicKey())), payload);
             note(club.nameOf(decision.key())
                     + decision.role().map(role -> " is made " + role.word()).orElse(" is removed")
@@ -290,7 +290,7 @@ final class ClubCommands {
                         new Recovery.Content(view.network(), club.spec().rulesId(), view.finalInBlocks(), silent);
                 List<KeyPair> approvers = approvers(/* isCritical= */ true);
                 KeyPair sender = approvers.get(0);
-                Payload payload = new Payload.GoOn(new Recovery(content, Club.approvals(approvers, content::sign)));
+                Payload payload = new Payload.GoOn(new Recovery(content, LabClub.approvals(approvers, content::sign)));
                 club.submissions().submit(place, sender, view.nextNonce(Address.of(sender.publicKey())), payload);
                 outcomes.merge("recoveries", 1L, Long::sum);
                 note(silent.stream().map(club::nameOf).toList() + " are excluded");
@@ -318,7 +318,7 @@ final class ClubCommands {
         private void writeWithGap() {
             List<KeyPair> senders = club.spec().membership().isPrivate()
                     ? Stream.generate(club::newKey)
-                            .limit(Club.MEMPOOL_MAX / ClubSubmissions.RECORDS_AT_ONCE + 1)
+                            .limit(LabClub.MEMPOOL_MAX / ClubSubmissions.RECORDS_AT_ONCE + 1)
                             .toList()
                     : List.of(place.plan().key());
             for (KeyPair sender : senders) {

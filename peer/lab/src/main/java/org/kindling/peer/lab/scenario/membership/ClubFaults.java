@@ -26,14 +26,14 @@ final class ClubFaults {
     private static final int CUT_OFF_SLOTS = 4;
     private static final int CLOCK_SECONDS_MAX = 30;
 
-    private final Club club;
+    private final LabClub club;
     private final Simulation simulation;
     private final Map<LabPeer, LabDisk.Backup> backups = new LinkedHashMap<>();
     private final Set<LabPeer> wrongClocks = new LinkedHashSet<>();
     private boolean isSplit;
     private boolean isDiskReplaced;
 
-    ClubFaults(Club club) {
+    ClubFaults(LabClub club) {
         this.club = club;
         this.simulation = club.simulation();
     }
@@ -134,7 +134,7 @@ final class ClubFaults {
         simulation.network().split(index -> index == machine.index() ? 1 : 0);
         isSplit = true;
         KeyPair sender = machine.plan().key();
-        long nonce = Club.view(machine).nextNonce(Address.of(sender.publicKey()));
+        long nonce = LabClub.view(machine).nextNonce(Address.of(sender.publicKey()));
         club.submissions().write(machine, sender, nonce, ClubSubmissions.MANY_RECORDS);
         simulation.run(Slots.of(CUT_OFF_SLOTS));
         restart(machine, "is cut off, accepts many records and restarts", () -> {});
@@ -157,7 +157,7 @@ final class ClubFaults {
     private void replaceDisk(ClubStep step, List<LabPeer> candidates, String event, Consumer<LabPeer> replacement) {
         boolean isSafe = areOver()
                 && club.machines().stream()
-                        .map(Club::view)
+                        .map(LabClub::view)
                         .allMatch(view -> view.ownValidator().historyWait() == PeerView.HistoryWait.NONE);
         step.target(candidates)
                 .filter(machine -> isSafe && !mayDecideAlone(machine))
@@ -168,7 +168,7 @@ final class ClubFaults {
     }
 
     private static boolean mayDecideAlone(LabPeer machine) {
-        PeerView view = Club.view(machine);
+        PeerView view = LabClub.view(machine);
         PublicKey own = machine.plan().validator().publicKey();
         return view.presence(own).isValidator()
                 && (view.turnout(1).validators() == 1

@@ -59,7 +59,7 @@ public final class ClubForAYear extends PrivateScenario {
                 administer(run, office, treasury, random);
             }
         });
-        PeerView view = Club.view(office);
+        PeerView view = LabClub.view(office);
         run.expect(view.rules().active().equals(UPGRADED), "the upgrade has not taken effect");
         LedgerAudit.expectClean(run, office);
         run.measure(
@@ -73,7 +73,7 @@ public final class ClubForAYear extends PrivateScenario {
     }
 
     private static void administer(ScenarioRun run, LabPeer office, Treasury treasury, SplittableRandom random) {
-        PeerView view = Club.view(office);
+        PeerView view = LabClub.view(office);
         KeyPair admin = run.participants().operators().get(0);
         if (view.account(treasury.address()).balance().isZero()) {
             run.paymentLoad().submit(office, Payload.Transfer.to(treasury.address(), Amount.of(1_000_000)));
@@ -92,7 +92,7 @@ public final class ClubForAYear extends PrivateScenario {
     private static void removeNewest(ScenarioRun run, LabPeer office, KeyPair admin) {
         LabPeer newest = run.simulation().peers().get(run.simulation().peers().size() - 1);
         PublicKey key = newest.plan().key().publicKey();
-        PeerView.MemberKey known = Club.view(office).memberKey(key);
+        PeerView.MemberKey known = LabClub.view(office).memberKey(key);
         MemberChange.Content content =
                 new MemberChange.Content(run.participants().spec().id(), key, Optional.empty(), known.changes());
         if (newest.index() >= run.founders()

@@ -39,12 +39,12 @@ final class ClubPromises {
     /** The fault after which contradicting blocks may be final. */
     static final String MUTUAL_EXCLUSION = "sides-exclude-each-other";
 
-    private final Club club;
+    private final LabClub club;
     private final Simulation simulation;
     private final MemberRules rules;
     private final Contradictions contradictions = new Contradictions();
 
-    ClubPromises(Club club) {
+    ClubPromises(LabClub club) {
         this.club = club;
         this.simulation = club.simulation();
         this.rules = new MemberRules(club.spec());
@@ -85,16 +85,17 @@ final class ClubPromises {
     /** Waits until each machine reports its conflict, unless it may link to none on the other side. */
     void expectConflictReported() {
         await(() -> firstOf(machine -> opponentsOf(machine)
-                .filter(other -> club.mayLink(Club.view(machine), other) && club.mayLink(Club.view(other), machine))
-                .filter(other -> !Club.view(machine).finality().hasConflict())
+                .filter(other ->
+                        club.mayLink(LabClub.view(machine), other) && club.mayLink(LabClub.view(other), machine))
+                .filter(other -> !LabClub.view(machine).finality().hasConflict())
                 .map(other -> "does not report its conflict with " + other)
                 .findFirst()));
     }
 
     private Stream<LabPeer> opponentsOf(LabPeer machine) {
-        PeerView ours = Club.view(machine);
+        PeerView ours = LabClub.view(machine);
         return simulation.living().stream().filter(other -> {
-            PeerView theirs = Club.view(other);
+            PeerView theirs = LabClub.view(other);
             Height common = Collections.min(
                     List.of(ours.finality().lastHeight(), theirs.finality().lastHeight()));
             return Stream.of(ours, theirs)
@@ -135,7 +136,7 @@ final class ClubPromises {
     /** The view of the machine with the latest final checkpoint, and of those the heaviest chain. */
     private PeerView ledger() {
         return simulation.living().stream()
-                .map(Club::view)
+                .map(LabClub::view)
                 .max(Comparator.comparing(
                                 (PeerView view) -> view.finality().last().slot())
                         .thenComparing(view -> view.head().work()))
@@ -185,7 +186,7 @@ final class ClubPromises {
      */
     private Optional<String> links(LabPeer machine, Predicate<LabPeer> mayLink, boolean ignoresOthers) {
         Set<NodeId> linked =
-                Club.view(machine).links().stream().map(PeerView.Link::node).collect(Collectors.toSet());
+                LabClub.view(machine).links().stream().map(PeerView.Link::node).collect(Collectors.toSet());
         return simulation.living().stream()
                 .filter(other -> mayLink.test(machine) && !other.equals(machine))
                 .filter(other -> !ignoresOthers || mayLink.test(other))
@@ -197,7 +198,7 @@ final class ClubPromises {
     /** Exactly the members say that they are members, and a removed one knows it. */
     private Optional<String> membership(LabPeer machine, PeerView ledger) {
         PublicKey node = machine.plan().key().publicKey();
-        PeerView.Membership said = Club.view(machine).membership();
+        PeerView.Membership said = LabClub.view(machine).membership();
         PeerView.MemberKey truth = ledger.memberKey(node);
         boolean isValidator = ledger.presence(validatorOf(machine)).isValidator();
         if (truth.role().isPresent() || isValidator && club.spec().membership().isPrivate()) {
@@ -219,7 +220,7 @@ final class ClubPromises {
 
     /** A member has all blocks and the latest secret, and counts if it is appointed. */
     private static Optional<String> progress(LabPeer machine, PeerView ledger) {
-        PeerView view = Club.view(machine);
+        PeerView view = LabClub.view(machine);
         return unless(!view.history().hasGap(), () -> "lacks blocks: " + view.history())
                 .or(() -> unless(view.renewedSecret().equals(ledger.renewedSecret()), () -> "has an earlier secret"))
                 .or(() -> unless(!ledger.memberKey(validatorOf(machine)).isAwaited(), () -> "gives no sign of life"));
@@ -227,7 +228,7 @@ final class ClubPromises {
 
     /** Exactly the keys that the ledger counts vote, and each member says so and knows where they run. */
     private Optional<String> votes(LabPeer machine, PeerView ledger) {
-        PeerView view = Club.view(machine);
+        PeerView view = LabClub.view(machine);
         for (LabPeer other : club.machines()) {
             PublicKey key = validatorOf(other);
             Presence said = view.presence(key);

@@ -107,7 +107,7 @@ final class ClubSubmissions implements StepListener {
         if (fact instanceof Fact.SubmissionSettled settled && submitted.containsKey(settled.transaction())) {
             settled(observedStep.peer(), settled);
         } else if (fact instanceof Fact.SubmissionDropped dropped && submitted.containsKey(dropped.transaction())) {
-            if (isTrue(dropped.why(), submitted.get(dropped.transaction()), Club.view(observedStep.peer()))) {
+            if (isTrue(dropped.why(), submitted.get(dropped.transaction()), LabClub.view(observedStep.peer()))) {
                 trulyDropped.add(dropped.transaction());
             }
         }
@@ -176,10 +176,10 @@ final class ClubSubmissions implements StepListener {
         Transaction transaction = one.transaction();
         long nonce = transaction.body().nonce();
         long next = ledger.account(transaction.sender()).nonce();
-        Optional<DropReason> dropped = Club.view(one.machine()).dropReason(transaction.id());
+        Optional<DropReason> dropped = LabClub.view(one.machine()).dropReason(transaction.id());
         if (dropped.isEmpty()) {
             boolean isWaiting =
-                    Club.view(one.machine()).waiting(transaction.id()).isPresent();
+                    LabClub.view(one.machine()).waiting(transaction.id()).isPresent();
             return nonce > next && isWaiting ? Optional.empty() : Optional.of("is neither final nor dropped");
         }
         boolean isTrue =

@@ -94,17 +94,17 @@ public final class RandomAdministration extends Scenario {
     public Limits limits() {
         Limits usual = Limits.standard();
         return RuleCommands.withEarlySnapshots(
-                usual.withMempool(usual.mempool().with(to -> to.transactionsMax = Club.MEMPOOL_MAX)));
+                usual.withMempool(usual.mempool().with(to -> to.transactionsMax = LabClub.MEMPOOL_MAX)));
     }
 
     @Override
     public NetworkSpec spec(NetworkSpec usual) {
-        return Club.spec(plan, usual);
+        return LabClub.spec(plan, usual);
     }
 
     @Override
     public PeerPlan founder(PeerPlan usual) {
-        return Club.founder(plan, usual);
+        return LabClub.founder(plan, usual);
     }
 
     /** Any machine may be stopped or removed, so every two homes must be able to link. */
@@ -115,7 +115,7 @@ public final class RandomAdministration extends Scenario {
 
     @Override
     public void execute(ScenarioRun run) {
-        Club club = new Club(run, plan);
+        LabClub club = new LabClub(run, plan);
         ClubCommands commands = new ClubCommands(club);
         ClubFaults faults = new ClubFaults(club);
         FactCount snapshots = FactCount.of(run.simulation(), SnapshotFact.Taken.class);
@@ -168,7 +168,7 @@ public final class RandomAdministration extends Scenario {
         commands.outcomes().forEach(run::measure);
     }
 
-    private static void finish(Club club, ClubFaults faults, ClubPromises promises) {
+    private static void finish(LabClub club, ClubFaults faults, ClubPromises promises) {
         ScenarioRun run = club.run();
         if (!run.hasFailed()) {
             faults.end();
@@ -180,7 +180,7 @@ public final class RandomAdministration extends Scenario {
         }
         if (!run.hasFailed()) {
             club.places().stream()
-                    .filter(place -> !Club.view(place).history().hasGap())
+                    .filter(place -> !LabClub.view(place).history().hasGap())
                     .limit(1)
                     .forEach(place -> LedgerAudit.expectClean(run, place));
         }

@@ -143,9 +143,9 @@ public final class SecretsMissed extends PrivateScenario {
                     run,
                     "the return of " + member,
                     () -> member.isLinkedTo(newcomer)
-                            && Club.view(member)
+                            && LabClub.view(member)
                                     .renewedSecret()
-                                    .equals(Club.view(newcomer).renewedSecret()));
+                                    .equals(LabClub.view(newcomer).renewedSecret()));
             slowest = Math.max(slowest, seconds);
             simulation.shutDown(member);
         }
@@ -155,7 +155,7 @@ public final class SecretsMissed extends PrivateScenario {
     private LabPeer join(ScenarioRun run, LabPeer door) {
         List<Door> doors = List.of(new Door(door.node(), door.plan().endpoint()));
         PeerPlan plan = run.participants().newcomer(run.simulation().peers().size(), trackers(), doors);
-        LabPeer member = run.add(plan.with(to -> to.renewed = Club.view(door).renewedSecret()), Peer::new);
+        LabPeer member = run.add(plan.with(to -> to.renewed = LabClub.view(door).renewedSecret()), Peer::new);
         run.simulation().start(member);
         await(run, "the join of " + member, () -> role(member).isPresent());
         return member;
@@ -170,7 +170,7 @@ public final class SecretsMissed extends PrivateScenario {
             await(
                     run,
                     "a new secret",
-                    () -> Club.view(admin)
+                    () -> LabClub.view(admin)
                             .renewedSecret()
                             .filter(latest -> latest.secret().equals(secret))
                             .isPresent());
@@ -187,7 +187,7 @@ public final class SecretsMissed extends PrivateScenario {
 
     /** From now on the member neither dials the removed one, nor sends it offers, nor is listed under an earlier id. */
     private static void expectHidden(ScenarioRun run, LabPeer member, LabPeer removed) {
-        NetworkId latest = Club.view(member)
+        NetworkId latest = LabClub.view(member)
                 .renewedSecret()
                 .orElseThrow()
                 .secret()

@@ -16,7 +16,7 @@ import org.kindling.api.pledge.PartnerAnswer;
 import org.kindling.club.exit.ExitPlan;
 import org.kindling.peer.lab.scenario.Scenario;
 import org.kindling.peer.lab.scenario.ScenarioRun;
-import org.kindling.peer.lab.scenario.membership.Club;
+import org.kindling.peer.lab.scenario.membership.LabClub;
 import org.kindling.peer.lab.scenario.rules.LedgerAudit;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.KeyPair;
@@ -121,7 +121,7 @@ public final class ChildLosesValidators extends Scenario {
         }
 
         private KeyPair key(String name) {
-            KeyPair key = Club.key(name);
+            KeyPair key = LabClub.key(name);
             keys.put(key.publicKey(), key);
             return key;
         }
@@ -132,7 +132,7 @@ public final class ChildLosesValidators extends Scenario {
 
         /** The first accounts trade with the parent, and are members with their first keys. */
         private void populate(Pledge pledge) {
-            Invitation invitation = Club.invitation(
+            Invitation invitation = LabClub.invitation(
                     parent.view().spec(), key("invitation"), MemberRole.MEMBER, ACCOUNTS, List.of(parent.treasury()));
             for (int i = 0; i < ACCOUNTS; i++) {
                 KeyPair person = key("person " + i);

@@ -20,7 +20,7 @@ import org.kindling.peer.lab.engine.InvariantViolation;
 import org.kindling.peer.lab.engine.LabPeer;
 import org.kindling.peer.lab.engine.LabRegister;
 import org.kindling.peer.lab.scenario.StepRegister;
-import org.kindling.peer.lab.scenario.membership.Club;
+import org.kindling.peer.lab.scenario.membership.LabClub;
 import org.kindling.protocol.ledger.Block;
 import org.kindling.protocol.ledger.Slot;
 import org.kindling.protocol.ledger.Transaction;
@@ -58,7 +58,7 @@ final class LabPost implements PostAction.Cases {
         this.peer = peer;
         this.incarnation = peer.incarnation();
         this.register = register;
-        this.steps = new LabRegister<>(() -> new StepRegister(Club.view(peer)), StepRegister::add);
+        this.steps = new LabRegister<>(() -> new StepRegister(LabClub.view(peer)), StepRegister::add);
         this.mail = mail;
         this.disk = earlier == null ? new Disk() : earlier.disk;
         this.post = new Post(peer.plan().spec(), disk, mail.speed());
@@ -78,7 +78,7 @@ final class LabPost implements PostAction.Cases {
 
     /** Takes a step if its time has come, or if the chain has news. */
     void tick() {
-        PeerView view = Club.view(peer);
+        PeerView view = LabClub.view(peer);
         Object moment = List.of(
                 peer.clockMillis() / Post.TICK_MILLIS,
                 view.head().block(),
@@ -98,7 +98,8 @@ final class LabPost implements PostAction.Cases {
         mail.soon(() -> {
             events.add(event);
             while (isAlive() && !peer.isSuspended() && !events.isEmpty()) {
-                post.step(peer.clockMillis(), Club.view(peer), events.remove()).forEach(action -> action.visit(this));
+                post.step(peer.clockMillis(), LabClub.view(peer), events.remove())
+                        .forEach(action -> action.visit(this));
             }
         });
     }
@@ -137,7 +138,7 @@ final class LabPost implements PostAction.Cases {
 
     @Override
     public void readBlocks(long from, int most, Pending<List<Block>> outcome) {
-        work(() -> LabRegister.blocks(Club.view(peer), from, most), outcome);
+        work(() -> LabRegister.blocks(LabClub.view(peer), from, most), outcome);
     }
 
     @Override

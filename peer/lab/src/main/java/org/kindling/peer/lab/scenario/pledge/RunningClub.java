@@ -12,7 +12,7 @@ import org.kindling.peer.core.chain.entry.StoredPartner;
 import org.kindling.peer.lab.engine.LabPeer;
 import org.kindling.peer.lab.scenario.Scenario;
 import org.kindling.peer.lab.scenario.ScenarioRun;
-import org.kindling.peer.lab.scenario.membership.Club;
+import org.kindling.peer.lab.scenario.membership.LabClub;
 import org.kindling.peer.lab.scenario.rules.LedgerAudit;
 import org.kindling.peer.lab.scenario.setup.ConsensusSetup;
 import org.kindling.protocol.crypto.Hash;
@@ -117,7 +117,7 @@ final class RunningClub {
     }
 
     PeerView view() {
-        return Club.view(peer());
+        return LabClub.view(peer());
     }
 
     StoredPartner side(Pledge pledge) {
@@ -131,7 +131,7 @@ final class RunningClub {
 
     boolean rests() {
         return ledger.running().stream()
-                .allMatch(peer -> Club.view(peer).rules().isResting());
+                .allMatch(peer -> LabClub.view(peer).rules().isResting());
     }
 
     void send(KeyPair key, Payload payload) {

@@ -27,7 +27,7 @@ import org.kindling.peer.lab.engine.LabPeer;
 import org.kindling.peer.lab.engine.LabRegister;
 import org.kindling.peer.lab.engine.Simulation;
 import org.kindling.peer.lab.scenario.ProofFromFounders;
-import org.kindling.peer.lab.scenario.membership.Club;
+import org.kindling.peer.lab.scenario.membership.LabClub;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.KeyPair;
 import org.kindling.protocol.crypto.PublicKey;
@@ -118,16 +118,16 @@ public final class SimulatedLedger {
     public List<LabPeer> running() {
         return simulation.living().stream()
                 .filter(peer ->
-                        !peer.isSuspended() && !Club.view(peer).history().hasGap())
+                        !peer.isSuspended() && !LabClub.view(peer).history().hasGap())
                 .toList();
     }
 
     public static StateView state(LabPeer running) {
-        return PledgeClaims.state(Club.view(running), running.clockMillis());
+        return PledgeClaims.state(LabClub.view(running), running.clockMillis());
     }
 
     public static List<Block> finalBlocks(LabPeer running) {
-        PeerView view = Club.view(running);
+        PeerView view = LabClub.view(running);
         return LabRegister.blocks(view, 1, view.finality().lastHeight().value());
     }
 
@@ -139,11 +139,11 @@ public final class SimulatedLedger {
 
     /** Submits a transaction that only the first key of its account signs. */
     public static void send(LabPeer running, KeyPair key, Payload payload) {
-        send(running, key, Club.view(running).nextNonce(Address.of(key.publicKey())), payload);
+        send(running, key, LabClub.view(running).nextNonce(Address.of(key.publicKey())), payload);
     }
 
     static void send(LabPeer running, KeyPair key, long nonce, Payload payload) {
-        PeerView view = Club.view(running);
+        PeerView view = LabClub.view(running);
         TransactionBody body = new TransactionBody(
                 view.network(),
                 view.spec().rulesId(),
@@ -162,8 +162,8 @@ public final class SimulatedLedger {
 
     /** Submits a free claim, unless it has to wait or is not allowed. */
     static void claim(LabPeer running, PledgeAct claim) {
-        if (ClaimSource.isCurrent(Club.view(running))) {
-            PledgeClaims.next(Club.view(running), claim, running.clockMillis())
+        if (ClaimSource.isCurrent(LabClub.view(running))) {
+            PledgeClaims.next(LabClub.view(running), claim, running.clockMillis())
                     .ifPresent(transaction -> running.simulation().submit(running, transaction));
         }
     }
@@ -172,7 +172,7 @@ public final class SimulatedLedger {
 
     /** What this peer's treasurer gives to the other one; it names the founders while there is no certificate. */
     public Introduction introduction(LabPeer running, Amount limit, Duration notice, Hash password) {
-        PeerView view = Club.view(running);
+        PeerView view = LabClub.view(running);
         Address treasury = Address.of(state(running).treasury().orElseThrow());
         return new Introduction(
                 Evidence.of(
@@ -189,7 +189,7 @@ public final class SimulatedLedger {
         Optional<Trust> trust = register(running)
                 .partner(pledge)
                 .map(partner -> partner.trusted().trust());
-        Optional<LedgerProof> proof = trust.flatMap(given -> ProofFromFounders.answer(Club.view(other), given));
+        Optional<LedgerProof> proof = trust.flatMap(given -> ProofFromFounders.answer(LabClub.view(other), given));
         try {
             return proof.isPresent()
                     && !trust.orElseThrow()
@@ -222,7 +222,7 @@ public final class SimulatedLedger {
     }
 
     private static Instant gone(LabPeer copy) {
-        long blockMillis = Club.view(copy)
+        long blockMillis = LabClub.view(copy)
                 .prove(List.of())
                 .map(proof -> proof.header().timeMillis())
                 .orElse(0L);

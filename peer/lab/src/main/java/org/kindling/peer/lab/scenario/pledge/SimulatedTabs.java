@@ -10,8 +10,8 @@ import java.util.stream.Stream;
 import org.kindling.peer.core.chain.entry.StateView;
 import org.kindling.peer.core.chain.entry.StoredTabs;
 import org.kindling.peer.lab.engine.LabPeer;
-import org.kindling.peer.lab.scenario.membership.Club;
-import org.kindling.peer.lab.scenario.rules.Bookkeeper;
+import org.kindling.peer.lab.scenario.membership.LabClub;
+import org.kindling.peer.lab.scenario.rules.LabTreasurer;
 import org.kindling.protocol.crypto.KeyPair;
 import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.ledger.Address;
@@ -70,7 +70,7 @@ public final class SimulatedTabs {
     /** A till settles by itself when it sees a notice. */
     private void watch() {
         for (LabPeer peer : tabs.isEmpty() ? List.<LabPeer>of() : ledger.running()) {
-            StateView state = Club.view(peer)::account;
+            StateView state = LabClub.view(peer)::account;
             tabs.stream()
                     .filter(held -> held.total() > 0 && StoredTabs.dueMillis(state, held.tab.pledge()) > 0)
                     .forEach(held -> settle(peer, held));
@@ -78,7 +78,7 @@ public final class SimulatedTabs {
     }
 
     /** Purchases on a tab, which is opened first if need be, and then any act. */
-    public void use(LabPeer at, Bookkeeper office, Consumer<Address> watch) {
+    public void use(LabPeer at, LabTreasurer office, Consumer<Address> watch) {
         List<Held> open = tabs.stream()
                 .filter(held -> statusAt(at, held).stage() == Tab.Stage.OPEN)
                 .toList();
@@ -95,7 +95,7 @@ public final class SimulatedTabs {
         anyOf(acts).run();
     }
 
-    private Held open(Bookkeeper office, Consumer<Address> watch) {
+    private Held open(LabTreasurer office, Consumer<Address> watch) {
         KeyPair payer = anyOf(members);
         PublicKey payee = anyOf(
                         members.stream().filter(key -> !key.equals(payer)).toList())
@@ -125,7 +125,7 @@ public final class SimulatedTabs {
     /** The till misses one cheque in four, and the next one makes up for it. */
     private void buy(LabPeer at, Held held) {
         Address entry = StoredTabs.entry(held.tab.pledge());
-        held.isProven |= Club.view(at)
+        held.isProven |= LabClub.view(at)
                 .prove(List.of(entry))
                 .flatMap(proof -> proof.accounts().get(0).verify(proof.header().stateRoot()))
                 .filter(account -> Tab.Status.of(account.nonce()).stage() == Tab.Stage.OPEN)
@@ -141,7 +141,7 @@ public final class SimulatedTabs {
     }
 
     private static Tab.Status statusAt(LabPeer at, Held held) {
-        return StateView.of(Club.view(at)::account).tab(held.tab.pledge());
+        return StateView.of(LabClub.view(at)::account).tab(held.tab.pledge());
     }
 
     private static void settle(LabPeer at, Held held) {
@@ -152,7 +152,7 @@ public final class SimulatedTabs {
                         SimulatedLedger.claim(at, new PledgeAct.Settle(held.tab, paid, Optional.of(cheque), isUsedUp)));
     }
 
-    private static void close(LabPeer at, Bookkeeper office, Held held) {
+    private static void close(LabPeer at, LabTreasurer office, Held held) {
         long paid = statusAt(at, held).paid();
         held.isClosing = true;
         office.send(
@@ -161,18 +161,18 @@ public final class SimulatedTabs {
     }
 
     /** By any member, and perhaps too early. */
-    private void giveNotice(Bookkeeper office, Held held) {
+    private void giveNotice(LabTreasurer office, Held held) {
         office.send(
                 random.nextBoolean() ? held.tab.payer() : anyOf(members).publicKey(),
                 Payload.Pledging.of(new PledgeAct.Notice(held.tab)));
     }
 
     /** The payer tries to close the tab; the payee forges a cheque, and presents an old one as if nothing was paid. */
-    private void cheat(LabPeer at, Bookkeeper office, Held held) {
+    private void cheat(LabPeer at, LabTreasurer office, Held held) {
         Tab tab = held.tab;
         long paid = statusAt(at, held).paid();
         PledgeAct closing = new PledgeAct.Settle(tab, paid, Optional.empty(), /* closes= */ true);
-        if (StoredTabs.dueMillis(Club.view(at)::account, tab.pledge()) == 0) {
+        if (StoredTabs.dueMillis(LabClub.view(at)::account, tab.pledge()) == 0) {
             SimulatedLedger.force(at, closing);
             office.send(tab.payer(), Payload.Pledging.of(closing));
         }

@@ -31,16 +31,16 @@ public final class SideBooks {
     private final ScenarioRun run;
     private final SplittableRandom random;
     private final List<KeyPair> people = IntStream.range(0, PEOPLE)
-            .mapToObj(i -> Bookkeeper.key("books " + i))
+            .mapToObj(i -> LabTreasurer.key("books " + i))
             .toList();
     private final List<KeyPair> admins = new ArrayList<>();
-    private final Bookkeeper.Staff staff;
+    private final LabTreasurer.Staff staff;
 
     public SideBooks(ScenarioRun run, BiConsumer<LabPeer, Transaction> submits) {
         Duration slot = Duration.ofMillis(run.participants().spec().voting().slotMillis());
         this.run = run;
         this.random = run.simulation().random().stream("books");
-        this.staff = new Bookkeeper.Staff(
+        this.staff = new LabTreasurer.Staff(
                         people.get(0),
                         admins,
                         people.subList(1, PEOPLE),
@@ -70,7 +70,7 @@ public final class SideBooks {
         run.note("the books are kept at " + place);
         admins.clear();
         admins.addAll(approvers);
-        Bookkeeper office = staff.at(place);
+        LabTreasurer office = staff.at(place);
         if (!approvers.isEmpty()) {
             List<KeyPair> changing = people.stream()
                     .filter(key -> !state.member(key.publicKey()).isKnown()

@@ -48,7 +48,7 @@ import org.kindling.protocol.membership.KeyRecovery;
  * What people do with a club's books at one peer, also wrongly: they pay twice, exceed their limits, and answer closed
  * requests. Each operation first prepares what it needs. {@link LedgerAudit} judges what reaches the ledger.
  */
-public final class Bookkeeper {
+public final class LabTreasurer {
     private static final int UNITS_MAX = 3_000;
     private static final int PERIODS_MAX = 6;
     private static final int BACKDATED_DAYS_MAX = 70;
@@ -115,8 +115,8 @@ public final class Bookkeeper {
             return this;
         }
 
-        public Bookkeeper at(LabPeer running) {
-            return new Bookkeeper(this, running);
+        public LabTreasurer at(LabPeer running) {
+            return new LabTreasurer(this, running);
         }
 
         /** The keys to which accounts were moved. */
@@ -147,7 +147,7 @@ public final class Bookkeeper {
         }
     }
 
-    private Bookkeeper(Staff staff, LabPeer at) {
+    private LabTreasurer(Staff staff, LabPeer at) {
         this.staff = staff;
         this.at = at;
         this.view = at.view().orElseThrow();

@@ -32,7 +32,7 @@ import org.kindling.protocol.membership.MemberRole;
 import org.kindling.protocol.membership.MembershipRules;
 
 /** The machines and keys of a simulated network with members. */
-public final class Club {
+public final class LabClub {
     /** Transactions in a mempool. Rationale: few enough that a step can fill it. */
     static final int MEMPOOL_MAX = 400;
 
@@ -44,7 +44,7 @@ public final class Club {
     private final ClubSubmissions submissions;
     private int keys;
 
-    Club(ScenarioRun run, ClubPlan plan) {
+    LabClub(ScenarioRun run, ClubPlan plan) {
         this.run = run;
         this.submissions = new ClubSubmissions(run.simulation(), spec());
         wallets.addAll(admins(plan));

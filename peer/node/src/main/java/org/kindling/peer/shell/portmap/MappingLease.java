@@ -15,8 +15,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Obtains and keeps the mapping at one gateway, with the first protocol that works. */
-final class Lease {
-    private static final Logger LOG = LoggerFactory.getLogger(Lease.class);
+final class MappingLease {
+    private static final Logger LOG = LoggerFactory.getLogger(MappingLease.class);
 
     private final Gateway gateway;
     private final int port;
@@ -32,7 +32,7 @@ final class Lease {
     private long dueNanos;
 
     /** @param secret the same after a restart, which makes the nonce the same: only that renews a mapping of PCP */
-    Lease(Gateway gateway, int port, byte[] secret, Timing timing) {
+    MappingLease(Gateway gateway, int port, byte[] secret, Timing timing) {
         this.gateway = gateway;
         this.port = port;
         this.timing = timing;
@@ -107,7 +107,7 @@ final class Lease {
                     throw new InterruptedException();
                 }
                 LOG.debug("{} at {}: {}", client.protocol(), router, ConnectionFailureText.of(e));
-                if (e instanceof Refusal && failure.protocol().isEmpty()) {
+                if (e instanceof MappingRefusal && failure.protocol().isEmpty()) {
                     failure = PortMapping.failed(
                             Optional.of(client.protocol()),
                             router + " does not forward port " + port + ": " + e.getMessage());
@@ -120,7 +120,7 @@ final class Lease {
         return failure;
     }
 
-    private PortMapping granted(MappingClient client, Grant grant) {
+    private PortMapping granted(MappingClient client, MappingGrant grant) {
         clients.remove(client);
         clients.add(0, client);
         Duration half = shorter(grant.lifetime(), timing.lifetime()).dividedBy(2);

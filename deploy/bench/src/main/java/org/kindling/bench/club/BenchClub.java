@@ -33,7 +33,7 @@ import org.kindling.protocol.identity.Capsule;
 import org.kindling.protocol.ledger.NetworkSpec;
 
 /** One club, and the measurements of a round. They use a copy of its directory, because a join changes the ledger. */
-final class Club {
+final class BenchClub {
     private static final String PEER = "peer";
     private static final Duration HALF_YEAR = Duration.ofDays(183);
 
@@ -57,7 +57,8 @@ final class Club {
      *
      * @param work a new directory
      */
-    Club(ClubChain.Size size, ClubBench.Plan plan, Path kept, Path work, Consumer<String> progress) throws IOException {
+    BenchClub(ClubChain.Size size, ClubBench.Plan plan, Path kept, Path work, Consumer<String> progress)
+            throws IOException {
         this.size = size;
         this.plan = plan;
         this.work = work;

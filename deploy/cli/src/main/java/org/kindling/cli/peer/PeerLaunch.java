@@ -50,7 +50,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 
 /** The options of a peer apart from its directory and its port, and the peer that they describe. */
-public final class PeerService {
+public final class PeerLaunch {
     private static final String BETWEEN_TRACKERS = "[\\s,]+(?=[a-zA-Z]+://)";
 
     @Option(names = "--network", paramLabel = "DIR|FILE", description = "Network spec, as 'network create' wrote it.")
@@ -289,12 +289,12 @@ public final class PeerService {
                 .serving(service())
                 .storing(storage.settings());
         if (trackers != null) {
-            options = options.asking(
-                    trackers.stream().map(PeerService::trackerUrl).toList());
+            options =
+                    options.asking(trackers.stream().map(PeerLaunch::trackerUrl).toList());
         }
         if (advertise != null) {
             options = options.reachableAt(
-                    advertise.stream().map(PeerService::endpoint).toList());
+                    advertise.stream().map(PeerLaunch::endpoint).toList());
         }
         return options;
     }

@@ -10,12 +10,12 @@ import org.kindling.protocol.ledger.Address;
  * @param account only those in which it pays or is paid
  */
 @SuppressWarnings("OptionalUsedAsFieldOrParameterType")
-public record Selection(long beginMillis, long endMillis, Optional<Address> account) {
-    static final Selection ALL = since(Long.MIN_VALUE);
+public record StatementScope(long beginMillis, long endMillis, Optional<Address> account) {
+    static final StatementScope ALL = since(Long.MIN_VALUE);
 
     /** Those of all accounts from this time on. */
-    public static Selection since(long beginMillis) {
-        return new Selection(beginMillis, Long.MAX_VALUE, Optional.empty());
+    public static StatementScope since(long beginMillis) {
+        return new StatementScope(beginMillis, Long.MAX_VALUE, Optional.empty());
     }
 
     boolean keeps(Posting posting) {
@@ -24,17 +24,17 @@ public record Selection(long beginMillis, long endMillis, Optional<Address> acco
                 && (account.isEmpty() || account.equals(posting.from()) || account.equals(posting.to()));
     }
 
-    boolean covers(Selection other) {
+    boolean covers(StatementScope other) {
         return beginMillis <= other.beginMillis
                 && endMillis >= other.endMillis
                 && (account.isEmpty() || account.equals(other.account));
     }
 
-    Selection ofAllAccounts() {
-        return new Selection(beginMillis, endMillis, Optional.empty());
+    StatementScope ofAllAccounts() {
+        return new StatementScope(beginMillis, endMillis, Optional.empty());
     }
 
-    Selection before(long millis) {
-        return new Selection(beginMillis, Math.min(endMillis, millis), account);
+    StatementScope before(long millis) {
+        return new StatementScope(beginMillis, Math.min(endMillis, millis), account);
     }
 }

@@ -23,8 +23,8 @@ import org.kindling.protocol.crypto.Hash;
  * @param height the lowest height of all peers
  * @param common transactions that every peer has in a block at the same height: id and height
  */
-record LedgerComparison(Set<Hash> tips, Set<Hash> stateRoots, long height, Map<Hash, Long> common) {
-    static LedgerComparison of(List<LocalPeer> peers) {
+record DemoLedgers(Set<Hash> tips, Set<Hash> stateRoots, long height, Map<Hash, Long> common) {
+    static DemoLedgers of(List<LocalPeer> peers) {
         Set<Hash> roots = new HashSet<>();
         Map<Hash, Map<Hash, Long>> includedByTip = new HashMap<>();
         long lowest = Long.MAX_VALUE;
@@ -36,7 +36,7 @@ record LedgerComparison(Set<Hash> tips, Set<Hash> stateRoots, long height, Map<H
         }
         Map<Hash, Long> common = new HashMap<>(includedByTip.values().iterator().next());
         includedByTip.values().forEach(included -> common.entrySet().retainAll(included.entrySet()));
-        return new LedgerComparison(includedByTip.keySet(), roots, lowest, common);
+        return new DemoLedgers(includedByTip.keySet(), roots, lowest, common);
     }
 
     private static Map<Hash, Long> included(LocalPeer peer, long height) {

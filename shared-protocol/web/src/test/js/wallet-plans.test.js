@@ -54,7 +54,8 @@ function clubOf({accounts = [], adminsNeeded = 1}) {
 }
 
 /** @param {Json} view @param {string} name */
-const debtorOf = ({accounts = [], tabs = [], ledgers = []}, name) => ({
+const debtorOf = ({accounts = [], tabs = [], ledgers = [], isFork}, name) => ({
+  isFork,
   address: address(name),
   text: name,
   debt: accounts.find(each => each.name === name)?.debt ?? 0,

@@ -120,12 +120,14 @@ public final class WriteOffPlan {
     public static List<Abroad> abroad(BooksView books, Address account) {
         List<Abroad> found = new ArrayList<>();
         for (PartnerAnswer other : books.ledgers()) {
-            List<ForeignPaymentsAnswer.Sent> sent =
-                    other.state() == PartnerAnswer.State.ENDED ? List.of() : books.sent(account, other);
+            if (other.state() == PartnerAnswer.State.ENDED) {
+                continue;
+            }
+            List<ForeignPaymentsAnswer.Sent> sent = books.sent(account, other);
             sent.stream()
                     .filter(payment -> payment.state() == ForeignPaymentsAnswer.State.UNDER_WAY)
                     .forEach(payment -> found.add(new Abroad(other.name(), Optional.of(payment.amount()))));
-            if (other.relation() == PartnerAnswer.Relation.CHILD && !sent.isEmpty()) {
+            if (other.relation() == PartnerAnswer.Relation.CHILD && (!sent.isEmpty() || books.isFork())) {
                 found.add(new Abroad(other.name(), Optional.empty()));
             }
         }

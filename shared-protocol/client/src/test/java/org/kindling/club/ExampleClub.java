@@ -48,6 +48,7 @@ final class ExampleClub implements ClubView {
             Optional<List<Order>> orders,
             Optional<List<OpenTab>> tabs,
             Optional<List<Ledger>> ledgers,
+            Optional<Boolean> isFork,
             Optional<Integer> adminsNeeded) {}
 
     record Entry(
@@ -206,6 +207,11 @@ final class ExampleClub implements ClubView {
                         Hash.ZERO,
                         ""))
                 .toList();
+    }
+
+    @Override
+    public boolean isFork() {
+        return view.isFork().orElse(false);
     }
 
     @Override

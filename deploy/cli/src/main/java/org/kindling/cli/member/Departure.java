@@ -107,7 +107,7 @@ record Departure(Club club, PublicKey member, boolean isWrittenOff, boolean isFo
         return abroad.underWay()
                 .map(units -> "its payment of " + club.text(units) + " to '" + abroad.ledger()
                         + "' is under way, and comes back if it does not arrive")
-                .orElse("it has paid into '" + abroad.ledger() + "', and its balance there comes back at the end");
+                .orElse("it may have a balance in '" + abroad.ledger() + "', which comes back at the end");
     }
 
     private String words(RemovalPlan.Finding found) {

@@ -17,7 +17,7 @@ const PAYMENTS_MAX = 500;
 /** @type {(moved: {to: Uint8Array, amount: number}[], address: Uint8Array) => number} */
 const sumTo = (moved, address) => moved.reduce((sum, {to, amount}) => sum + (hex(to) === hex(address) ? amount : 0), 0);
 
-/** @type {(wallet: Wallet, account: string) => Promise<Pick<Debtor, 'tabs' | 'ledgers'>>} */
+/** @type {(wallet: Wallet, account: string) => Promise<Pick<Debtor, 'tabs' | 'ledgers' | 'isFork'>>} */
 async function pledgesOf({client}, account) {
   const {listTabs} = await onDemand(import('../kindling/tabs.js'));
   const {foreignPayments, listPartners} = await onDemand(import('../kindling/partners.js'));
@@ -27,7 +27,8 @@ async function pledgesOf({client}, account) {
   }
   // A peer takes a tab for closed before that is final, and so before the proven debt has fallen.
   const tabs = await listTabs(client, account, {alive: false});
-  return {tabs: tabs.filter(tab => !tab.isClosed), ledgers};
+  const {forkOf} = await client.ask(peer => peer.json('/v1/network'));
+  return {tabs: tabs.filter(tab => !tab.isClosed), ledgers, isFork: Boolean(forkOf)};
 }
 
 /**

@@ -60,6 +60,11 @@ final class LabBooks implements ClubView {
     }
 
     @Override
+    public boolean isFork() {
+        return view(peer).spec().inheritance().isPresent();
+    }
+
+    @Override
     public long debt(Address account) {
         return state.debt(account);
     }

@@ -12,6 +12,7 @@ import {plan} from './plan.js';
  * @property {number} debt
  * @property {{payer: string, amount: number, paid: number}[]} tabs those that are not closed
  * @property {{relation: string, state: string, sent: {state: string, amount: number}[]}[]} ledgers with its payments
+ * @property {boolean} [isFork] a fork does not know the payments that had arrived before it
  */
 /** @typedef {{reason: 'no-such-debt' | 'debt-uncertain', refuses: boolean}} Objection */
 
@@ -23,10 +24,10 @@ export function writeOffsIn(body) {
 }
 
 /** The part of a debt that remains if everything comes back. @param {Debtor} debtor */
-export function certainDebt({text, debt, tabs, ledgers}) {
+export function certainDebt({text, debt, tabs, ledgers, isFork}) {
   const running = ledgers.filter(({state}) => state !== 'ended');
   // This ledger does not know the balances of a child.
-  if (running.some(({relation, sent}) => relation === 'child' && sent.length)) return 0;
+  if (running.some(({relation, sent}) => relation === 'child' && (sent.length || isFork))) return 0;
   const unspent = tabs.filter(({payer}) => payer === text).map(({amount, paid}) => amount - paid);
   const underWay = running.flatMap(({sent}) => sent.filter(({state}) => state === 'under-way'));
   return [...unspent, ...underWay.map(({amount}) => amount)].reduce((rest, units) => Math.max(0, rest - units), debt);

@@ -2,11 +2,11 @@
 import assert from 'node:assert/strict';
 import {readFileSync} from 'node:fs';
 import {test} from 'node:test';
-import {addressOf, fromHex, hex, payloads, requestId, schedules} from 'kindling-client';
+import {addressOf, fromHex, hex, movements, payloads, requestId, schedules} from 'kindling-client';
 import {duesPlan} from '../../main/resources/org/kindling/web/wallet/plans/dues.js';
 import {handoverPlan} from '../../main/resources/org/kindling/web/wallet/plans/handover.js';
 import {removalPlan, signsWithLaterKey} from '../../main/resources/org/kindling/web/wallet/plans/removal.js';
-import {writeOffPlan, writeOffsIn} from '../../main/resources/org/kindling/web/wallet/plans/write-off.js';
+import {withAllPeriods, writeOffPlan} from '../../main/resources/org/kindling/web/wallet/plans/write-off.js';
 
 /** @typedef {Record<string, any>} Json */
 
@@ -151,7 +151,8 @@ test('each part of a divided booking names what it corrects, and one with a mark
 test('the consent to a standing write-off counts with all its periods', () => {
   const sender = fromHex(key('Club'));
   const order = {...duesOf({amount: 3, kind: 'write-off', first: '2030-01-01', periods: 4}), payer: sender};
-  const amounts = action => writeOffsIn({...payloads.answer(order, action), sender}).map(({amount}) => amount);
+  const amounts = action =>
+    movements(withAllPeriods({...payloads.answer(order, action), sender})).map(({amount}) => amount);
 
   assert.deepEqual(amounts('accept'), [12]);
   assert.deepEqual(amounts('decline'), []);

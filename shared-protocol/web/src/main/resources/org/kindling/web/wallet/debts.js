@@ -1,9 +1,9 @@
 // Reads a debt and what can still repay it, and explains why it cannot be written off.
-import {entries, hex} from '../kindling/index.js';
+import {entries, hex, movements, payloads} from '../kindling/index.js';
 import {stateOf} from '../kindling/state.js';
 import {t} from './language.js';
 import {onDemand} from './modules.js';
-import {certainDebt, writeOffPlan, writeOffsIn} from './plans/write-off.js';
+import {certainDebt, withAllPeriods, writeOffPlan} from './plans/write-off.js';
 import {demand} from './refusals.js';
 import {onTheirWay} from './repeats.js';
 
@@ -13,6 +13,10 @@ import {onTheirWay} from './repeats.js';
 
 /** The most that a peer lists. */
 const PAYMENTS_MAX = 500;
+
+/** @param {Fields<'Body'>} body */
+const writeOffsIn = body =>
+  movements(withAllPeriods(body)).filter(({purpose}) => payloads.KINDS[purpose.kind] === 'write-off');
 
 /** @type {(moved: {to: Uint8Array, amount: number}[], address: Uint8Array) => number} */
 const sumTo = (moved, address) => moved.reduce((sum, {to, amount}) => sum + (hex(to) === hex(address) ? amount : 0), 0);

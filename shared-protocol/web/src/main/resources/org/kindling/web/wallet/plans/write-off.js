@@ -1,7 +1,6 @@
 // Gives up a debt, as far as it is certain. Units that come back from a tab or another ledger repay the debt; once
 // that is written off, they are a gift.
-import {movements} from '../../kindling/index.js';
-import {ACTIONS, KINDS, booking} from '../../kindling/payloads.js';
+import {ACTIONS, booking} from '../../kindling/payloads.js';
 import {plan} from './plan.js';
 
 /** @import {Fields} from '../../kindling/schema.js' */
@@ -17,10 +16,9 @@ import {plan} from './plan.js';
 /** @typedef {{reason: 'no-such-debt' | 'debt-uncertain', refuses: boolean}} Objection */
 
 /** The consent to a standing order counts with all its periods. @param {Fields<'Body'>} body */
-export function writeOffsIn(body) {
+export function withAllPeriods(body) {
   const order = body.answer && ACTIONS[body.answer.action] === 'accept' ? body.answer.request : undefined;
-  const whole = order?.schedule.months ? {...body, collect: {order, first: 0, periods: order.schedule.periods}} : body;
-  return movements(whole).filter(({purpose}) => KINDS[purpose.kind] === 'write-off');
+  return order?.schedule.months ? {...body, collect: {order, first: 0, periods: order.schedule.periods}} : body;
 }
 
 /** The part of a debt that remains if everything comes back. @param {Debtor} debtor */

@@ -51,6 +51,7 @@ import org.kindling.protocol.proof.Introduction;
 final class PledgesCheck {
     private static final Duration NOTICE = Duration.ofSeconds(30);
     private static final Duration SILENCE = Duration.ofSeconds(40);
+    private static final Duration CHILD_GONE = Duration.ofHours(3).plusMinutes(1);
 
     /** Rationale: the pauses of real peers last up to a minute, and are made for notices of days. */
     private static final int POST_SPEED = 10;
@@ -357,6 +358,9 @@ final class PledgesCheck {
         boolean isExitAhead = sides.size() > 1 && stage(home, latest()) == Stage.OPEN;
         for (int round = 0; round < ROUNDS && stuck().isPresent(); round++) {
             endAll(round);
+            if (round == ROUNDS / 2) {
+                outwaitChild();
+            }
             sides.stream().filter(ClubLedger::isChild).forEach(this::exit);
             lockstep.await(() -> stuck().isEmpty(), ROUND);
         }
@@ -418,6 +422,15 @@ final class PledgesCheck {
                         .filter(at -> !side.isGone() && !hasEnded(side, pledge))
                         .ifPresent(at -> side.administer(at, Payload.Pledging.of(new PledgeAct.End(pledge))));
             }
+        }
+    }
+
+    /** A fork cannot freeze its child, so it pays only after three rests without a block of it. */
+    private void outwaitChild() {
+        if (hasMoved() && sides.stream().anyMatch(side -> side.isChild() && side.isGone())) {
+            club.count("child-outwaited");
+            home.ledger().simulation().run(CHILD_GONE);
+            lockstep.align();
         }
     }
 

@@ -23,6 +23,11 @@ final class LedgersStory {
     }
 
     @Test
+    void aForkRepaysAChildThatHasVanishedBefore() {
+        passes("two-ledgers-at-random", 432);
+    }
+
+    @Test
     void twoLedgersTakeTwiceThePayments() {
         passes(new LedgersDivideLoad(List.of(2)), 1);
     }

@@ -142,6 +142,41 @@ final class OneAnswerIT {
                 .doesNotHaveDuplicates();
     }
 
+    @Test
+    void aFurtherSignerChecksAWriteOffAgain(@TempDir Path directory) throws Exception {
+        try (TestNetwork shared = Clubs.found(directory, "")) {
+            Clubs.admit(shared);
+            LocalDate until = LocalDate.now(ZoneOffset.UTC).plusDays(30);
+            shared.play("""
+                    admin@me$ credit set 50 --wait available:1
+                    me$ tab open ~/ben.wallet --with Cleo=20 --until %s
+                    me$ treasury signers ~/club/founder.wallet Anna Cleo --needed 2 --wait available:1
+                    me$ wallet send ~/anna.wallet --account treasury --to Cleo=1 --kind write-off --save ~/off.txt
+                    me$ tab open ~/cleo.wallet --with Ben=5 --until %s
+                    me$ wallet cosign ~/cleo.wallet ~/off.txt
+                    exit: 4
+                    err: --force overrides
+                    me$ wallet cosign ~/cleo.wallet ~/off.txt --force --wait available:1
+                    me$ treasury write-off ~/anna.wallet Ben 1 --force --wait available:1
+                    """, until, until);
+            Clubs.awaitBalance(shared, "Cleo", "-4.00 EUR");
+            String request = KindlingClient.connect(shared.me().directory())
+                    .books()
+                    .requests(Optional.empty(), true)
+                    .get(0)
+                    .id()
+                    .hex();
+
+            shared.play("""
+                    me$ request pay ~/cleo.wallet %s
+                    exit: 4
+                    err: 'kindling treasury write-off --force' overrides
+                    me$ treasury write-off ~/cleo.wallet Ben 1 --force --wait available:1
+                    """, request);
+            Clubs.awaitBalance(shared, "Ben", "-19.00 EUR");
+        }
+    }
+
     private static void expectObjection(ThrowableAssert.ThrowingCallable call) {
         assertThatThrownBy(call)
                 .isInstanceOfSatisfying(

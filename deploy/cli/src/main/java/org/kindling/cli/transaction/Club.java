@@ -385,11 +385,16 @@ public final class Club extends PeerBooks implements ClubView {
 
     /** Fails if an act writes off what 'treasury write-off' refuses. */
     public void requireCertain(Payload act) {
+        requireCertain(act, "'kindling treasury write-off --force'");
+    }
+
+    /** @param override what the user can type instead */
+    public void requireCertain(Payload act, String override) {
         if (!WriteOffPlan.in(act).isEmpty()) {
             treasuryKey().ifPresent(this::awaitBlock);
         }
         if (WriteOffPlan.isUncertain(this, act)) {
-            throw debtUncertain("nothing was signed; 'kindling treasury write-off --force' overrides this");
+            throw debtUncertain("nothing was signed; " + override + " overrides this");
         }
     }
 

@@ -13,12 +13,14 @@ import org.kindling.cli.support.ExitCode;
 import org.kindling.cli.support.KeysText;
 import org.kindling.cli.support.NetworkFiles;
 import org.kindling.cli.support.Printer;
+import org.kindling.cli.transaction.Club;
 import org.kindling.cli.transaction.Dispatch;
 import org.kindling.cli.transaction.Sender;
 import org.kindling.cli.transaction.WalletParameter;
 import org.kindling.cli.transaction.journal.Continuation;
 import org.kindling.client.PeerClient;
 import org.kindling.client.SignedPayload;
+import org.kindling.club.WriteOffPlan;
 import org.kindling.protocol.Fault;
 import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.identity.NetworkId;
@@ -70,6 +72,11 @@ public final class WalletCosignCommand implements Runnable {
     @Option(names = "--dry-run", description = "State what the transaction does; sign nothing.")
     private boolean isDryRun;
 
+    @Option(
+            names = "--force",
+            description = "Also a write-off of what can still come back from a tab or another ledger.")
+    private boolean isForced;
+
     @Mixin
     private PeerOption peer;
 
@@ -100,6 +107,7 @@ public final class WalletCosignCommand implements Runnable {
                                     + "; it needs " + KeysText.of(received.signers()))
                     .because(Fault.WRONG_SIGNERS.slug());
         }
+        requireCertain(received.body());
         PartlySigned signed = received.missing() == 0 ? received : received.signedBy(wallet.key());
         if (signed.missing() > 0 || network != null) {
             cosign.passOn(signed, printer);
@@ -109,6 +117,16 @@ public final class WalletCosignCommand implements Runnable {
         ReceiptReport.warnWithoutLinks(peer, printer);
         new ReceiptReport(Sender.submit(new SignedPayload(signed.complete(), Optional.empty()), peer))
                 .finish(Dispatch.of(peer));
+    }
+
+    /** The debt may have changed since the first signature. A repetition is not judged by its own effect. */
+    private void requireCertain(TransactionBody body) {
+        if (network == null && !isForced && !WriteOffPlan.in(body.payload()).isEmpty()) {
+            Club club = Club.of(peer, "a write-off");
+            if (club.account(body.sender()).nextNonce() <= body.nonce()) {
+                club.requireCertain(body.payload(), "--force");
+            }
+        }
     }
 
     /** Of the network, which must be that of the transaction. */

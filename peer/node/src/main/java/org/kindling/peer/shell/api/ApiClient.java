@@ -8,6 +8,7 @@ import java.io.BufferedReader;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStreamReader;
+import java.io.InterruptedIOException;
 import java.io.UncheckedIOException;
 import java.net.HttpURLConnection;
 import java.net.URLEncoder;
@@ -139,7 +140,8 @@ public final class ApiClient {
     }
 
     /**
-     * Reads the event stream until the listener has enough or the stream ends.
+     * Reads the event stream until the listener has enough or the stream ends. An interruption ends it within ten
+     * seconds, with the next sign of life.
      *
      * @param hasEnough receives every fact as JSON: {@code verb}, {@code level}, {@code fields}
      */
@@ -164,6 +166,9 @@ public final class ApiClient {
             }
             BufferedReader text = new BufferedReader(new InputStreamReader(connection.getInputStream(), UTF_8));
             for (Iterator<String> all = text.lines().iterator(); all.hasNext(); ) {
+                if (Thread.currentThread().isInterrupted()) {
+                    throw new InterruptedIOException("interrupted while waiting for " + base);
+                }
                 String line = all.next();
                 if (line.startsWith(FACT) && hasEnough.test(JSON.readTree(line.substring(FACT.length())))) {
                     return;

@@ -246,6 +246,7 @@ export class Till {
       tab.claimedMillis ||
       tab.noticeEndsMillis ||
       Date.now() >= tab.untilMillis - MARGIN_MILLIS ||
+      Date.now() < (tab.sinceMillis ?? 0) ||
       isOlder(tab.sinceMillis, this.#options.settleAfterMillis ?? DAY_MILLIS);
     if (tab.isClosed) return;
     if (isUsedUp || (tab.unsettled && isDue)) await this.#claim(tab, isUsedUp);

@@ -12,11 +12,11 @@ import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.NetworkSpec;
 
 /** What a peer tells about a file. */
-final class FileAnswers {
+public final class FileAnswers {
     private FileAnswers() {}
 
     /** @param namesHolders whether the reader may know which machines are linked */
-    static FileAnswer file(NetworkSpec spec, FileStatus files, ListedFile file, boolean namesHolders) {
+    public static FileAnswer file(NetworkSpec spec, FileStatus files, ListedFile file, boolean namesHolders) {
         FileEntry entry = file.entry();
         FileAnswer.State state = state(files, file);
         FileStatus.Copies copies = state == FileAnswer.State.ERASED

@@ -4,7 +4,9 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import org.kindling.peer.boundary.Fact;
 import org.kindling.peer.club.claims.step.ClaimSource;
 import org.kindling.peer.club.claims.step.StandingOrders;
@@ -18,11 +20,11 @@ import org.kindling.peer.core.books.RequestRegister;
 public final class LabClaims<R, T> implements StepListener {
     private final Simulation simulation;
     private final ClaimSource<R, T> source;
-    private final LabRegister<R> register;
+    private final Function<LabPeer, Optional<R>> register;
     private final Map<LabPeer, Submitter<R, T>> submitters = new HashMap<>();
     private final Set<LabPeer> scheduled = new HashSet<>();
 
-    public LabClaims(Simulation simulation, ClaimSource<R, T> source, LabRegister<R> register) {
+    public LabClaims(Simulation simulation, ClaimSource<R, T> source, Function<LabPeer, Optional<R>> register) {
         this.simulation = simulation;
         this.source = source;
         this.register = register;
@@ -34,7 +36,7 @@ public final class LabClaims<R, T> implements StepListener {
         return new LabClaims<>(
                 simulation,
                 new StandingOrders(() -> false),
-                new LabRegister<>(RequestRegister::new, RequestRegister::add));
+                new LabRegister<>(RequestRegister::new, RequestRegister::add)::of);
     }
 
     public void look() {
@@ -56,12 +58,12 @@ public final class LabClaims<R, T> implements StepListener {
         }
     }
 
-    private void tick(LabPeer peer) {
+    void tick(LabPeer peer) {
         peer.view().filter(any -> !peer.isSuspended()).ifPresent(view -> {
             Submitter<R, T> submitter = submitters.computeIfAbsent(peer, first -> new Submitter<>(source));
             Submitter.Step<R, T> step = submitter.tick(peer.clockMillis(), view);
             step.query()
-                    .flatMap(query -> register.of(peer).map(query))
+                    .flatMap(query -> register.apply(peer).map(query))
                     .map(listing -> submitter.listed(peer.clockMillis(), view, listing))
                     .orElse(step)
                     .claims()

@@ -162,7 +162,9 @@ public record ClubEvent(Kind kind, int machine) {
         /** The treasury goes to a successor. */
         PASS_ON(FOUNDER),
         /** A bank's row is imported again, also in other words. */
-        IMPORT(FOUNDER);
+        IMPORT(FOUNDER),
+        /** The owner of the files pays their holders, and repeats the command. */
+        RENT(FOUNDER);
 
         private final int usualMachine;
 

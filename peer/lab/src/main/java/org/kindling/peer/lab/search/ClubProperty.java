@@ -32,5 +32,7 @@ public enum ClubProperty {
     /** Cheques are paid, a payment to another ledger arrives once or comes back, and each pledge can be emptied. */
     PLEDGES,
     /** A repeated wish charges and books nothing twice, a write-off is no gift, and a handover completes. */
-    PLANS
+    PLANS,
+    /** A day's audits are paid at most once and within the budget, and a holder that keeps its disk gets that. */
+    RENT
 }

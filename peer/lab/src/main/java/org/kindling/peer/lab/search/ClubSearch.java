@@ -20,6 +20,9 @@ public final class ClubSearch {
     /** For each property. Rationale: one fault fails thousands of histories, and shrinking one takes many runs. */
     public static final int FINDINGS_MAX = 5;
 
+    /** Rationale: lower seeds keep their histories, some of which have found faults. */
+    static final long RENT_SEED_MIN = 1_000_000;
+
     private static final int BATCH = 256;
 
     /** Rationale: verifying the same signatures at each peer and in each history takes 31 % of a search. */
@@ -58,7 +61,7 @@ public final class ClubSearch {
      *
      * @param length its events, besides an operation of the books before two of three; one of files follows a quarter
      *     of all, and with every fourth seed one of pledges precedes a quarter; with another fourth, a plan precedes an
-     *     eighth
+     *     eighth; from seed 1,000,000 on, rent precedes a sixth
      */
     public static ClubHistory random(int length, List<Integer> validators, List<Voting.Stall> stalls, long seed) {
         SplittableRandom random = new RandomStreams(seed).stream("history");
@@ -66,6 +69,7 @@ public final class ClubSearch {
         SplittableRandom files = new RandomStreams(seed).stream("operations of files");
         SplittableRandom pledges = new RandomStreams(seed).stream("operations of pledges");
         SplittableRandom plans = new RandomStreams(seed).stream("plans");
+        SplittableRandom rent = new RandomStreams(seed).stream("rent");
         return new ClubHistory(
                 validators.get(random.nextInt(validators.size())),
                 stalls.get(random.nextInt(stalls.size())),
@@ -83,6 +87,10 @@ public final class ClubSearch {
                                 : Stream.of(event))
                         .flatMap(event -> Math.floorMod(seed, 4) == 3 && plans.nextInt(8) == 0
                                 ? Stream.of(ClubEvent.drawOfPlans(plans), event)
+                                : Stream.of(event))
+                        .flatMap(event -> seed >= RENT_SEED_MIN && rent.nextInt(6) == 0
+                                ? Stream.of(
+                                        new ClubEvent(ClubEvent.Kind.RENT, rent.nextInt(ClubEvent.MACHINES_MAX)), event)
                                 : Stream.of(event))
                         .toList());
     }

@@ -85,7 +85,8 @@ final class FilesCheck {
         }
     }
 
-    private SimulatedFile anyFile(LabPeer at) {
+    /** Adds the first one if there is none. */
+    SimulatedFile anyFile(LabPeer at) {
         if (files.isEmpty()) {
             add(at);
             club.await(() -> true, 1);

@@ -71,6 +71,9 @@ final class HistoryRun {
     /** From the first event of pledges on. */
     private Optional<PledgesCheck> pledges = Optional.empty();
 
+    /** From the first rent on, so that other histories have no steps for it. */
+    private Optional<RentCheck> rent = Optional.empty();
+
     HistoryRun(ClubHistory history) {
         this(history, new Founding(history.validators(), history.stall(), Founding.Kind.CLUB));
     }
@@ -312,19 +315,26 @@ final class HistoryRun {
             case POWER_CUT -> () -> place.ifPresent(files::cutPower);
             case TAB, PARTNER, CHILD, ELSEWHERE, NEW_VALIDATORS, UPGRADE, CUT, END, BETRAY, VANISH, MOVE ->
                 () -> pledges().perform(event);
-            case SET_DUES, FORGIVE, SEE_OFF, PASS_ON, IMPORT -> () -> place.ifPresent(at -> plan(at, event.kind()));
+            case SET_DUES, FORGIVE, SEE_OFF, PASS_ON, IMPORT, RENT -> () -> place.ifPresent(at -> plan(at, event));
         };
     }
 
-    private void plan(LabPeer at, ClubEvent.Kind kind) {
+    private void payRent(LabPeer at) {
+        files.anyFile(at);
+        rent = rent.or(() -> Optional.of(new RentCheck(club)));
+        rent.orElseThrow().pay(at, books.at(at));
+    }
+
+    private void plan(LabPeer at, ClubEvent event) {
         PlansCheck treasurer = new PlansCheck(club, commands, at, books.at(at));
-        switch (kind) {
+        switch (event.kind()) {
             case SET_DUES -> treasurer.setDues(books::collect);
             case FORGIVE -> treasurer.forgive();
             case SEE_OFF -> treasurer.seeOff();
             case PASS_ON -> treasurer.passOn();
             case IMPORT -> treasurer.importDeposits();
-            default -> throw new IllegalArgumentException(kind + " has no plan");
+            case RENT -> payRent(at);
+            default -> throw new IllegalArgumentException(event + " has no plan");
         }
     }
 
@@ -449,6 +459,17 @@ final class HistoryRun {
             }
             books.finish(club.from(-1).get(0));
             files.finish();
+            rent.ifPresent(this::settleRent);
+        }
+    }
+
+    /** Holders settle after a week, and from their disks: no cheque is sent again. */
+    private void settleRent(RentCheck check) {
+        club.pauseForWeeks();
+        club.heal();
+        if (converges()) {
+            check.finish();
+            books.finish(club.machines().get(0));
         }
     }
 

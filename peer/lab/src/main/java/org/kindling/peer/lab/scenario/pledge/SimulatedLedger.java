@@ -73,8 +73,8 @@ public final class SimulatedLedger {
 
     private List<LabClaims<?, ?>> claimsIn(Simulation network) {
         return List.of(
-                new LabClaims<>(network, EndingPledges.TABS, register),
-                new LabClaims<>(network, EndingPledges.PARTNERS, register));
+                new LabClaims<>(network, EndingPledges.TABS, register::of),
+                new LabClaims<>(network, EndingPledges.PARTNERS, register::of));
     }
 
     private Optional<LabPost> listener(int index) {

@@ -2,11 +2,11 @@
 import assert from 'node:assert/strict';
 import {readFileSync} from 'node:fs';
 import {test} from 'node:test';
-import {addressOf, fromHex, hex, movements, payloads, requestId, schedules} from 'kindling-client';
+import {addressOf, fromHex, hex, payloads, requestId, schedules} from 'kindling-client';
 import {duesPlan} from '../../main/resources/org/kindling/web/wallet/plans/dues.js';
 import {handoverPlan} from '../../main/resources/org/kindling/web/wallet/plans/handover.js';
 import {removalPlan, signsWithLaterKey} from '../../main/resources/org/kindling/web/wallet/plans/removal.js';
-import {withAllPeriods, writeOffPlan} from '../../main/resources/org/kindling/web/wallet/plans/write-off.js';
+import {isStandingWriteOff, writeOffPlan} from '../../main/resources/org/kindling/web/wallet/plans/write-off.js';
 
 /** @typedef {Record<string, any>} Json */
 
@@ -54,8 +54,7 @@ function clubOf({accounts = [], adminsNeeded = 1}) {
 }
 
 /** @param {Json} view @param {string} name */
-const debtorOf = ({accounts = [], tabs = [], ledgers = [], isFork}, name) => ({
-  isFork,
+const debtorOf = ({accounts = [], tabs = [], ledgers = []}, name) => ({
   address: address(name),
   text: name,
   debt: accounts.find(each => each.name === name)?.debt ?? 0,
@@ -148,12 +147,13 @@ test('each part of a divided booking names what it corrects, and one with a mark
   assert.equal(payloads.oneForEach({booking: {...booking, once: new Uint8Array(32)}}).length, 1);
 });
 
-test('the consent to a standing write-off counts with all its periods', () => {
+test('the consent to a standing write-off is recognised', () => {
   const sender = fromHex(key('Club'));
   const order = {...duesOf({amount: 3, kind: 'write-off', first: '2030-01-01', periods: 4}), payer: sender};
-  const amounts = action =>
-    movements(withAllPeriods({...payloads.answer(order, action), sender})).map(({amount}) => amount);
+  const isStanding = (terms, action) => isStandingWriteOff(payloads.answer({...order, ...terms}, action));
 
-  assert.deepEqual(amounts('accept'), [12]);
-  assert.deepEqual(amounts('decline'), []);
+  assert.ok(isStanding({}, 'accept'));
+  assert.ok(!isStanding({}, 'decline'));
+  assert.ok(!isStanding({purpose: payloads.purpose({kind: 'dues'})}, 'accept'));
+  assert.ok(!isStanding({schedule: schedules.once('2030-01-01', 0)}, 'accept'));
 });

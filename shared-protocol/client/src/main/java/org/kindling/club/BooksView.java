@@ -33,9 +33,6 @@ public interface BooksView {
     /** The payments of an account to one of the {@link #ledgers}. */
     List<ForeignPaymentsAnswer.Sent> sent(Address account, PartnerAnswer ledger);
 
-    /** A fork does not know the payments to other ledgers that had arrived before it. */
-    boolean isFork();
-
     /** The terms of a request, checked against its id. */
     static Request terms(RequestAnswer request) {
         try {

@@ -1,7 +1,6 @@
 package org.kindling.club;
 
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -62,13 +61,11 @@ public final class WriteOffPlan {
                 amount.units() > certain(books, wish.debtor(), debt) ? List.of(doubt) : List.of());
     }
 
-    /** What a booking, or the consent to a request, writes off: one payment for each period. */
+    /** What a booking, or the consent to a request, writes off. */
     public static List<Payment> in(Payload act) {
         if (act instanceof Payload.Answer answer && answer.action() == Payload.Answer.Action.ACCEPT) {
             Request request = answer.request();
-            return request.purpose().kind() == Purpose.Kind.WRITE_OFF
-                    ? Collections.nCopies(request.schedule().periods(), new Payment(request.payee(), request.amount()))
-                    : List.of();
+            return in(Payload.Booking.to(request.payee(), request.amount(), request.purpose()));
         }
         return Payloads.booking(act)
                 .filter(booking -> booking.purpose().kind() == Purpose.Kind.WRITE_OFF)
@@ -78,15 +75,21 @@ public final class WriteOffPlan {
 
     /**
      * Whether an act that was not planned here can write off more than is certain. The ledger refuses what exceeds the
-     * debt, but it takes the parts that fit, and a standing order also meets later debts.
+     * debt, but it takes the parts that fit.
      */
     public static boolean isUncertain(BooksView books, Payload act) {
-        boolean isStanding = act instanceof Payload.Answer answer
-                && answer.request().schedule().isRecurring();
-        return sums(in(act)).entrySet().stream().anyMatch(sum -> {
-            long debt = books.debt(sum.getKey());
-            return (isStanding ? sum.getValue() : Math.min(sum.getValue(), debt)) > certain(books, sum.getKey(), debt);
-        });
+        return isStanding(act)
+                || sums(in(act)).entrySet().stream().anyMatch(sum -> {
+                    long debt = books.debt(sum.getKey());
+                    return Math.min(sum.getValue(), debt) > certain(books, sum.getKey(), debt);
+                });
+    }
+
+    /** A standing order of write-offs is never certain, because it meets debts that do not exist yet. */
+    public static boolean isStanding(Payload act) {
+        return act instanceof Payload.Answer answer
+                && answer.request().schedule().isRecurring()
+                && !in(act).isEmpty();
     }
 
     private static Map<Address, Long> sums(List<Payment> payments) {
@@ -123,11 +126,11 @@ public final class WriteOffPlan {
             if (other.state() == PartnerAnswer.State.ENDED) {
                 continue;
             }
-            List<ForeignPaymentsAnswer.Sent> sent = books.sent(account, other);
-            sent.stream()
+            books.sent(account, other).stream()
                     .filter(payment -> payment.state() == ForeignPaymentsAnswer.State.UNDER_WAY)
                     .forEach(payment -> found.add(new Abroad(other.name(), Optional.of(payment.amount()))));
-            if (other.relation() == PartnerAnswer.Relation.CHILD && (!sent.isEmpty() || books.isFork())) {
+            // Any member can have been paid there.
+            if (other.relation() == PartnerAnswer.Relation.CHILD) {
                 found.add(new Abroad(other.name(), Optional.empty()));
             }
         }

@@ -48,7 +48,6 @@ final class ExampleClub implements ClubView {
             Optional<List<Order>> orders,
             Optional<List<OpenTab>> tabs,
             Optional<List<Ledger>> ledgers,
-            Optional<Boolean> isFork,
             Optional<Integer> adminsNeeded) {}
 
     record Entry(
@@ -207,11 +206,6 @@ final class ExampleClub implements ClubView {
                         Hash.ZERO,
                         ""))
                 .toList();
-    }
-
-    @Override
-    public boolean isFork() {
-        return view.isFork().orElse(false);
     }
 
     @Override

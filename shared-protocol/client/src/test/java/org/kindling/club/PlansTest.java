@@ -167,8 +167,8 @@ final class PlansTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"6, 1, false", "7, 1, true", "99, 1, true", "3, 2, false", "4, 2, true", "6, 12, true"})
-    void allPeriodsOfAWriteOffMustBeCertain(long units, int periods, boolean isUncertain) throws Exception {
+    @CsvSource({"6, 1, false", "7, 1, true", "99, 1, true", "1, 2, true"})
+    void aConsentWritesOffOnlyWhatIsCertainNow(long units, int periods, boolean isUncertain) throws Exception {
         ExampleClub club = ExampleClub.of("""
                 {'accounts': [{'name': 'Ben', 'debt': 10}],
                  'tabs': [{'payer': 'Ben', 'payee': 'Anna', 'amount': 4, 'paid': 0}]}""");

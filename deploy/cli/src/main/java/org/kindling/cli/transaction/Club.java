@@ -390,6 +390,13 @@ public final class Club extends PeerBooks implements ClubView {
 
     /** @param override what the user can type instead */
     public void requireCertain(Payload act, String override) {
+        if (WriteOffPlan.isStanding(act)) {
+            throw new CommandFailed(
+                            ExitCode.REFUSED,
+                            "a standing order would also write off later debts, whose money can still come back;"
+                                    + " nothing was signed; run 'kindling treasury write-off' each time")
+                    .because("debt-uncertain");
+        }
         if (!WriteOffPlan.in(act).isEmpty()) {
             treasuryKey().ifPresent(this::awaitBlock);
         }

@@ -3,7 +3,7 @@ import {entries, hex, movements, payloads} from '../kindling/index.js';
 import {stateOf} from '../kindling/state.js';
 import {t} from './language.js';
 import {onDemand} from './modules.js';
-import {certainDebt, withAllPeriods, writeOffPlan} from './plans/write-off.js';
+import {certainDebt, isStandingWriteOff, writeOffPlan} from './plans/write-off.js';
 import {demand} from './refusals.js';
 import {onTheirWay} from './repeats.js';
 
@@ -15,13 +15,12 @@ import {onTheirWay} from './repeats.js';
 const PAYMENTS_MAX = 500;
 
 /** @param {Fields<'Body'>} body */
-const writeOffsIn = body =>
-  movements(withAllPeriods(body)).filter(({purpose}) => payloads.KINDS[purpose.kind] === 'write-off');
+const writeOffsIn = body => movements(body).filter(({purpose}) => payloads.KINDS[purpose.kind] === 'write-off');
 
 /** @type {(moved: {to: Uint8Array, amount: number}[], address: Uint8Array) => number} */
 const sumTo = (moved, address) => moved.reduce((sum, {to, amount}) => sum + (hex(to) === hex(address) ? amount : 0), 0);
 
-/** @type {(wallet: Wallet, account: string) => Promise<Pick<Debtor, 'tabs' | 'ledgers' | 'isFork'>>} */
+/** @type {(wallet: Wallet, account: string) => Promise<Pick<Debtor, 'tabs' | 'ledgers'>>} */
 async function pledgesOf({client}, account) {
   const {listTabs} = await onDemand(import('../kindling/tabs.js'));
   const {foreignPayments, listPartners} = await onDemand(import('../kindling/partners.js'));
@@ -31,8 +30,7 @@ async function pledgesOf({client}, account) {
   }
   // A peer takes a tab for closed before that is final, and so before the proven debt has fallen.
   const tabs = await listTabs(client, account, {alive: false});
-  const {forkOf} = await client.ask(peer => peer.json('/v1/network'));
-  return {tabs: tabs.filter(tab => !tab.isClosed), ledgers, isFork: Boolean(forkOf)};
+  return {tabs: tabs.filter(tab => !tab.isClosed), ledgers};
 }
 
 /**
@@ -59,6 +57,7 @@ export const uncertainty = (wallet, debtor) => t('debtUncertain', {amount: walle
  * @type {(wallet: Wallet, payload: Partial<Fields<'Body'>>, sender: Uint8Array) => Promise<void>}
  */
 export async function checkWriteOffs(wallet, payload, sender) {
+  demand(!isStandingWriteOff(payload), t('debtUncertain', {amount: wallet.amount(0)}));
   const all = wallet.isTreasury(sender) ? writeOffsIn(/** @type {Fields<'Body'>} */ ({...payload, sender})) : [];
   for (const {to, purpose} of all) {
     const debtor = await readDebtor(wallet, to);

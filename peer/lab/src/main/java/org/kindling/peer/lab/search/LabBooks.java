@@ -60,11 +60,6 @@ final class LabBooks implements ClubView {
     }
 
     @Override
-    public boolean isFork() {
-        return view(peer).spec().inheritance().isPresent();
-    }
-
-    @Override
     public long debt(Address account) {
         return state.debt(account);
     }

@@ -104,11 +104,6 @@ public abstract class PeerBooks implements BooksView {
     }
 
     @Override
-    public boolean isFork() {
-        return read(PeerRoutes.NETWORK.at()).forkOf().isPresent();
-    }
-
-    @Override
     public List<PartnerAnswer> ledgers() {
         return hasPledges() ? read(PeerRoutes.PARTNERS.at()).partners() : List.of();
     }

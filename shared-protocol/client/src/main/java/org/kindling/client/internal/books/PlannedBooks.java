@@ -50,6 +50,9 @@ public final class PlannedBooks extends PeerBooks {
 
     /** The same act, unless it writes off an uncertain debt. The ledger itself refuses one that does not exist. */
     public Payload checked(Address payer, Payload act) throws IOException {
+        if (WriteOffPlan.isStanding(act)) {
+            throw refusal.apply("a standing order would also write off later debts; nothing was sent; book each one");
+        }
         if (!WriteOffPlan.in(act).isEmpty() && afterBlock(payer, () -> WriteOffPlan.isUncertain(this, act))) {
             throw refusal.apply(
                     "money of this debtor can still come back from a tab or another ledger; nothing was sent");

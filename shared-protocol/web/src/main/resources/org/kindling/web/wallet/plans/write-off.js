@@ -1,6 +1,6 @@
 // Gives up a debt, as far as it is certain. Units that come back from a tab or another ledger repay the debt; once
 // that is written off, they are a gift.
-import {ACTIONS, booking} from '../../kindling/payloads.js';
+import {ACTIONS, KINDS, booking} from '../../kindling/payloads.js';
 import {plan} from './plan.js';
 
 /** @import {Fields} from '../../kindling/schema.js' */
@@ -11,21 +11,20 @@ import {plan} from './plan.js';
  * @property {number} debt
  * @property {{payer: string, amount: number, paid: number}[]} tabs those that are not closed
  * @property {{relation: string, state: string, sent: {state: string, amount: number}[]}[]} ledgers with its payments
- * @property {boolean} [isFork] a fork does not know the payments that had arrived before it
  */
 /** @typedef {{reason: 'no-such-debt' | 'debt-uncertain', refuses: boolean}} Objection */
 
-/** The consent to a standing order counts with all its periods. @param {Fields<'Body'>} body */
-export function withAllPeriods(body) {
-  const order = body.answer && ACTIONS[body.answer.action] === 'accept' ? body.answer.request : undefined;
-  return order?.schedule.months ? {...body, collect: {order, first: 0, periods: order.schedule.periods}} : body;
+/** It is never certain, because it meets debts that do not exist yet. @param {Partial<Fields<'Body'>>} payload */
+export function isStandingWriteOff({answer}) {
+  if (!answer || ACTIONS[answer.action] !== 'accept') return false;
+  return answer.request.schedule.months > 0 && KINDS[answer.request.purpose.kind] === 'write-off';
 }
 
 /** The part of a debt that remains if everything comes back. @param {Debtor} debtor */
-export function certainDebt({text, debt, tabs, ledgers, isFork}) {
+export function certainDebt({text, debt, tabs, ledgers}) {
   const running = ledgers.filter(({state}) => state !== 'ended');
   // This ledger does not know the balances of a child.
-  if (running.some(({relation, sent}) => relation === 'child' && (sent.length || isFork))) return 0;
+  if (running.some(({relation}) => relation === 'child')) return 0;
   const unspent = tabs.filter(({payer}) => payer === text).map(({amount, paid}) => amount - paid);
   const underWay = running.flatMap(({sent}) => sent.filter(({state}) => state === 'under-way'));
   return [...unspent, ...underWay.map(({amount}) => amount)].reduce((rest, units) => Math.max(0, rest - units), debt);

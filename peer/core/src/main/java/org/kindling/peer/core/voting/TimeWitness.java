@@ -18,6 +18,8 @@ import org.kindling.protocol.BoundedMap;
 import org.kindling.protocol.Fault;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.identity.IpAddress;
+import org.kindling.protocol.internal.Payloads;
+import org.kindling.protocol.ledger.Payload;
 import org.kindling.protocol.ledger.RuleSet;
 import org.kindling.protocol.ledger.Transaction;
 
@@ -108,9 +110,17 @@ public final class TimeWitness {
 
     /** A transaction counts only if it arrives after the gap, and once the mempool has found it valid at this time. */
     public void submitted(Transaction transaction, long nowMillis) {
-        if (gapMillis(nowMillis) > GAP_MILLIS && !mempool.contains(transaction.id())) {
+        if (gapMillis(nowMillis) > GAP_MILLIS
+                && !isClaim(transaction.body().payload())
+                && !mempool.contains(transaction.id())) {
             submitted.add(transaction.id());
         }
+    }
+
+    /** The services of this peer sign these by themselves, with the clock in question. */
+    private static boolean isClaim(Payload payload) {
+        return payload instanceof Payload.Collect
+                || (payload.isFree() && Payloads.pledgeAct(payload).isPresent());
     }
 
     /** Whether two times that differ by this much confirm each other. */

@@ -105,6 +105,13 @@ final class SmallClubsStory {
     }
 
     @Test
+    void theClaimsOfItsOwnPostDoNotConfirmAWrongClock() {
+        String events = "limit:1 remove-file:1 appoint erase-file:2 elsewhere:3 split:3 off:0 ahead new-validators";
+
+        expectNoFinding(Stream.of(history(4, Voting.Stall.LEAK, 13, events)));
+    }
+
+    @Test
     void aLongStallEndsBetweenValidatorsThatHaveNoDirectLink() {
         HistoryRun run = new HistoryRun(history(2, Voting.Stall.WAIT, 1, "sleep:1 pay linger"));
         Simulation simulation = run.club().simulation();

@@ -152,12 +152,12 @@ final class TreasuryBookings {
                                     Address.of(club.key(debtor)),
                                     amount == null ? made.units() : club.positive(amount),
                                     stated))
-                            .orElseGet(() -> booking(stated, treasury, club)));
+                            .orElseGet(() -> booking(stated, club)));
         }
 
-        private Payload.Booking booking(Purpose stated, Actor treasury, Club club) {
+        private Payload.Booking booking(Purpose stated, Club club) {
             PublicKey key = club.key(debtor);
-            club.awaitBlock(treasury.sender());
+            club.awaitTreasury();
             Plan<WriteOffPlan.Reason> plan = WriteOffPlan.of(
                     club,
                     new WriteOffPlan.Wish(

@@ -70,6 +70,7 @@ final class BookingImport {
     /** The rows with what the plan says of them, once the transactions of an interrupted run are in blocks. */
     List<BookingRow> planned(List<BookingRow> read, Predicate<BookingRow> isRewordable) {
         club.awaitBlock(actor.sender());
+        club.awaitTreasury();
         List<BookingRow> rows = read.stream()
                 .map(row -> list.isSkipped(row.line()) ? row.as(RowState.SKIPPED, ListOption.SKIPPED) : row)
                 .toList();

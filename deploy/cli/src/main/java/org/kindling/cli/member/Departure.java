@@ -143,6 +143,7 @@ record Departure(Club club, PublicKey member, boolean isWrittenOff, boolean isFo
 
     /** Books the whole debt as the newest block has it. */
     void writeOff(Actor treasury, Dispatch dispatch) {
+        club.awaitTreasury();
         Plan<RemovalPlan.Finding> plan = plan();
         if (plan.refusal().isPresent()) {
             throw Club.debtUncertain("the removal stands; run 'kindling treasury write-off' when the debt is certain");

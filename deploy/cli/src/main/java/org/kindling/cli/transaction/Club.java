@@ -273,6 +273,17 @@ public final class Club extends PeerBooks implements ClubView {
                                 + " still wait; 'kindling status' says why; repeat the command afterwards"));
     }
 
+    /** The same for the treasury, and for the votes of its signers, which have their own nonces. */
+    public void awaitTreasury() {
+        treasuryKey().ifPresent(treasury -> {
+            awaitBlock(treasury);
+            Signers signers = signers(treasury);
+            if (signers.needed() > 1) {
+                signers.keys().forEach(this::awaitBlock);
+            }
+        });
+    }
+
     /** The present members without the treasury, machines and spare keys, in the order in which they joined. */
     public List<MemberAnswer> people() {
         People all = new People(network.name(), members());
@@ -398,7 +409,7 @@ public final class Club extends PeerBooks implements ClubView {
                     .because("debt-uncertain");
         }
         if (!WriteOffPlan.in(act).isEmpty()) {
-            treasuryKey().ifPresent(this::awaitBlock);
+            awaitTreasury();
         }
         if (WriteOffPlan.isUncertain(this, act)) {
             throw debtUncertain("nothing was signed; " + override + " overrides this");

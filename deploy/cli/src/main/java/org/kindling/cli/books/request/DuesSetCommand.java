@@ -79,7 +79,7 @@ final class DuesSetCommand implements Runnable {
         Club club = dispatch.club("asking for dues");
         Actor treasury = wallet.ofTreasury(club);
         DuesPlan.Wish wish = wish(club);
-        club.awaitBlock(treasury.sender());
+        club.awaitTreasury();
         Plan<DuesPlan.Finding> plan = Sending.checked(() -> DuesPlan.of(club, wish));
         Printer printer = dispatch.printer();
         plan.objections().stream()

@@ -184,7 +184,11 @@ final class TreasuryBookings {
                 case DEBT_UNCERTAIN ->
                     throw Club.debtUncertain(
                             "nothing was signed; " + club.text(WriteOffPlan.certain(club, Address.of(key), debt))
-                                    + " of its debt are certain; wait for the rest, or add --force");
+                                    + " of its debt are certain; wait for the rest, or add --force"
+                                    + WriteOffPlan.abroad(club, Address.of(key)).stream()
+                                            .findFirst()
+                                            .map(other -> ". It may have money in '" + other.ledger() + "'")
+                                            .orElse(""));
                 case MAY_BE_A_GIFT ->
                     "warning: money of " + club.name(key)
                             + " can still come back from a tab or another ledger, and the club then owes it";

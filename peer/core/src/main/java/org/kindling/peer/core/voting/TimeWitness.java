@@ -20,6 +20,7 @@ import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.identity.IpAddress;
 import org.kindling.protocol.internal.Payloads;
 import org.kindling.protocol.ledger.Payload;
+import org.kindling.protocol.ledger.PledgeAct;
 import org.kindling.protocol.ledger.RuleSet;
 import org.kindling.protocol.ledger.Transaction;
 
@@ -117,10 +118,16 @@ public final class TimeWitness {
         }
     }
 
-    /** The services of this peer sign these by themselves, with the clock in question. */
+    /**
+     * The services of this peer sign these by themselves, with the clock in question. People settle tabs, too, so the
+     * services do that only with a confirmed clock.
+     */
     private static boolean isClaim(Payload payload) {
         return payload instanceof Payload.Collect
-                || (payload.isFree() && Payloads.pledgeAct(payload).isPresent());
+                || (payload.isFree()
+                        && Payloads.pledgeAct(payload)
+                                .filter(act -> !(act instanceof PledgeAct.Settle))
+                                .isPresent());
     }
 
     /** Whether two times that differ by this much confirm each other. */

@@ -18,7 +18,7 @@ public final class RentClaims implements ClaimSource<RentCheques, RentCheques.Ke
 
     @Override
     public boolean isOwnJob(PeerView view) {
-        return view.sync().isCaughtUp();
+        return ClaimSource.isCurrent(view);
     }
 
     @Override

@@ -172,6 +172,7 @@ final class RentChequesTest {
             MEMBER,   5,  0,  6, false, false
             MEMBER,   5,  0,  7, true,  false
             BEHIND,   5,  0,  7, false, false
+            UNSURE_OF_TIME, 5, 0, 7, false, false
             MEMBER,   2,  0,  7, false, false
             MEMBER,   5, 56, 56, false, false
             MEMBER,   5, 57, 57, true,  false

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import org.kindling.api.books.BookingKind;
 import org.kindling.api.pledge.ForeignPaymentsAnswer;
 import org.kindling.api.pledge.PartnerAnswer;
 import org.kindling.protocol.internal.Payloads;
@@ -108,7 +109,7 @@ public final class WriteOffPlan {
                 .findFirst();
     }
 
-    /** The part of a debt that remains if everything comes back. */
+    /** The part of a debt that remains if everything comes back, and the agreed write-offs are collected. */
     public static long certain(BooksView books, Address debtor, long debt) {
         long inTabs = books.tabs(debtor).stream()
                 .filter(tab -> tab.payer().equals(books.text(debtor)))
@@ -117,7 +118,12 @@ public final class WriteOffPlan {
         long elsewhere = abroad(books, debtor).stream()
                 .mapToLong(each -> each.underWay().orElse(debt))
                 .sum();
-        return Math.max(0, debt - inTabs - elsewhere);
+        long agreed = books.requests(debtor, /* isOnlyAlive= */ true).stream()
+                .filter(each -> each.kind() == BookingKind.WRITE_OFF && !each.waits())
+                .mapToLong(each -> Math.min(debt, each.amount()) * (each.periods() - each.paid()))
+                .reduce(0, (sum, each) -> Math.min(debt, sum + each));
+        // A block may have closed a tab or collected a write-off since the debt was read.
+        return Math.max(0, Math.min(debt, books.debt(debtor)) - inTabs - elsewhere - agreed);
     }
 
     public static List<Abroad> abroad(BooksView books, Address account) {

@@ -64,6 +64,7 @@ final class ExampleClub implements ClubView {
             String first,
             int periods,
             RequestAnswer.State state,
+            Optional<String> payee,
             Optional<Integer> months,
             Optional<Purpose.Kind> kind,
             Optional<String> category,
@@ -119,7 +120,7 @@ final class ExampleClub implements ClubView {
     private void add(Order order) {
         Request terms = new Request(
                 key(order.payer()),
-                Address.of(CLUB),
+                Address.of(order.payee().map(ExampleClub::key).orElse(CLUB)),
                 Amount.of(order.amount()),
                 new Purpose(
                         order.kind().orElse(Purpose.Kind.DUES), order.category().orElse(""), ""),

@@ -183,6 +183,21 @@ final class PlansTest {
                 .isEqualTo(periods > 1);
     }
 
+    @ParameterizedTest
+    @CsvSource({"write-off, active, 0, 1", "write-off, active, 2, 7", "write-off, open, 0, 10", "expense, active, 0, 10"
+    })
+    void anAgreedWriteOffCountsBeforeItIsCollected(String kind, String state, int paid, long certain) throws Exception {
+        ExampleClub club = ExampleClub.of("""
+                {'accounts': [{'name': 'Ben', 'debt': 10}],
+                 'orders': [{'payer': 'Club', 'payee': 'Ben', 'amount': 3, 'first': '2027-01-01', 'periods': 3,
+                             'kind': '%s', 'state': '%s', 'paid': %d}]}""".formatted(kind, state, paid));
+
+        assertThat(WriteOffPlan.certain(club, address("Ben"), 10)).isEqualTo(certain);
+        assertThat(WriteOffPlan.certain(club, address("Ben"), 20))
+                .as("after an older reading")
+                .isEqualTo(certain);
+    }
+
     @Test
     void aLaterKeyOfAMemberIsNamedWithThePresentAccountsForWhichItSigns() throws Exception {
         ExampleClub club = ExampleClub.of("""

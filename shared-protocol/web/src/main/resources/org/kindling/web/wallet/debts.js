@@ -1,5 +1,5 @@
 // Reads a debt and what can still repay it, and explains why it cannot be written off.
-import {entries, hex, movements, payloads} from '../kindling/index.js';
+import {entries, hex, isUnanswered, listRequests, movements, payloads, termsOf} from '../kindling/index.js';
 import {stateOf} from '../kindling/state.js';
 import {t} from './language.js';
 import {onDemand} from './modules.js';
@@ -14,8 +14,11 @@ import {onTheirWay} from './repeats.js';
 /** The most that a peer lists. */
 const PAYMENTS_MAX = 500;
 
+/** @param {{purpose: Fields<'Purpose'>}} act */
+const isWriteOff = ({purpose}) => payloads.KINDS[purpose.kind] === 'write-off';
+
 /** @param {Fields<'Body'>} body */
-const writeOffsIn = body => movements(body).filter(({purpose}) => payloads.KINDS[purpose.kind] === 'write-off');
+const writeOffsIn = body => movements(body).filter(isWriteOff);
 
 /** @type {(moved: {to: Uint8Array, amount: number}[], address: Uint8Array) => number} */
 const sumTo = (moved, address) => moved.reduce((sum, {to, amount}) => sum + (hex(to) === hex(address) ? amount : 0), 0);
@@ -34,7 +37,7 @@ async function pledgesOf({client}, account) {
 }
 
 /**
- * Needs a connection. Write-offs in the outbox count as made.
+ * Needs a connection. Write-offs that are agreed or in the outbox count as made.
  * @type {(wallet: Wallet, address: Uint8Array) => Promise<Debtor>}
  */
 export async function readDebtor(wallet, address) {
@@ -43,10 +46,14 @@ export async function readDebtor(wallet, address) {
   const prove = async () => stateOf(await client.prove([entries.debt(address), entries.pledges()]));
   const before = await prove();
   const pledges = before.pledges() ? await pledgesOf(wallet, text) : {tabs: [], ledgers: []};
+  const requests = await listRequests(client, text, {alive: true, only: isWriteOff});
+  const agreed = requests
+    .filter(request => !isUnanswered(request))
+    .reduce((sum, request) => sum + termsOf(request).amount * (request.periods - request.paid), 0);
   // A tab may have been opened or closed meanwhile.
   const debt = Math.min(before.debt(address), (await prove()).debt(address));
   const unsent = sumTo(onTheirWay(stored.outbox).flatMap(writeOffsIn), address);
-  return {address, text, debt: Math.max(0, debt - unsent), ...pledges};
+  return {address, text, debt: Math.max(0, debt - agreed - unsent), ...pledges};
 }
 
 /** @type {(wallet: Wallet, debtor: Debtor) => string} */

@@ -154,28 +154,6 @@
             <kindling.jar>${project.build.directory}/kindling.jar</kindling.jar>
           </systemPropertyVariables>
         </configuration>
-        <executions>
-          <execution>
-            <id>default</id>
-            <configuration>
-              <excludedGroups>alone | ${kindling.without}</excludedGroups>
-            </configuration>
-          </execution>
-          <!-- Tests that need all cores run after the others, one at a time. -->
-          <execution>
-            <id>alone</id>
-            <goals>
-              <goal>integration-test</goal>
-              <goal>verify</goal>
-            </goals>
-            <configuration>
-              <groups>alone</groups>
-              <forkCount>1</forkCount>
-              <summaryFile>${project.build.directory}/failsafe-reports/failsafe-summary-alone.xml</summaryFile>
-              <reportNameSuffix>alone</reportNameSuffix>
-            </configuration>
-          </execution>
-        </executions>
       </plugin>
       <!-- The manifest of kindling.jar names the main class and every jar in lib/, in order. -->
       <plugin>

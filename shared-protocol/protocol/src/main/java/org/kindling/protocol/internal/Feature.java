@@ -52,7 +52,26 @@ public enum Feature {
     /** The state lists the members with their names. */
     NAMES(3),
     /** Tabs, partner ledgers and child ledgers. */
-    PLEDGES(3);
+    PLEDGES(3),
+
+    /** Roles and signers' places end with a replaced key. */
+    PRESENT_KEYS(4),
+    /** Where the treasury needs several signatures, no single key can raise the club's debt or take the treasury. */
+    GUARDED_TREASURY(4),
+    /** A permission to debit ends with a stop, and with the keys that gave it. */
+    MANDATES(4),
+    /** A stop counts from the time at which it was given, also across an outage. */
+    TIMELY_STOPS(4),
+    /** A transaction that cannot be made fails for good, and frees those behind it. */
+    FAILURES(4),
+    /** The treasury can reverse its bookings, and close accounts. */
+    REVERSALS(4),
+    /** The signers of the treasury can keep a member's account. */
+    KEPT_ACCOUNTS(4),
+    /** A partner's bank transfer can be booked at any time. */
+    BANK_TRANSFERS(4),
+    /** The members from before an upgrade enter the list of names. */
+    EARLIER_NAMES(4);
 
     private final int firstVersion;
 

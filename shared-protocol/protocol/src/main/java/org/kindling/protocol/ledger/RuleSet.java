@@ -12,7 +12,7 @@ import org.kindling.protocol.Check;
  */
 public record RuleSet(int version, long idleMillis, long quotaBytes) {
     /** The latest version that this release knows. It knows all earlier ones, too. */
-    public static final int LATEST_VERSION = 3;
+    public static final int LATEST_VERSION = 4;
 
     /** The version that adds rest, changing keys, expiry by time and more (docs/protocol/theory.md). */
     public static final int SECOND_VERSION = 2;

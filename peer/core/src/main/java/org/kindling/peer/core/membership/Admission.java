@@ -153,10 +153,23 @@ public final class Admission {
     }
 
     private boolean maySend(LinkId link, Message message) {
-        return isProven(link)
+        return isProven(link) && !isOfBranchWithout(link, message)
                 || message instanceof Message.Knock
                 || evidence.isOwedTo(link) && evidence.covers(message)
                 || isAnswered(link) && SENT_TO_UNPROVEN.contains(MessageKind.of(message));
+    }
+
+    /** Rationale: a branch that has removed the remote end may win only after many of its blocks were relayed. */
+    private boolean isOfBranchWithout(LinkId link, Message message) {
+        Remote remote = answered.get(link);
+        return remote != null
+                && message instanceof Message.CompactBlock block
+                && !chain.isOnBestChain(block.header().id())
+                && chain.stateAfter(block.header().id())
+                        .filter(after -> MemberLedger.counts(after, remote.key(), validatorOf(remote))
+                                || !after.accounts().member(remote.key()).isKnown()
+                                        && remote.claim().credential().isPresent())
+                        .isEmpty();
     }
 
     /** The message as far as it is handled. Of a new block, an unproven link contributes the header. */

@@ -3,6 +3,7 @@ package org.kindling.peer.core.membership;
 import java.util.Optional;
 import org.kindling.peer.core.chain.Chain;
 import org.kindling.peer.core.chain.payload.MemberRules;
+import org.kindling.peer.core.chain.state.LedgerState;
 import org.kindling.peer.core.consensus.finality.BranchFinality;
 import org.kindling.peer.core.operation.StorageRetry;
 import org.kindling.peer.core.rules.Rest;
@@ -68,8 +69,11 @@ public final class MemberLedger {
      * role, until the old and the new validators have made the change final together.
      */
     boolean isValidator(PublicKey key) {
-        BranchFinality head = chain.votesInBlocks();
-        return head.mayVote(key) || head.mayPropose(key);
+        return isValidator(chain.votesInBlocks(), key);
+    }
+
+    private static boolean isValidator(BranchFinality votes, PublicKey key) {
+        return votes.mayVote(key) || votes.mayPropose(key);
     }
 
     /** Whether this key is appointed as a validator, and counts from its first sign of life. */
@@ -84,7 +88,15 @@ public final class MemberLedger {
 
     /** Whether a peer with this node key that runs with this validator key has a right to links. */
     boolean counts(PublicKey node, PublicKey validator) {
-        return status(node).role().isPresent() || isValidator(node) || isValidator(validator) || isAwaited(validator);
+        return counts(chain.ledgerState(), node, validator);
+    }
+
+    /** The same after a block of any branch. */
+    static boolean counts(LedgerState after, PublicKey node, PublicKey validator) {
+        return after.accounts().member(node).role().isPresent()
+                || isValidator(after.votes(), node)
+                || isValidator(after.votes(), validator)
+                || after.accounts().isAwaited(validator);
     }
 
     /** Why a credential does not admit this key in the next block, apart from its signatures. */

@@ -2,6 +2,7 @@ package org.kindling.peer.lab.invariant;
 
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.LongStream;
@@ -15,6 +16,8 @@ import org.kindling.peer.core.consensus.finality.VotingRules;
 import org.kindling.peer.lab.engine.LabPeer;
 import org.kindling.peer.lab.engine.StepListener.ObservedStep;
 import org.kindling.peer.lab.model.PeerPlan;
+import org.kindling.protocol.BoundedMap;
+import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.crypto.SignatureRule;
 import org.kindling.protocol.ledger.BlockHeader;
@@ -25,13 +28,18 @@ import org.kindling.protocol.message.Message;
 /**
  * INV-013: in a private network a peer sends blocks and headers only to peers that its ledger counts, or would admit
  * with their credentials. The block that ends this may still be sent, but no descendant. In a conflict a former member
- * gets the blocks that prove it.
+ * gets the blocks that prove it. A block beside the best chain is not relayed to a peer that its branch has removed.
  */
 final class NoBlocksForOutsiders implements Invariant {
+    private static final int BLOCKS_MAX = 4_096;
+
     private final MemberRules rules;
     private final Map<PublicKey, PeerPlan> plans = new HashMap<>();
     private final Map<LabPeer, Map<LinkId, PublicKey>> links = new HashMap<>();
     private final Map<LabPeer, Height> heights = new HashMap<>();
+
+    /** The removed peers after each of the latest blocks that were the head of any peer. */
+    private final Map<Hash, List<PublicKey>> removed = new BoundedMap<>(BLOCKS_MAX);
 
     NoBlocksForOutsiders(NetworkSpec spec) {
         this.rules = new MemberRules(spec);
@@ -61,10 +69,21 @@ final class NoBlocksForOutsiders implements Invariant {
         Height permitted =
                 moved.isPresent() ? heights.getOrDefault(peer, Height.GENESIS).next() : Height.GENESIS;
         moved.ifPresent(view -> heights.put(peer, view.head().height()));
+        moved.ifPresent(view -> removed.computeIfAbsent(view.head().block(), any -> removedAt(view)));
         for (Action action : observedStep.step().actions()) {
             if (action instanceof Action.Send send) {
                 Height sent = highestIn(send.message());
                 PeerPlan to = plans.get(keys.get(send.link()));
+                if (to != null
+                        && send.message() instanceof Message.CompactBlock relayed
+                        && removed.getOrDefault(relayed.header().id(), List.of())
+                                .contains(to.key().publicKey())
+                        && !peer.view()
+                                .orElseThrow()
+                                .isOnBestChain(relayed.header().id())) {
+                    return Optional.of(
+                            "relays block " + sent + " to " + to.endpoint() + ", which its branch has removed");
+                }
                 if (sent.isAbove(permitted)
                         && to != null
                         && !isCounted(peer.view().orElseThrow(), to)
@@ -74,6 +93,16 @@ final class NoBlocksForOutsiders implements Invariant {
             }
         }
         return Optional.empty();
+    }
+
+    private List<PublicKey> removedAt(PeerView ledger) {
+        return plans.values().stream()
+                .filter(peer -> StateView.of(ledger::account)
+                                .member(peer.key().publicKey())
+                                .isRemoved()
+                        && !isCounted(ledger, peer))
+                .map(peer -> peer.key().publicKey())
+                .toList();
     }
 
     /** From the parting up to the block after the first with a vote that makes one of them final. */

@@ -105,6 +105,11 @@ final class SmallClubsStory {
     }
 
     @Test
+    void aBranchIsNotRelayedToAMemberThatItHasRemoved() {
+        expectNoFinding(Stream.of(history(3, Voting.Stall.WAIT, 1, "sleep:3 split remove:3 exclude")));
+    }
+
+    @Test
     void theClaimsOfItsOwnPostDoNotConfirmAWrongClock() {
         String events = "limit:1 remove-file:1 appoint erase-file:2 elsewhere:3 split:3 off:0 ahead new-validators";
 

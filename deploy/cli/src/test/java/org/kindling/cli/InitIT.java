@@ -79,6 +79,12 @@ final class InitIT {
     void theTreasuryIsPaidByTheNameOfTheClubAndAsFounder() throws Exception {
         try (Kindling founder = init("club")) {
             founder.ready();
+            assertThat(Kindling.api(directory.resolve("me"))
+                            .read("/v1/head")
+                            .path("height")
+                            .asLong())
+                    .as("the name of the treasury is in a block once the peer is ready")
+                    .isPositive();
             Patience.until(
                     "the treasury and the peer have their names",
                     () -> Kindling.api(directory.resolve("me"))

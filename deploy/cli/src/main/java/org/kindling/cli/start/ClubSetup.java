@@ -9,7 +9,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import org.kindling.cli.lifecycle.ShutdownSignal;
 import org.kindling.cli.network.NetworkFounder;
+import org.kindling.cli.option.WaitOption;
 import org.kindling.cli.support.NewFile;
 import org.kindling.cli.support.Printer;
 import org.kindling.cli.wallet.file.RecoveryWords;
@@ -21,6 +23,7 @@ import org.kindling.peer.shell.PeerNode;
 import org.kindling.protocol.MalformedException;
 import org.kindling.protocol.crypto.KeyPair;
 import org.kindling.protocol.internal.Feature;
+import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Amount;
 import org.kindling.protocol.ledger.LedgerCodec;
 import org.kindling.protocol.ledger.LedgerReader;
@@ -44,6 +47,9 @@ final class ClubSetup implements NetworkFounder.Admins {
 
     /** Rationale: a peer that stops before its first block keeps the transaction, and may start much later. */
     private static final Duration NAME_VALID = Duration.ofDays(365);
+
+    /** After this time the peer is ready nevertheless: its validator may wait for a confirmation. */
+    private static final Duration BLOCK_TIMEOUT = Duration.ofSeconds(30);
 
     private final boolean isOnServer;
     private final List<Payload.Configure> votes;
@@ -105,8 +111,12 @@ final class ClubSetup implements NetworkFounder.Admins {
         }
     }
 
-    /** Gives the peer these transactions, unless an earlier start has; a set-up waits until they are final. */
+    /**
+     * Gives the peer these transactions, unless an earlier start has, and waits for their block, so that the next
+     * command finds the names and settings. A set-up waits until they are final.
+     */
     static void submit(Path keys, PeerNode peer, FirstStart start) {
+        boolean isFirst = Files.exists(keys.resolve(NAME_FILE));
         submit(
                 keys.resolve(NAME_FILE),
                 "the name of the treasury",
@@ -121,6 +131,18 @@ final class ClubSetup implements NetworkFounder.Admins {
                     peer,
                     start);
         }
+        if (isFirst) {
+            WaitOption.within(
+                    BLOCK_TIMEOUT,
+                    () -> Optional.of(true)
+                            .filter(any -> ShutdownSignal.isRequestedWithin(0)
+                                    || Await.result(peer.ask(ClubSetup::isFounded), "the peer does not answer")));
+        }
+    }
+
+    private static boolean isFounded(PeerView view) {
+        return view.spec().membership().admins().stream()
+                .allMatch(admin -> view.waitingOf(Address.of(admin)).isEmpty());
     }
 
     private static void submit(Path file, String what, String remedy, PeerNode peer, FirstStart start) {

@@ -8,6 +8,7 @@ import java.net.HttpURLConnection;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.kindling.api.ApiRoute;
 import org.kindling.api.ApiRoute.Target;
 import org.kindling.api.json.Answer;
@@ -23,17 +24,17 @@ import org.kindling.protocol.internal.Wait;
  * Calls the routes of a peer or a tracker by their descriptors, such as {@code call(PeerRoutes.BLOCK.at("7"))}.
  *
  * <p>Thread-safe. Every call blocks, and throws a {@link ProblemException} if the server refuses, and an {@link
- * UnreachableException} if there is no usable answer within ten seconds. A change is sent once. A read is repeated for
- * ten seconds while the index of a peer is incomplete.
+ * UnreachableException} if there is no usable answer within ten seconds. A change is sent once. A read is repeated ten
+ * times, a second apart, while a peer completes its index, or the beginning of its ledger.
  */
 public class RouteClient {
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
     /** Three times the interval of a peer's signs of life. */
     private static final Duration STREAM_SILENCE_MAX = Duration.ofSeconds(30);
 
-    private static final int INDEXING_RETRIES_MAX = 10;
-    private static final Duration INDEXING_INTERVAL = Duration.ofSeconds(1);
-    private static final String INDEXING = "indexing";
+    private static final int RETRIES_MAX = 10;
+    private static final Duration RETRY_INTERVAL = Duration.ofSeconds(1);
+    private static final Set<String> NOT_YET = Set.of("indexing", "ledger-behind");
 
     private final Locator locator;
     private final ServerKind kind;
@@ -163,10 +164,10 @@ public class RouteClient {
                 return;
             }
             ProblemException problem = problem(refusal.get());
-            if (!problem.code().equals(INDEXING) || retries == INDEXING_RETRIES_MAX) {
+            if (!mayRepeat(problem, retries)) {
                 throw problem;
             }
-            Wait.pause(INDEXING_INTERVAL);
+            Wait.pause(RETRY_INTERVAL);
         }
     }
 
@@ -226,11 +227,15 @@ public class RouteClient {
             // The JDK discards this body, and a program must get the same problem over every connection.
             boolean isBare = method != ApiRoute.Method.GET && response.status() == HttpURLConnection.HTTP_UNAUTHORIZED;
             ProblemException problem = problem(isBare ? new Response(response.status(), new byte[0]) : response);
-            if (method != ApiRoute.Method.GET || !problem.code().equals(INDEXING) || retries == INDEXING_RETRIES_MAX) {
+            if (method != ApiRoute.Method.GET || !mayRepeat(problem, retries)) {
                 throw problem;
             }
-            Wait.pause(INDEXING_INTERVAL);
+            Wait.pause(RETRY_INTERVAL);
         }
+    }
+
+    private static boolean mayRepeat(ProblemException problem, int retries) {
+        return NOT_YET.contains(problem.code()) && retries < RETRIES_MAX;
     }
 
     private ProblemException problem(Response response) throws MalformedJsonException {

@@ -22,6 +22,8 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import org.kindling.client.http.ServerKind;
 import org.kindling.client.http.internal.HttpTransport;
+import org.kindling.peer.shell.api.request.ApiError;
+import org.kindling.protocol.Slug;
 import org.kindling.protocol.internal.Wait;
 import org.kindling.protocol.ledger.LedgerCodec;
 import org.kindling.protocol.ledger.Transaction;
@@ -59,7 +61,7 @@ public final class ApiClient {
 
     /**
      * Reads one resource, such as {@code /v1/status}. A query parameter that the peer does not know is an error. While
-     * the index that the answer needs is incomplete, asks again for ten seconds.
+     * the index or the ledger that the answer needs is incomplete, asks again for ten seconds.
      *
      * @throws ApiException if the peer responds with a problem
      * @throws IOException if it does not respond
@@ -70,7 +72,7 @@ public final class ApiClient {
             try {
                 return JSON.readTree(readBytes(path));
             } catch (ApiException e) {
-                if (!e.isIndexing() || !indexing.again()) {
+                if (!(e.isIndexing() || e.reason().equals(Slug.of(ApiError.LEDGER_BEHIND))) || !indexing.again()) {
                     throw e;
                 }
             }

@@ -128,6 +128,7 @@ public enum ApiError {
             "the index of transactions and account histories is incomplete: at height %s of %s; nothing is lost, try again later",
             "height",
             "target"),
+    LEDGER_BEHIND(Problem::unavailable, "%s; try again later; 'kindling status' says what the peer waits for"),
     HISTORY_MISSING(
             Problem::unavailable,
             "this peer has started from a snapshot, and still fetches the blocks before it: it has %s of %s; balances are right and payments work; try again later, or ask another peer",

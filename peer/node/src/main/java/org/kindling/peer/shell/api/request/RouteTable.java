@@ -28,6 +28,7 @@ public final class RouteTable {
     private final List<Row<?>> rows = new ArrayList<>();
     private final List<Supplier<List<HttpConnection>>> busy = new ArrayList<>();
     private final List<Disclosure> disclosures = new ArrayList<>();
+    private Function<ApiRoute<?, ?>, Future<Void>> gate = any -> Future.succeededFuture();
 
     /**
      * @param bodyReader reads the body of a POST; empty for the listener's own
@@ -68,6 +69,11 @@ public final class RouteTable {
         return bodyBytesMax;
     }
 
+    /** Lets all routes that {@link LedgerGate#readsLedger} wait for this gate. */
+    public void guard(LedgerGate ledger) {
+        gate = ledger::await;
+    }
+
     /** A route for the operator only. */
     public <A> void serve(ApiRoute<?, A> route, Function<RoutingContext, Future<A>> handler) {
         serve(route, Readers.OPERATOR, (context, operator) -> handler.apply(context));
@@ -76,7 +82,10 @@ public final class RouteTable {
     /** A route that is answered with the result of its handler, or with 503 if that takes some seconds. */
     public <A> void serve(
             ApiRoute<?, A> route, Readers readers, BiFunction<RoutingContext, Requester, Future<A>> handler) {
-        add(new Row<>(route, readers, Optional.empty(), handler.andThen(Optional::of)));
+        BiFunction<RoutingContext, Requester, Future<A>> guarded = LedgerGate.readsLedger(route)
+                ? (context, who) -> gate.apply(route).compose(open -> handler.apply(context, who))
+                : handler;
+        add(new Row<>(route, readers, Optional.empty(), guarded.andThen(Optional::of)));
     }
 
     /** A route whose handler responds itself. */
@@ -90,8 +99,19 @@ public final class RouteTable {
             Readers readers,
             Optional<Handler<RoutingContext>> bodyReader,
             BiConsumer<RoutingContext, Requester> handler) {
+        boolean readsLedger = LedgerGate.readsLedger(route);
         add(new Row<>(route, readers, bodyReader, (context, requester) -> {
-            handler.accept(context, requester);
+            Future<Void> open = readsLedger ? gate.apply(route) : Future.succeededFuture();
+            if (open.succeeded()) {
+                handler.accept(context, requester);
+            } else {
+                open.andThen(done -> {
+                            if (done.succeeded()) {
+                                handler.accept(context, requester);
+                            }
+                        })
+                        .onFailure(context::fail);
+            }
             return Optional.empty();
         }));
     }

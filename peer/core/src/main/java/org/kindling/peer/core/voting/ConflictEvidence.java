@@ -1,6 +1,7 @@
 package org.kindling.peer.core.voting;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.kindling.peer.boundary.LinkId;
@@ -10,8 +11,11 @@ import org.kindling.peer.core.consensus.finality.VotingRules;
 import org.kindling.peer.core.session.Sessions;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.ledger.BlockHeader;
+import org.kindling.protocol.ledger.Certificate;
+import org.kindling.protocol.ledger.Checkpoint;
 import org.kindling.protocol.ledger.Height;
 import org.kindling.protocol.ledger.NetworkSpec;
+import org.kindling.protocol.ledger.Vote;
 import org.kindling.protocol.message.Message;
 
 /**
@@ -33,6 +37,9 @@ public final class ConflictEvidence {
     private final Outbox out;
     private final VotingRules rules;
     private long lastHeight;
+
+    /** Of the first final block. Rationale: after a restart, a peer that has the evidence does not apply it again. */
+    private Optional<Certificate> certificate = Optional.empty();
 
     public ConflictEvidence(NetworkSpec spec, Chain chain, Finality finality, Sessions sessions, Outbox out) {
         this.chain = chain;
@@ -70,11 +77,11 @@ public final class ConflictEvidence {
                                             .isPresent()),
                             chain.headerAt(parting()).map(BlockHeader::id).stream())
                     .toList();
-            out.send(
-                    link,
-                    new Message.Headers(chain.headersAfter(locator, Message.HEADERS_MAX).stream()
-                            .takeWhile(this::isEvidence)
-                            .toList()));
+            List<BlockHeader> headers = chain.headersAfter(locator, Message.HEADERS_MAX).stream()
+                    .takeWhile(this::isEvidence)
+                    .toList();
+            out.send(link, new Message.Headers(headers));
+            certificate.filter(any -> headers.isEmpty()).ifPresent(first -> out.send(link, new Message.Final(first)));
         } else if (request instanceof Message.GetBlocks get) {
             get.ids().stream()
                     .distinct()
@@ -93,20 +100,25 @@ public final class ConflictEvidence {
         if (lastHeight == 0) {
             long first = parting().value() + 1;
             lastHeight = LongStream.range(first, first + BLOCKS_MAX)
-                            .filter(this::hasFinalVote)
+                            .filter(height -> madeFinalIn(height).isPresent())
                             .findFirst()
                             .orElse(first)
                     + LATE_BLOCKS;
+            certificate = madeFinalIn(lastHeight - LATE_BLOCKS)
+                    .flatMap(last -> CertificateInBlocks.of(last, chain, rules))
+                    .filter(Certificate::fitsAMessage);
         }
         return header.height().isAbove(parting()) && header.height().value() <= lastHeight;
     }
 
-    private boolean hasFinalVote(long height) {
+    private Optional<Checkpoint> madeFinalIn(long height) {
         return chain.headerAt(Height.of(height)).flatMap(header -> chain.block(header.id())).stream()
                 .flatMap(block -> block.votes().cast().stream())
-                .anyMatch(vote -> rules.makesFinal(vote.content())
+                .filter(vote -> rules.makesFinal(vote.content())
                         && chain.header(vote.source().block())
                                 .filter(source -> source.height().isAbove(parting()))
-                                .isPresent());
+                                .isPresent())
+                .map(Vote::source)
+                .findFirst();
     }
 }

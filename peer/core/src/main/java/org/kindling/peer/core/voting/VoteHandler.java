@@ -125,10 +125,15 @@ public final class VoteHandler {
     /** Counts the votes in an applied block, and votes received before it. */
     public List<ChainChange> applied(Block block) {
         List<ChainChange> changes = new ArrayList<>();
+        boolean hadConflict = finality.conflict().isPresent();
         block.votes().cast().forEach(ownVotes::received);
         uncounted(block).forEach(vote -> count(vote, changes));
         early.remove(block.id()).forEach(vote -> count(vote, changes));
         changes.addAll(finality.applied(block.id(), out));
+        if (!hadConflict && finality.conflict().isPresent()) {
+            // A member that this side has removed gets no certificate before the conflict is known.
+            certificates.announce();
+        }
         changes.addAll(certificates.evaluate());
         return changes;
     }

@@ -105,7 +105,7 @@ final class SmallClubsStory {
     }
 
     @Test
-    void aBranchIsNotRelayedToAMemberThatItHasRemoved() {
+    void aMemberThatABranchHasRemovedGetsOnlyTheEvidenceOfAConflict() {
         expectNoFinding(Stream.of(history(3, Voting.Stall.WAIT, 1, "sleep:3 split remove:3 exclude")));
     }
 

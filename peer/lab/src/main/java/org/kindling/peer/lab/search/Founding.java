@@ -52,6 +52,9 @@ record Founding(int validators, Voting.Stall stall, Kind kind) {
     /** Rationale: deriving a key costs as much as a signature, and all histories use the same few. */
     private static final Map<String, KeyPair> KEYS = new ConcurrentHashMap<>();
 
+    /** For each key. Rationale: signing takes a fifth of a search, and histories that begin alike sign the same. */
+    private static final int SIGNATURES_MAX = 2_048;
+
     static final KeyPair FOUNDER = key("founder");
 
     /** An administrator that has joined by an invitation for one. */
@@ -67,7 +70,7 @@ record Founding(int validators, Voting.Stall stall, Kind kind) {
     private static final int PORT = 7_000;
 
     static KeyPair key(String name) {
-        return KEYS.computeIfAbsent(name, LabClub::key);
+        return KEYS.computeIfAbsent(name, any -> LabClub.key(name).remembering(SIGNATURES_MAX));
     }
 
     /** The second ledgers. Rationale for so few: each is founded once, which costs more than a history. */

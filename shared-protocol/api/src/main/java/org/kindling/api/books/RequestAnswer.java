@@ -24,6 +24,9 @@ import org.kindling.protocol.ledger.Request;
  * @param cosigned while it waits: the signers of the payer that have voted for it; absent if there are none
  * @param transaction the one that made it
  * @param termsHex its encoding, whose hash is the id; an answer to it needs that
+ * @param needsConsent true if it was agreed, but is not collected until the payer accepts it again: after a stop, or a
+ *     change of its keys; otherwise absent
+ * @param paidByHand the units of bookings that count for these dues; {@code paid} includes their whole periods
  */
 public record RequestAnswer(
         Hash id,
@@ -43,7 +46,52 @@ public record RequestAnswer(
         Optional<List<PublicKey>> cosigned,
         Instant made,
         Hash transaction,
-        String termsHex) {
+        String termsHex,
+        Optional<Boolean> needsConsent,
+        Optional<Long> paidByHand) {
+    /** One that needs no new consent, and was not paid by hand. */
+    public RequestAnswer(
+            Hash id,
+            State state,
+            String payer,
+            String payee,
+            long amount,
+            BookingKind kind,
+            Optional<String> category,
+            Optional<String> reference,
+            Optional<String> date,
+            int months,
+            int periods,
+            int paid,
+            long arrears,
+            Optional<String> nextDate,
+            Optional<List<PublicKey>> cosigned,
+            Instant made,
+            Hash transaction,
+            String termsHex) {
+        this(
+                id,
+                state,
+                payer,
+                payee,
+                amount,
+                kind,
+                category,
+                reference,
+                date,
+                months,
+                periods,
+                paid,
+                arrears,
+                nextDate,
+                cosigned,
+                made,
+                transaction,
+                termsHex,
+                Optional.empty(),
+                Optional.empty());
+    }
+
     public enum State {
         /** It waits for the payer. */
         OPEN,
@@ -63,6 +111,11 @@ public record RequestAnswer(
     /** Whether it waits for an answer of the payer. */
     public boolean waits() {
         return state == State.OPEN || state == State.OVERDUE;
+    }
+
+    /** Whether the payer can accept or decline it: it {@link #waits}, or needs a new consent. */
+    public boolean isPayable() {
+        return waits() || needsConsent.orElse(false);
     }
 
     /** Whether anything can still be paid. */

@@ -132,8 +132,14 @@ public enum EntryKind {
     REQUEST(Domain.BOOKS, 23, Scope.MARK),
     /** 1 for a mark that an account has used in a booking. */
     BOOKED(Domain.BOOKS, 24, Scope.MARK),
-    /** 1 once a signer has voted for a request, by {@link #vote}. */
+    /** The round, from 1 on, in which a signer has voted for a request, by {@link #vote}. */
     COSIGNED(Domain.BOOKS, 27, Scope.MARK),
+    /** Which votes for a request count, by its id; 0 before the first consent under {@link Feature#MANDATES}. */
+    CONSENT_ROUND(Domain.BOOKS, 48, Scope.MARK),
+    /** When a request was last agreed, or paid up by a collection. */
+    PAID_UP(Domain.BOOKS, 49, Scope.MARK),
+    /** When the debt of an account last rose. */
+    BORROWED(Domain.BOOKS, 50, Scope.ACCOUNT),
     /** How often a member was removed, then the time of each removal, one in each word. */
     REMOVALS(Domain.BOOKS, 25, Scope.ACCOUNT),
     /** How many orders were agreed. Its history has a line for each transaction that may bring a new request. */

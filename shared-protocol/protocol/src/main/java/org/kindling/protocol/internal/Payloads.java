@@ -78,6 +78,14 @@ public final class Payloads {
         };
     }
 
+    /** The answer of an account, or of one of its signers. */
+    public static Optional<Payload.Answer> answer(Payload payload) {
+        if (payload instanceof Payload.Cosign vote) {
+            return vote.answer();
+        }
+        return payload instanceof Payload.Answer answer ? Optional.of(answer) : Optional.empty();
+    }
+
     public static Optional<Payload.Booking> booking(Payload payload) {
         return payload instanceof Payload.Booking booking ? Optional.of(booking) : Optional.empty();
     }

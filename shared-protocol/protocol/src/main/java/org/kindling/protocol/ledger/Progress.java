@@ -70,7 +70,10 @@ public record Progress(Stage stage, int paid, int periods, int removals) {
         return CODES.indexOf(stage) + STAGES * (paid + COUNTS * (periods + COUNTS * (long) removals));
     }
 
-    /** Whether the payer has consented to periods that are not paid yet. */
+    /**
+     * Whether the payer has consented to periods that are not paid yet. From version 4 on, collecting them needs a new
+     * consent after a stop or a change of keys.
+     */
     public boolean isCollectable() {
         return (stage == Stage.AGREED || stage == Stage.STOPPED) && paid < periods;
     }

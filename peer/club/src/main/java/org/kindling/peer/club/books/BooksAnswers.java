@@ -12,8 +12,10 @@ import org.kindling.api.books.RequestAnswer;
 import org.kindling.api.books.SettingAnswer;
 import org.kindling.peer.boundary.PeerView;
 import org.kindling.peer.core.books.RequestRegister;
+import org.kindling.peer.core.chain.entry.Mandates;
 import org.kindling.peer.core.chain.entry.StateView;
 import org.kindling.peer.core.chain.payload.books.ConfigureRule;
+import org.kindling.peer.core.pledge.PledgeClaims;
 import org.kindling.protocol.Bytes;
 import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.internal.Feature;
@@ -75,8 +77,10 @@ public final class BooksAnswers {
     public static RequestAnswer request(PeerView view, RequestRegister.Entry entry, long nowMillis) {
         Request request = entry.request();
         Schedule schedule = request.schedule();
-        Progress progress = StateView.of(view::account).progress(request);
-        int late = progress.arrears(schedule, nowMillis);
+        StateView state = PledgeClaims.state(view, nowMillis);
+        Progress progress = entry.progress(state);
+        int late = entry.arrears(state, nowMillis);
+        boolean needsConsent = progress.isAlive() && Mandates.needsConsent(state, request);
         String prefix = view.spec().addressPrefix();
         return new RequestAnswer(
                 entry.id(),
@@ -95,11 +99,13 @@ public final class BooksAnswers {
                 progress.isAlive() && schedule.isRecurring()
                         ? Optional.of(schedule.day(progress.paid()).toString())
                         : Optional.empty(),
-                Optional.of(StateView.of(view::account).cosigners(request))
-                        .filter(keys -> !keys.isEmpty() && progress.stage() == Progress.Stage.OPEN),
+                Optional.of(state.cosigners(request))
+                        .filter(keys -> !keys.isEmpty() && (needsConsent || progress.stage() == Progress.Stage.OPEN)),
                 Instant.ofEpochMilli(entry.timeMillis()),
                 entry.transaction(),
-                Bytes.wrap(request.encoded()).hex());
+                Bytes.wrap(request.encoded()).hex(),
+                Optional.of(true).filter(any -> needsConsent),
+                Optional.of(entry.byHand().units(state, request)).filter(units -> units > 0));
     }
 
     private static RequestAnswer.State state(Progress progress, int late) {

@@ -100,8 +100,7 @@ final class BooksRoutes {
                     .filter(entry -> account.isEmpty()
                             || account.contains(entry.request().payee())
                             || account.contains(entry.request().from()))
-                    .filter(entry ->
-                            !isOnlyAlive || state.progress(entry.request()).isAlive())
+                    .filter(entry -> !isOnlyAlive || entry.progress(state).isAlive())
                     .limit(count + 1L)
                     .toList();
             return new RequestsAnswer(

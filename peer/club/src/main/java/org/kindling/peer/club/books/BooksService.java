@@ -10,7 +10,7 @@ import org.kindling.peer.shell.api.request.RouteTable;
 public final class BooksService implements PeerService {
     @Override
     public Running start(ServiceHost host, Core core) {
-        StandingOrders orders = new StandingOrders(() -> host.peer().vitals().isMining());
+        StandingOrders orders = new StandingOrders(() -> host.peer().vitals().isMining(), host.nowMillis());
         new ClaimLoop<>(host, orders, host.registers().requests()).start();
         return new Running() {
             @Override

@@ -6,6 +6,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.kindling.peer.boundary.PeerView;
+import org.kindling.peer.core.chain.entry.Mandates;
+import org.kindling.peer.core.chain.entry.Pauses;
 import org.kindling.peer.core.chain.entry.StateView;
 import org.kindling.peer.core.chain.state.ActiveRules;
 import org.kindling.protocol.crypto.KeyPair;
@@ -32,13 +34,17 @@ public final class Claims {
     /**
      * The transactions that collect what is due and can be paid, the oldest arrears first. Nothing is taken that the
      * waiting transactions of a payer need.
+     *
+     * @param startedMillis since when this peer runs
      */
-    public static List<Transaction> due(PeerView view, List<Request> orders, long nowMillis) {
-        StateView state = view::account;
+    public static List<Transaction> due(
+            PeerView view, List<RequestRegister.Entry> orders, long startedMillis, long nowMillis) {
         long clock = ActiveRules.clockAt(view.spec(), nowMillis);
+        StateView state = Pauses.at(view::account, clock);
+        LateStops stops = new LateStops(view, state, startedMillis);
         List<Due> late = orders.stream()
-                .map(order -> new Due(order, state.progress(order)))
-                .filter(due -> due.progress().isCollectable() && due.periods(clock) > 0)
+                .map(order -> new Due(order.request(), order.progress(state)))
+                .filter(due -> due.periods(clock) > 0 && Mandates.permits(state, due.order()))
                 .sorted(Comparator.comparingLong(Due::sinceMillis))
                 .toList();
         Map<PublicKey, Long> funds = new TreeMap<>();
@@ -48,12 +54,13 @@ public final class Claims {
             long left = funds.computeIfAbsent(order.payer(), payer -> state.funds(payer) - committed(view, order));
             long most =
                     order.purpose().kind() == Purpose.Kind.WRITE_OFF ? Math.min(left, state.debt(order.payee())) : left;
-            int periods =
+            int covered =
                     (int) Math.min(due.periods(clock), most / order.amount().units());
+            int periods = stops.free(order, due.progress().paid(), covered);
             if (periods > 0 && claims.size() < AT_ONCE_MAX) {
                 funds.put(order.payer(), left - order.times(periods).units());
-                Transaction claim =
-                        signed(view, new Payload.Collect(order, due.progress().paid(), periods), clock);
+                Transaction claim = signed(
+                        view, new Payload.Collect(order, state.progress(order).paid(), periods), clock);
                 if (view.waitingOf(claim.sender()).stream()
                         .noneMatch(rival -> rival.body().nonce() == claim.body().nonce())) {
                     claims.add(claim);

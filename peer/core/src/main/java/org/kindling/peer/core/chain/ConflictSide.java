@@ -5,6 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.kindling.peer.core.chain.entry.Mandates;
 import org.kindling.peer.core.chain.payload.MemberRules;
 import org.kindling.peer.core.chain.state.ActiveRules;
 import org.kindling.peer.core.chain.state.GivenNames;
@@ -153,7 +154,7 @@ public final class ConflictSide {
     private boolean isVoid(Transaction transaction) {
         return transaction.body().nonce()
                         < state().account(transaction.sender()).nonce()
-                || state().isPast(transaction.body().validUntil(), last.height().next());
+                || Mandates.isExpired(state(), transaction, last.height().next());
     }
 
     private StateTrie state() {

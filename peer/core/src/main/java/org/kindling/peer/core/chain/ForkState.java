@@ -109,7 +109,7 @@ public final class ForkState {
     private void note(Transaction transaction, Height height) {
         senders.add(transaction.sender());
         names.add(transaction);
-        books.note(transaction);
+        books.note(transaction, last.timeMillis());
         subjects.addAll(trace(transaction, height));
     }
 
@@ -119,11 +119,8 @@ public final class ForkState {
         PublicKey key = transaction.body().sender();
         return switch (PayloadKind.of(payload)) {
             // Only a member has a quota of its own, or credit.
-            case TRANSFER, BOOKING, ASK, ANSWER, COLLECT, PLEDGING -> List.of();
-            case COSIGN -> {
-                books.note((Payload.Cosign) payload, key);
-                yield List.of();
-            }
+            case TRANSFER, BOOKING, ASK, ANSWER, COLLECT, COSIGN, PLEDGING -> List.of();
+
             case CONFIGURE -> {
                 books.note((Payload.Configure) payload);
                 yield List.of();
@@ -253,6 +250,9 @@ public final class ForkState {
                     known.forEach(key -> loseIf(state.isGuilty(key), Fork.Loss.GUILT, key));
                     yield known.stream().map(Bond::guilt);
                 }
+                case CONSENT_ROUND -> carried();
+                case PAID_UP -> books.paidUp();
+                case BORROWED -> accounts().map(account -> kind.at(account, 0));
                 case DEBT -> takeDebts();
                 case TREASURY, LIMIT, DEFAULT_LIMIT, ANY_LIMIT, PRIVATE_DEBTS, STALL, BLOCK_SIZE -> carried();
                 case REQUEST, REQUESTS, BOOKED, HOLDER, COSIGNED -> carried();

@@ -3,6 +3,7 @@ package org.kindling.peer.core.mempool;
 import java.util.Comparator;
 import java.util.Optional;
 import org.kindling.peer.boundary.MempoolPage;
+import org.kindling.peer.core.chain.entry.Mandates;
 import org.kindling.peer.core.chain.trie.StateTrie;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.internal.PayloadKind;
@@ -114,7 +115,7 @@ record WaitingTransaction(
     }
 
     boolean isExpired(Height next, StateTrie state) {
-        return state.isPast(expiry(), next);
+        return Mandates.isExpired(state, transaction, next);
     }
 
     @Override

@@ -1929,6 +1929,8 @@ components:
         arrears: {type: integer, minimum: 0, description: "the units that are due and not paid; also of an order to which the payer has not consented yet"}
         nextDate: {type: string, description: "the first day of the first period that is not paid"}
         cosigned: {type: array, items: {$ref: "#/components/schemas/Hash"}, description: "while it waits: the signers of the payer that have voted for it"}
+        needsConsent: {type: boolean, description: "it was agreed, but is not collected until the payer accepts it again: after a stop, or a change of its keys"}
+        paidByHand: {type: integer, minimum: 1, description: "the units of bookings that count for these dues; paid includes their whole periods"}
         made: {$ref: "#/components/schemas/Time"}
         transaction: {type: string, pattern: "^[0-9a-f]{64}$", description: "the one that made it"}
         termsHex: {type: string, description: "its encoding, whose hash is the id; an answer to it needs that"}

@@ -32,7 +32,8 @@ import org.kindling.protocol.ledger.Transaction;
 final class SubmitterTest {
     private final ClubFixture club = LinkedClub.funded("club");
     private final ChainPeer peer = new ChainPeer(club);
-    private final Submitter<RequestRegister, Request> orders = new Submitter<>(new StandingOrders(() -> true));
+    private final Submitter<RequestRegister, RequestRegister.Entry> orders =
+            new Submitter<>(new StandingOrders(() -> true));
     private final Submitter<PledgeRegister, PledgeRegister.OpenedTab> tabs = new Submitter<>(EndingPledges.TABS);
     private int reads;
     private int listings;

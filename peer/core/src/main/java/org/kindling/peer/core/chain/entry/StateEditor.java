@@ -118,24 +118,31 @@ public interface StateEditor extends StateView {
             setNumber(EntryKind.DEBT.at(account, 0), debt(account) + units);
             setNumber(EntryKind.DEBTS.at(), debts() + units);
         }
+        if (units > 0 && has(Feature.MANDATES)) {
+            setNumber(EntryKind.BORROWED.at(account, 0), clockMillis());
+        }
     }
 
     default void setProgress(Request request, Progress progress) {
         setNumber(StoredBooks.entry(request), progress.stored());
     }
 
+    /** A request that was agreed before keeps its progress. */
     default void open(Request request) {
-        setProgress(
-                request, new Progress(Progress.Stage.OPEN, 0, request.schedule().periods(), 0));
+        if (!progress(request).isCollectable()) {
+            setProgress(
+                    request,
+                    new Progress(Progress.Stage.OPEN, 0, request.schedule().periods(), 0));
+        }
     }
 
     default void cosign(Request request, PublicKey signer) {
-        setNumber(StoredBooks.vote(request, signer), 1);
+        Mandates.vote(this, request, signer);
     }
 
     /** From now on, what is due of this request can be collected. */
     default void agree(Request request) {
-        setProgress(request, Progress.agreed(request.schedule(), removals(request.from()), removals(request.payee())));
+        Mandates.agree(this, request);
         setBooked(request, true);
         setNumber(EntryKind.REQUESTS.at(), orders() + 1);
     }

@@ -235,7 +235,7 @@ public interface StateView {
     default List<PublicKey> cosigners(Request request) {
         return keys(request.from()).stream()
                 .flatMap(status -> status.keys().signers().keys().stream())
-                .filter(key -> number(StoredBooks.vote(request, key)) > 0 && !isBarred(key, request.payer()))
+                .filter(key -> Mandates.hasVoted(this, request, key) && !isBarred(key, request.payer()))
                 .toList();
     }
 

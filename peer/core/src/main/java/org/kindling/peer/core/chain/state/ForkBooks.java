@@ -7,12 +7,13 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import org.kindling.peer.core.chain.entry.Mandates;
 import org.kindling.peer.core.chain.entry.StateView;
 import org.kindling.peer.core.chain.entry.StoredBooks;
 import org.kindling.peer.core.chain.entry.StoredBytes;
 import org.kindling.peer.core.chain.entry.StoredHolders;
 import org.kindling.peer.core.chain.entry.StoredSettings;
-import org.kindling.protocol.crypto.PublicKey;
+import org.kindling.peer.core.chain.register.DuesByHand;
 import org.kindling.protocol.internal.EntryKind;
 import org.kindling.protocol.internal.Payloads;
 import org.kindling.protocol.ledger.Address;
@@ -35,10 +36,16 @@ public final class ForkBooks {
     /** The entries of settings for which there was a vote. */
     private final Set<Address> voted = new TreeSet<>();
 
-    public void note(Transaction transaction) {
+    private final DuesByHand byHand = new DuesByHand();
+
+    /** @param timeMillis of its block */
+    public void note(Transaction transaction, long timeMillis) {
+        byHand.add(transaction, timeMillis);
         Payload payload = transaction.body().payload();
         for (Request request : Payloads.requests(transaction.body())) {
             requests.put(StoredBooks.entry(request), request);
+            carried.add(Mandates.roundEntry(request));
+            Mandates.signersOf(transaction).forEach(key -> carried.add(StoredBooks.vote(request, key)));
             request.once().ifPresent(mark -> carried.add(EntryKind.BOOKED.at(request.from(), mark)));
         }
         StoredHolders.soleSigner(transaction.body()).stream()
@@ -57,12 +64,15 @@ public final class ForkBooks {
         }
     }
 
-    public void note(Payload.Cosign act, PublicKey signer) {
-        act.answer().ifPresent(answer -> carried.add(StoredBooks.vote(answer.request(), signer)));
-    }
-
     public void note(Inheritance.Books inherited) {
         inherited.entries().forEach(entry -> carried.add(entry.address()));
+    }
+
+    /** The times of consents, which a fork does not inherit. */
+    public Stream<Address> paidUp() {
+        return requests.values().stream()
+                .map(Mandates::paidUpEntry)
+                .flatMap(entry -> Stream.of(entry, EntryKind.PAUSED_BEFORE.at(entry, 0)));
     }
 
     /** The entries of proposals, which end with the roles. */
@@ -85,7 +95,7 @@ public final class ForkBooks {
                 .flatMap(some -> some)
                 .forEach(entry -> values.put(entry, state.number(entry)));
         requests.forEach((entry, request) -> {
-            Progress now = state.progress(request);
+            Progress now = byHand.of(request).progress(state, request);
             values.put(entry, new Progress(now.stage(), now.paid(), now.periods(), 0).stored());
         });
         return values.entrySet().stream()

@@ -2,6 +2,7 @@ package org.kindling.peer.core.chain.state;
 
 import java.util.List;
 import java.util.Optional;
+import org.kindling.peer.core.chain.entry.Mandates;
 import org.kindling.peer.core.chain.payload.PayloadRule;
 import org.kindling.peer.core.chain.payload.RuleContext;
 import org.kindling.peer.core.chain.payload.StakeChanges;
@@ -81,7 +82,7 @@ public final class StateTransition {
         if (fault.isPresent()) {
             return fault;
         }
-        if (changes.isPast(transaction.body().validUntil(), context.height())) {
+        if (Mandates.isExpired(changes, transaction, context.height())) {
             return Optional.of(Fault.TRANSACTION_EXPIRED);
         }
         StateChanges.Entry account = changes.entry(transaction.sender());

@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import org.kindling.peer.core.chain.entry.Bond;
+import org.kindling.peer.core.chain.register.DuesByHand;
 import org.kindling.peer.shell.disk.ChainPosition;
 import org.kindling.peer.shell.disk.HistoryLine;
 import org.kindling.protocol.MalformedException;
@@ -227,7 +228,7 @@ public final class HistoryLines {
         @Override
         public Map<Address, Flow> booking(Payload.Booking payload) {
             credit(payload.payments());
-            return flows;
+            return DuesByHand.reads(payload) ? concern(EntryKind.REQUESTS.at()) : flows;
         }
 
         @Override
@@ -241,7 +242,7 @@ public final class HistoryLines {
             Request request = payload.request();
             if (payload.pays()) {
                 credit(List.of(new Payment(request.payee(), request.amount())));
-            } else if (payload.action() == Payload.Answer.Action.ACCEPT) {
+            } else if (payload.action() == Payload.Answer.Action.ACCEPT || DuesByHand.reads(payload)) {
                 concern(EntryKind.REQUESTS.at());
             }
             concern(request.from());

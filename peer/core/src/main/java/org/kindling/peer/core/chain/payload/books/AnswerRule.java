@@ -2,6 +2,7 @@ package org.kindling.peer.core.chain.payload.books;
 
 import java.util.List;
 import java.util.Optional;
+import org.kindling.peer.core.chain.entry.Mandates;
 import org.kindling.peer.core.chain.entry.StateEditor;
 import org.kindling.peer.core.chain.entry.StateView;
 import org.kindling.peer.core.chain.payload.PayloadRule;
@@ -15,6 +16,7 @@ import org.kindling.protocol.ledger.Payload;
 import org.kindling.protocol.ledger.Payment;
 import org.kindling.protocol.ledger.Progress;
 import org.kindling.protocol.ledger.Request;
+import org.kindling.protocol.ledger.TransactionBody;
 
 /** The payer pays, consents or declines; the payee withdraws; either one stops an order. */
 public record AnswerRule(Payload.Answer payload) implements PayloadRule {
@@ -53,12 +55,12 @@ public record AnswerRule(Payload.Answer payload) implements PayloadRule {
                     ? AskRule.newRequestFault(state, request).or(() -> bookingFault(state))
                     : Optional.of(Fault.UNKNOWN_REQUEST);
         }
+        boolean waits = progress.stage() == Progress.Stage.OPEN || Mandates.needsConsent(state, request);
         boolean isPossible = switch (payload.action()) {
-            case ACCEPT -> progress.stage() == Progress.Stage.OPEN;
+            case ACCEPT -> waits;
             // A co-signed payment that cannot be collected must not wait for ever.
             case DECLINE ->
-                progress.stage() == Progress.Stage.OPEN
-                        || progress.isCollectable() && !request.schedule().isRecurring();
+                waits || progress.isCollectable() && !request.schedule().isRecurring();
             case WITHDRAW -> progress.isAlive();
             case STOP -> progress.stage() == Progress.Stage.AGREED;
         };
@@ -71,8 +73,10 @@ public record AnswerRule(Payload.Answer payload) implements PayloadRule {
         if (!payload.pays()) {
             return Optional.empty();
         }
+        // An earlier consent has used the mark for this very request.
         return request.once()
-                        .filter(mark -> state.isBooked(request.from(), mark))
+                        .filter(mark -> state.isBooked(request.from(), mark)
+                                && !state.progress(request).isCollectable())
                         .isPresent()
                 ? Optional.of(Fault.ALREADY_BOOKED)
                 : BookingRule.debtFault(state, request.purpose(), payments());
@@ -87,6 +91,9 @@ public record AnswerRule(Payload.Answer payload) implements PayloadRule {
         Request request = payload.request();
         Progress before = state.progress(request);
         if (consents()) {
+            if (state.has(Feature.MANDATES)) {
+                Mandates.signersOf(context.transaction()).forEach(key -> state.cosign(request, key));
+            }
             state.agree(request);
             return;
         }
@@ -94,12 +101,21 @@ public record AnswerRule(Payload.Answer payload) implements PayloadRule {
             case ACCEPT -> before.paying(1);
             case DECLINE -> before.ended(Progress.Stage.DECLINED);
             case WITHDRAW -> before.ended(Progress.Stage.WITHDRAWN);
-            case STOP -> before.stopped(request.schedule(), state.clockMillis());
+            case STOP -> before.stopped(request.schedule(), stopMillis(state, context));
         };
         state.setProgress(request, after);
         if (payload.pays() || before.isCollectable() && !after.isCollectable()) {
             state.setBooked(request, payload.pays());
         }
+    }
+
+    /** One signer of the payee cannot waive arrears, so its stop does not reach back. */
+    private long stopMillis(StateView state, RuleContext context) {
+        TransactionBody body = context.transaction().body();
+        return body.payload() instanceof Payload.Cosign vote
+                        && !vote.account().equals(payload.request().payer())
+                ? state.clockMillis()
+                : Mandates.stopMillis(state, payload.request(), body.validUntil());
     }
 
     @Override

@@ -2,6 +2,7 @@ package org.kindling.peer.core.chain.payload.books;
 
 import java.util.List;
 import java.util.Optional;
+import org.kindling.peer.core.chain.entry.Mandates;
 import org.kindling.peer.core.chain.entry.StateEditor;
 import org.kindling.peer.core.chain.entry.StateView;
 import org.kindling.peer.core.chain.payload.PayloadRule;
@@ -25,7 +26,7 @@ public record CollectRule(Payload.Collect payload) implements PayloadRule {
     public Optional<Fault> fault(StateView state, RuleContext context) {
         Request order = payload.order();
         Progress progress = state.progress(order);
-        if (!progress.isCollectable()) {
+        if (!Mandates.permits(state, order)) {
             return Optional.of(progress.equals(Progress.NONE) ? Fault.UNKNOWN_REQUEST : Fault.REQUEST_CLOSED);
         }
         if (payload.first() != progress.paid()
@@ -44,7 +45,11 @@ public record CollectRule(Payload.Collect payload) implements PayloadRule {
     @Override
     public void apply(StateEditor state, StakeChanges stakes, RuleContext context) {
         Request order = payload.order();
-        state.setProgress(order, state.progress(order).paying(payload.periods()));
+        Progress after = state.progress(order).paying(payload.periods());
+        state.setProgress(order, after);
+        if (after.arrears(order.schedule(), state.clockMillis()) == 0) {
+            Mandates.notePaidUp(state, order);
+        }
         // In this order, so that no sum ever exceeds the largest amount.
         state.debit(order.from(), payload.amount());
         state.credit(order.payee(), payload.amount());

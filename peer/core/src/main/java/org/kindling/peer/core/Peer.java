@@ -42,6 +42,7 @@ public final class Peer implements Actor {
         this.handlers = new Handlers(components, storedState, nowMillis);
         this.timers = new Timers(components, handlers);
         this.view = new CurrentPeerView(components, handlers, () -> nowMillis);
+        storedState.base().ifPresent(base -> handlers.snapshotJoin.resume(base, nowMillis));
         handlers.transactions.restore(storedState);
         handlers.records.check(Optional.empty(), "capsule", setup.records(), nowMillis);
     }

@@ -186,7 +186,8 @@ public final class PeerFixture {
                 certificates,
                 signatures,
                 List.of(),
-                proposals);
+                proposals,
+                Optional.empty());
         PeerFixture next = new PeerFixture(
                 spec,
                 now + laterMillis,

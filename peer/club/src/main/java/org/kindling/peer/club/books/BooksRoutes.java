@@ -6,6 +6,7 @@ import static org.kindling.peer.shell.api.request.Readers.wallets;
 
 import io.vertx.core.Future;
 import io.vertx.ext.web.RoutingContext;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -27,10 +28,10 @@ import org.kindling.peer.shell.api.request.ApiError;
 import org.kindling.peer.shell.api.request.Parameters;
 import org.kindling.peer.shell.api.request.RouteTable;
 import org.kindling.peer.shell.api.request.Visibility;
-import org.kindling.peer.shell.disk.IndexedRegister;
 import org.kindling.protocol.Slug;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.PublicKey;
+import org.kindling.protocol.internal.EntryKind;
 import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Setting;
 
@@ -53,18 +54,37 @@ final class BooksRoutes {
         table.serve(PeerRoutes.REQUEST, wallets(FROM_DISK), (context, who) -> request(context, who.visibility()));
     }
 
-    /** It does not wait for a complete index, because payments need the treasury and the settings. */
     private Future<BooksAnswer> books(Visibility visibility) {
-        IndexedRegister<PledgeRegister> pledges = host.registers().pledges();
         return peer.ask(view -> StateView.of(view::account).pledges() > 0)
-                .compose(hasPledges -> hasPledges
-                        ? pledges.catchUp(peer::askIndex)
-                                .compose(done -> peer.askIndex(index -> pledges.read(index, PledgeRegister::partners)))
-                        : Future.succeededFuture(List.<PledgeRegister.Partner>of()))
-                .map(all ->
-                        all.stream().map(partner -> partner.pledge().address()).toList())
+                .compose(hasPledges -> hasPledges ? partnerships() : Future.succeededFuture(List.<Address>of()))
                 .compose(partnerships ->
                         peer.ask(view -> BooksAnswers.books(view, partnerships, visibility.isRestricted())));
+    }
+
+    /** Without a complete index it searches the state, because payments need the treasury and the settings. */
+    private Future<List<Address>> partnerships() {
+        return IndexAnswer.ofRegister(
+                        peer,
+                        host.registers().pledges(),
+                        PledgeRegister::partners,
+                        (view, all) -> all.stream()
+                                .map(partner -> partner.pledge().address())
+                                .toList())
+                .recover(incomplete -> peer.ask(
+                                view -> view.stateAfter(view.head().block()))
+                        .compose(state -> state.map(found -> host.work(() -> withUnitsIn(found)))
+                                .orElseGet(() -> Future.failedFuture(incomplete))));
+    }
+
+    private static List<Address> withUnitsIn(PeerView.State state) {
+        List<Address> partnerships = new ArrayList<>();
+        state.forEachAddress(address -> {
+            if (!state.account(address).balance().isZero()
+                    && state.account(EntryKind.PARTNER.at(address, 0)).nonce() > 0) {
+                partnerships.add(address);
+            }
+        });
+        return partnerships;
     }
 
     private Future<SettingAnswer> setting(RoutingContext context, Visibility visibility) {

@@ -79,6 +79,14 @@ public sealed interface StoredEntry {
         }
     }
 
+    /** Written before the blocks above it; replaces the previous one. */
+    record Base(SnapshotBase base) implements StoredEntry {
+        @Override
+        public <R> R fold(Cases<R> cases) {
+            return cases.base(this);
+        }
+    }
+
     /** Proposed changes of the rules, and those that upgraded the network; replaces the previous list. */
     record Proposals(List<RuleChange> changes) implements StoredEntry {
         public Proposals {
@@ -132,6 +140,8 @@ public sealed interface StoredEntry {
         R addressBook(AddressBook entry);
 
         R stateSnapshot(StateSnapshot entry);
+
+        R base(Base entry);
 
         R validatorSigned(ValidatorSigned entry);
 

@@ -23,6 +23,7 @@ import org.kindling.protocol.ledger.Transaction;
  * @param signatures whether {@code lastSigned} may be incomplete
  * @param dropped the latest local submissions that were dropped, oldest first
  * @param proposals changes of the rules
+ * @param base the blocks above it are among the headers, although their ancestors may be missing
  */
 @SuppressWarnings("OptionalUsedAsFieldOrParameterType")
 public record StoredState(
@@ -36,7 +37,8 @@ public record StoredState(
         List<Certificate> certificates,
         Signatures signatures,
         List<DroppedTransaction> dropped,
-        List<RuleChange> proposals) {
+        List<RuleChange> proposals,
+        Optional<SnapshotBase> base) {
     /** What the disk knows of the signatures of the local validator key. */
     public enum Signatures {
         /** Nothing shows that a signature is missing. */
@@ -83,7 +85,8 @@ public record StoredState(
                 certificates,
                 signatures,
                 List.of(),
-                List.of());
+                List.of(),
+                Optional.empty());
     }
 
     /** State with all signatures of the local validator key. */
@@ -133,7 +136,8 @@ public record StoredState(
                 certificates,
                 otherSignatures,
                 dropped,
-                proposals);
+                proposals,
+                base);
     }
 
     /** State of a first run. */

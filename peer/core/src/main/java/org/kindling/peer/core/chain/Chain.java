@@ -95,6 +95,14 @@ public final class Chain {
                         .orElse(0L),
                 restored.transactions());
         this.stateNow = new StateNow(spec);
+        storedState
+                .base()
+                .filter(base -> base.header().height().isAbove(height()))
+                .flatMap(new SnapshotStates(spec)::verified)
+                .ifPresent(base -> {
+                    splitAt(base);
+                    ChainRestore.above(chainComponents, storedState);
+                });
     }
 
     /** Takes over all blocks of another chain. */
@@ -155,25 +163,30 @@ public final class Chain {
 
     /** Continues from a final block far above the head; empty, without any change, if that is not far any more. */
     public Optional<ChainChange> jumpTo(VerifiedSnapshot base) {
-        VouchedBlock end =
-                new VouchedBlock(base.header().height(), base.header().id());
-        List<BlockNode> beyond = List.copyOf(tree.inMemory().at(end.height().value() + 1));
-        boolean isFar = end.height().value() > applied.tip().height() + limits.waitingBlocksMax();
-        if (history != null || !isFar || beyond.stream().anyMatch(bodyHandler::hasBody)) {
+        boolean isFar = base.height() > applied.tip().height() + limits.waitingBlocksMax();
+        if (history != null
+                || !isFar
+                || tree.inMemory().at(base.height() + 1).stream().anyMatch(bodyHandler::hasBody)) {
             return Optional.empty();
         }
-        beyond.forEach(bodyHandler::forgetHeader);
+        PeerView.Head before = head();
+        splitAt(base);
+        return Optional.of(new ChainChange.TipMoved(before, head(), List.of(), List.of()));
+    }
+
+    private void splitAt(VerifiedSnapshot base) {
+        VouchedBlock end =
+                new VouchedBlock(base.header().height(), base.header().id());
+        List.copyOf(tree.inMemory().at(base.height() + 1)).forEach(bodyHandler::forgetHeader);
         tree.inMemory().at(end.height().value()).stream()
                 .filter(node -> !node.id().equals(end.block()))
                 .toList()
                 .forEach(bodyHandler::forgetHeader);
-        PeerView.Head before = head();
         required.add(end);
         history = new Chain(this);
         required.clear();
         ChainComponents components = chainComponents.above(base, limits);
         use(components, new BodyHandler(components, signatures, limits), history.freezer);
-        return Optional.of(new ChainChange.TipMoved(before, head(), List.of(), List.of()));
     }
 
     /**

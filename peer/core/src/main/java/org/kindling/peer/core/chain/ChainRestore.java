@@ -65,9 +65,15 @@ final class ChainRestore {
         }
     }
 
+    /** Adds the stored blocks above a snapshot to the chain that begins with it. */
+    static void above(ChainComponents chainComponents, StoredState storedState) {
+        new ChainRestore(chainComponents).run(storedState);
+    }
+
     private void run(StoredState storedState) {
         // The blocks above a snapshot of another peer were written before their ancestors.
         storedState.headers().stream()
+                .filter(header -> header.height().value() > chainComponents.baseHeight())
                 .sorted(Comparator.comparing(BlockHeader::height))
                 .forEachOrdered(this::restore);
         // Only descendants of the last final checkpoint, and of the one that its certificate justifies, are restored,

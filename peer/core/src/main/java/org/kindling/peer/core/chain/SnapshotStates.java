@@ -2,6 +2,7 @@ package org.kindling.peer.core.chain;
 
 import java.util.Optional;
 import org.kindling.peer.boundary.storage.Snapshot;
+import org.kindling.peer.boundary.storage.SnapshotBase;
 import org.kindling.peer.core.chain.state.LedgerState;
 import org.kindling.peer.core.chain.trie.StateTrie;
 import org.kindling.peer.core.consensus.finality.BranchFinality;
@@ -31,6 +32,13 @@ record SnapshotStates(NetworkSpec spec) {
         return accounts.root().equals(header.stateRoot())
                 ? Optional.of(LedgerState.of(accounts, votes.get()))
                 : Optional.empty();
+    }
+
+    /** Empty if its state contradicts its header. */
+    Optional<VerifiedSnapshot> verified(SnapshotBase base) {
+        return state(base.snapshot(), base.header())
+                .map(state -> new VerifiedSnapshot(
+                        base.header(), base.work(), base.snapshot().history(), state));
     }
 
     private Optional<BranchFinality> votes(Snapshot snapshot, BlockHeader header) {

@@ -4,10 +4,13 @@ import java.math.BigInteger;
 import java.util.Optional;
 import org.kindling.peer.boundary.storage.FrozenBlock;
 import org.kindling.peer.boundary.storage.FrozenChain;
+import org.kindling.peer.boundary.storage.SnapshotBase;
 import org.kindling.peer.core.chain.state.LedgerState;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.MountainRange;
 import org.kindling.protocol.ledger.BlockHeader;
+import org.kindling.protocol.ledger.NetworkSpec;
+import org.kindling.protocol.ledger.Slot;
 
 /**
  * A final block with its verified state, from which a chain continues without the blocks below. To that chain they look
@@ -18,6 +21,11 @@ import org.kindling.protocol.ledger.BlockHeader;
  */
 public record VerifiedSnapshot(BlockHeader header, BigInteger work, MountainRange range, LedgerState state)
         implements FrozenChain {
+    /** @param slot of the final checkpoint that has this block */
+    public SnapshotBase stored(NetworkSpec spec, Slot slot) {
+        return new SnapshotBase(header, slot, work, new SnapshotStates(spec).snapshot(header, state, range));
+    }
+
     @Override
     public long height() {
         return header.height().value();

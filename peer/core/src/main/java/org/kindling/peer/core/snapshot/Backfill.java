@@ -12,6 +12,7 @@ import org.kindling.peer.boundary.LinkId;
 import org.kindling.peer.boundary.SnapshotFact;
 import org.kindling.peer.boundary.step.Outbox;
 import org.kindling.peer.boundary.step.PeerSetup;
+import org.kindling.peer.boundary.storage.SnapshotBase;
 import org.kindling.peer.boundary.storage.StoredEntry;
 import org.kindling.peer.core.block.HeaderHandler;
 import org.kindling.peer.core.chain.Chain;
@@ -104,9 +105,15 @@ public final class Backfill {
         this.out = out;
     }
 
-    /** The requests of the main sync were for the history, so it begins anew. */
-    void start(Checkpoint base, long nowMillis) {
+    /** Continues below the snapshot of an earlier run. */
+    void resume(Checkpoint base, long nowMillis) {
         run = new Run(base, nowMillis);
+    }
+
+    /** Stores the snapshot. The requests of the main sync were for the history, so it begins anew. */
+    void start(SnapshotBase base, long nowMillis) {
+        operations.expect(out.persist(List.of(new StoredEntry.Base(base))), new PendingOperation.Housekeeping());
+        run = new Run(base.checkpoint(), nowMillis);
         for (Session session : sessions.established()) {
             mainSync.lost(session.link());
             mainSync.established(session.link(), session.tip(), nowMillis, out);

@@ -13,6 +13,7 @@ import org.kindling.peer.boundary.LinkId;
 import org.kindling.peer.boundary.SnapshotFact;
 import org.kindling.peer.boundary.step.Outbox;
 import org.kindling.peer.boundary.step.PeerSetup;
+import org.kindling.peer.boundary.storage.SnapshotBase;
 import org.kindling.peer.core.block.BlockImporter;
 import org.kindling.peer.core.chain.Chain;
 import org.kindling.peer.core.chain.ChainChange;
@@ -81,6 +82,16 @@ public final class SnapshotJoin {
         this.importer = importer;
         this.backfill = backfill;
         this.out = out;
+    }
+
+    /** Continues from the snapshot of an earlier run, unless the chain has all blocks below it. */
+    public void resume(SnapshotBase base, long nowMillis) {
+        if (chain.history().isPresent()) {
+            backfill.resume(base.checkpoint(), nowMillis);
+            if (base.slot().isAfter(finality.lastFinal().slot())) {
+                importer.apply(finality.jumpedTo(base.checkpoint()), nowMillis);
+            }
+        }
     }
 
     public void wake(long nowMillis) {
@@ -208,7 +219,7 @@ public final class SnapshotJoin {
     private void start(VerifiedSnapshot base, Checkpoint checkpoint, ChainChange jump, long nowMillis) {
         out.report(new SnapshotFact.Taken(
                 base.header().height(), base.state().accounts().accounts()));
-        backfill.start(checkpoint, nowMillis);
+        backfill.start(base.stored(setup.spec(), checkpoint.slot()), nowMillis);
         List<ChainChange> changes = new ArrayList<>(List.of(jump));
         changes.addAll(finality.jumpedTo(checkpoint));
         importer.apply(changes, nowMillis);

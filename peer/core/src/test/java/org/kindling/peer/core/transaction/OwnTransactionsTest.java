@@ -302,7 +302,8 @@ final class OwnTransactionsTest {
                 List.of(),
                 StoredState.Signatures.ON_DISK,
                 dropped,
-                List.of());
+                List.of(),
+                Optional.empty());
         one = new PeerFixture(spec, recovered, id -> Optional.ofNullable(archive.get(id))).started();
         one.written.addAll(0, written);
         link = one.linked(1);

@@ -364,6 +364,11 @@ final class Fingerprint
     }
 
     @Override
+    public Fingerprint base(StoredEntry.Base entry) {
+        return kind(69).id(entry.base().header().id());
+    }
+
+    @Override
     public Fingerprint stateSnapshot(StoredEntry.StateSnapshot entry) {
         return kind(69).id(entry.snapshot().block());
     }

@@ -19,6 +19,7 @@ import org.kindling.peer.boundary.storage.FrozenChain;
 import org.kindling.peer.boundary.storage.LastFinal;
 import org.kindling.peer.boundary.storage.SavedAddressBook;
 import org.kindling.peer.boundary.storage.Snapshot;
+import org.kindling.peer.boundary.storage.SnapshotBase;
 import org.kindling.peer.boundary.storage.StoredEntry;
 import org.kindling.peer.boundary.storage.StoredState;
 import org.kindling.peer.boundary.storage.StoredState.Signatures;
@@ -266,7 +267,8 @@ public final class LabDisk implements Archive {
                 List.copyOf(synced.certificates),
                 signatures(recorded),
                 synced.dropped,
-                synced.proposals);
+                synced.proposals,
+                Optional.ofNullable(synced.base));
     }
 
     @Override
@@ -287,6 +289,7 @@ public final class LabDisk implements Archive {
         private List<RuleChange> proposals = List.of();
         private SavedAddressBook book = SavedAddressBook.nothing();
         private @Nullable Snapshot snapshot;
+        private @Nullable SnapshotBase base;
         private long sequence;
         private LastSigned signed = LastSigned.NOTHING;
         private @Nullable LastFinal lastFinal;
@@ -301,6 +304,7 @@ public final class LabDisk implements Archive {
             copy.proposals = proposals;
             copy.book = book;
             copy.snapshot = snapshot;
+            copy.base = base;
             copy.sequence = sequence;
             copy.signed = signed;
             copy.lastFinal = lastFinal;
@@ -348,6 +352,12 @@ public final class LabDisk implements Archive {
         @Override
         public SyncedContent stateSnapshot(StoredEntry.StateSnapshot entry) {
             snapshot = entry.snapshot();
+            return this;
+        }
+
+        @Override
+        public SyncedContent base(StoredEntry.Base entry) {
+            base = entry.base();
             return this;
         }
 

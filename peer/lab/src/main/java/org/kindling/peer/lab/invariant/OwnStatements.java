@@ -142,6 +142,11 @@ final class OwnStatements implements StoredEntry.Cases<OwnStatements> {
     }
 
     @Override
+    public OwnStatements base(StoredEntry.Base storedEntry) {
+        return this;
+    }
+
+    @Override
     public OwnStatements validatorSigned(StoredEntry.ValidatorSigned storedEntry) {
         signedOnDisk = storedEntry.signed();
         return this;

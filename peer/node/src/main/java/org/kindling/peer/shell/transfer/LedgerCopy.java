@@ -56,9 +56,10 @@ record LedgerCopy(Path data, PeerView view, Archive archive, StoredState recover
                         PeerSetup.of(spec, KeyPair.generate(random), random).with(to -> to.archive = store.archive());
                 StoredState recovered = store.storedState();
                 PeerView view = new Peer(setup, recovered, Instant.now()).view();
-                if (view.header(view.finality().last().block()).isEmpty()) {
+                if (view.history().hasGap()
+                        || view.header(view.finality().last().block()).isEmpty()) {
                     throw new IOException("the peer in '" + data + "' has the blocks only up to height "
-                            + view.head().height() + "; let it run until 'kindling status' shows none missing");
+                            + view.history().checked() + "; let it run until 'kindling status' shows none missing");
                 }
                 return reader.read(new LedgerCopy(data, view, store.archive(), recovered));
             }

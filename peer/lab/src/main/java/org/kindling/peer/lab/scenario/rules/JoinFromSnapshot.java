@@ -67,6 +67,14 @@ public final class JoinFromSnapshot extends Scenario {
         simulation.run(Duration.ofMillis(simulation.random().stream("kill").nextInt(1_500)));
         simulation.crash(newcomer);
         simulation.start(newcomer);
+        newcomer.disk()
+                .storedState()
+                .base()
+                .ifPresent(base -> run.expect(
+                        !base.header()
+                                .height()
+                                .isAbove(newcomer.view().orElseThrow().head().height()),
+                        "the newcomer restarts below its snapshot"));
         simulation.run(WORKS_MAX);
         RuleCommands.expectHistories(run);
 

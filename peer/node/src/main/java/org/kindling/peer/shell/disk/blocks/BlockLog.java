@@ -58,7 +58,11 @@ public final class BlockLog implements Archive, Closeable {
     private volatile List<BlockHeader> headers;
     private final Consumer<DiskReport> reports;
 
-    private BlockLog(LogOpening.Opened<BlockHeader> opened, FrozenBlocks frozen, Consumer<DiskReport> reports) {
+    private BlockLog(
+            LogOpening.Opened<BlockHeader> opened,
+            FrozenBlocks frozen,
+            Optional<Hash> base,
+            Consumer<DiskReport> reports) {
         this.log = opened.log();
         this.frozen = frozen;
         this.reports = reports;
@@ -66,7 +70,7 @@ public final class BlockLog implements Archive, Closeable {
             places.add(frame.content(), frame.place());
         }
         this.headers = parentsFirst(
-                opened.frames().stream().map(FrameScan.Found::content).toList());
+                opened.frames().stream().map(FrameScan.Found::content).toList(), base);
         Set<Hash> connected = headers.stream().map(BlockHeader::id).collect(Collectors.toSet());
         List<BlockHeader> orphans = opened.frames().stream()
                 .map(FrameScan.Found::content)
@@ -97,6 +101,11 @@ public final class BlockLog implements Archive, Closeable {
     /** Prepares the blocks that are not frozen for being read into memory. */
     public interface Preparation {
         void run(FrameLog log, FrozenBlocks frozen) throws IOException;
+
+        /** The block of a snapshot, whose descendants need no further ancestors. */
+        default Optional<Hash> base() {
+            return Optional.empty();
+        }
     }
 
     public static BlockLog open(
@@ -119,7 +128,7 @@ public final class BlockLog implements Archive, Closeable {
         if (isReadWhole) {
             found.discard();
         }
-        return new BlockLog(opened, found, reports);
+        return new BlockLog(opened, found, preparation.base(), reports);
     }
 
     private static void close(@Nullable FrozenBlocks frozen) throws IOException {
@@ -325,7 +334,7 @@ public final class BlockLog implements Archive, Closeable {
         frozen.close();
     }
 
-    private List<BlockHeader> parentsFirst(List<BlockHeader> written) {
+    private List<BlockHeader> parentsFirst(List<BlockHeader> written, Optional<Hash> base) {
         List<BlockHeader> sorted = new ArrayList<>(written.size());
         Map<Hash, Boolean> known = new HashMap<>();
         Map<Hash, List<BlockHeader>> orphans = new HashMap<>();
@@ -333,6 +342,7 @@ public final class BlockLog implements Archive, Closeable {
         for (BlockHeader header : written) {
             boolean hasParent = header.height().equals(Height.GENESIS.next())
                     || known.containsKey(header.parent())
+                    || base.equals(Optional.of(header.parent()))
                     || frozen.id(header.height().value() - 1)
                             .filter(header.parent()::equals)
                             .isPresent();

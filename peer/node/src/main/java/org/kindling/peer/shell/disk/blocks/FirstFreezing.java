@@ -10,6 +10,7 @@ import org.kindling.peer.shell.disk.DiskReport;
 import org.kindling.peer.shell.disk.log.FrameLog;
 import org.kindling.peer.shell.disk.log.FrameScan;
 import org.kindling.protocol.MalformedException;
+import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.ledger.BlockHeader;
 import org.kindling.protocol.ledger.Checkpoint;
 import org.kindling.protocol.ledger.LedgerReader;
@@ -21,7 +22,8 @@ import org.kindling.protocol.ledger.NetworkSpec;
  * <p>There is much to do only at the first start of a release with frozen blocks, and after the directory of frozen
  * blocks was lost. If that start is interrupted, the next one continues behind the last page.
  */
-public record FirstFreezing(NetworkSpec spec, Optional<Checkpoint> lastFinal, Consumer<DiskReport> reports)
+public record FirstFreezing(
+        NetworkSpec spec, Optional<Checkpoint> lastFinal, Optional<Hash> base, Consumer<DiskReport> reports)
         implements BlockLog.Preparation {
     /** Pages between two reports of the progress. */
     private static final int REPORTED_PAGES = 400;

@@ -18,6 +18,7 @@ import org.kindling.peer.boundary.storage.FrozenPage;
 import org.kindling.peer.boundary.storage.LastFinal;
 import org.kindling.peer.boundary.storage.SavedAddressBook;
 import org.kindling.peer.boundary.storage.Snapshot;
+import org.kindling.peer.boundary.storage.SnapshotBase;
 import org.kindling.peer.boundary.storage.StoredEntry;
 import org.kindling.peer.boundary.storage.StoredState;
 import org.kindling.peer.shell.disk.DiskReport;
@@ -28,6 +29,7 @@ import org.kindling.peer.shell.disk.index.DiskIndex;
 import org.kindling.peer.shell.disk.log.LogFile;
 import org.kindling.peer.shell.disk.log.SmallFile;
 import org.kindling.peer.shell.disk.log.WriteFaults;
+import org.kindling.peer.shell.disk.snapshot.BaseFiles;
 import org.kindling.peer.shell.disk.snapshot.LongReplay;
 import org.kindling.peer.shell.disk.snapshot.SnapshotStore;
 import org.kindling.protocol.MalformedException;
@@ -50,9 +52,12 @@ public final class Store implements Closeable {
     private final SmallFile dropped;
     private final SmallFile proposals;
     private final SnapshotStore snapshotStore;
+    private final BaseFiles baseFiles;
     private final DiskIndex index;
     private final ObsoleteTransactions obsolete = new ObsoleteTransactions();
     private final Consumer<DiskReport> reports;
+    /** As it was found at the start, until the peer has taken it. */
+    private Optional<SnapshotBase> base = Optional.empty();
 
     private Store(
             NetworkSpec spec,
@@ -60,6 +65,7 @@ public final class Store implements Closeable {
             OwnLog own,
             SmallFile addressBook,
             SnapshotStore snapshotStore,
+            BaseFiles baseFiles,
             DiskIndex index,
             Consumer<DiskReport> reports) {
         this.spec = spec;
@@ -69,6 +75,7 @@ public final class Store implements Closeable {
         this.dropped = new SmallFile(addressBook.path().resolveSibling(DirectoryInventory.DROPPED), reports);
         this.proposals = new SmallFile(addressBook.path().resolveSibling(DirectoryInventory.PROPOSALS), reports);
         this.snapshotStore = snapshotStore;
+        this.baseFiles = baseFiles;
         this.index = index;
         this.reports = reports;
     }
@@ -83,12 +90,15 @@ public final class Store implements Closeable {
             OwnLog own = OwnLog.open(directory.resolve(DirectoryInventory.OWN), spec.id(), world.opener(), reports);
             opened.add(own);
             Optional<Checkpoint> lastFinal = own.lastFinal().map(LastFinal::checkpoint);
+            BaseFiles baseFiles = new BaseFiles(directory.resolve(DirectoryInventory.SNAPSHOTS), spec.id(), reports);
+            Optional<SnapshotBase> base = baseFiles.read();
             BlockLog blocks = BlockLog.open(
                     directory.resolve(DirectoryInventory.BLOCKS),
                     spec.id(),
                     world.opener(),
                     reports,
-                    new FirstFreezing(spec, lastFinal, reports));
+                    new FirstFreezing(
+                            spec, lastFinal, base.map(found -> found.header().id()), reports));
             opened.add(blocks);
             SnapshotStore snapshotStore = new SnapshotStore(
                     directory.resolve(DirectoryInventory.SNAPSHOTS), spec.id(), world.background(), reports);
@@ -100,7 +110,13 @@ public final class Store implements Closeable {
                     new DiskIndex.Environment(InstantSource.system(), world.background()));
             opened.add(index);
             SmallFile addressBook = new SmallFile(directory.resolve(DirectoryInventory.ADDRESSES), reports);
-            return new Store(spec, blocks, own, addressBook, snapshotStore, index, reports);
+            Store store = new Store(spec, blocks, own, addressBook, snapshotStore, baseFiles, index, reports);
+            store.base = base.filter(
+                    found -> blocks.frozenHeightBelow(found.header().id()).isEmpty());
+            if (store.base.isEmpty()) {
+                baseFiles.delete();
+            }
+            return store;
         } catch (IOException | RuntimeException e) {
             closeAll(opened, e);
             throw e;
@@ -143,6 +159,8 @@ public final class Store implements Closeable {
         snapshot.ifPresent(newest -> obsolete.note(newest, transactions));
         List<DroppedTransaction> droppedBefore = savedDropped();
         obsolete.dropped(droppedBefore);
+        Optional<SnapshotBase> found = base;
+        base = Optional.empty();
         return new StoredState(
                 blocks.headers(),
                 snapshot,
@@ -154,7 +172,8 @@ public final class Store implements Closeable {
                 own.takeCertificates(),
                 StoredState.Signatures.ON_DISK,
                 droppedBefore,
-                savedProposals());
+                savedProposals(),
+                found);
     }
 
     /** All persisted blocks. */
@@ -182,6 +201,9 @@ public final class Store implements Closeable {
         Batch batch = new Batch();
         for (List<StoredEntry> entries : groups) {
             entries.forEach(entry -> entry.<Batch>fold(batch));
+        }
+        if (batch.base != null) {
+            baseFiles.write(batch.base);
         }
         blocks.append(batch.blocks);
         for (FrozenPage page : batch.pages) {
@@ -264,6 +286,7 @@ public final class Store implements Closeable {
         private @Nullable List<DroppedTransaction> dropped;
         private @Nullable List<RuleChange> proposals;
         private StoredEntry.@Nullable StateSnapshot snapshot;
+        private @Nullable SnapshotBase base;
         private final List<FrozenPage> pages = new ArrayList<>();
 
         @Override
@@ -305,6 +328,12 @@ public final class Store implements Closeable {
         @Override
         public Batch stateSnapshot(StoredEntry.StateSnapshot entry) {
             snapshot = entry;
+            return this;
+        }
+
+        @Override
+        public Batch base(StoredEntry.Base entry) {
+            base = entry.base();
             return this;
         }
 

@@ -54,6 +54,8 @@ public enum Fault {
     NONCE_TOO_FAR(Blame.NONE, "a transaction whose nonce is too far ahead"),
     CONFLICTING_TRANSACTION(Blame.NONE, "a pending transaction with the same nonce pays at least as much"),
     BALANCE_TOO_LOW(Blame.NONE, "a transaction that spends more than the balance"),
+    TRANSACTION_FAILED(Blame.NONE, "a transaction that the ledger has recorded as failed"),
+    NOT_FAILED(Blame.NONE, "a failure that a client submits, or whose transaction is valid"),
     FEE_TOO_LOW(Blame.NONE, "a transaction below the minimum fee"),
     STAKING_UNKNOWN(Blame.NONE, "a staking transaction in a network without validators"),
     STAKE_TOO_SMALL(Blame.NONE, "a stake below the minimum, or a remainder below it"),

@@ -102,7 +102,7 @@ public final class TransactionWords {
 
     /** The account, and everything that a signature for it allows, except the fee. */
     public static List<String> of(TransactionBody body, LedgerWords words) {
-        TransactionWords all = ofPayload(body.sender(), body.payload(), words, words::label);
+        TransactionWords all = ofBody(body, words, words::label);
         all.lines.add(0, "account  " + words.label(all.summary.sender()));
         return all.lines;
     }
@@ -113,15 +113,19 @@ public final class TransactionWords {
      * @param label turns an address into what the list calls it
      */
     public static String sentence(PublicKey sender, Payload payload, LedgerWords words, UnaryOperator<String> label) {
-        TransactionWords all = ofPayload(sender, payload, words, label);
+        TransactionWords all = ofBody(BareTransaction.of(sender, payload).body(), words, label);
         return all.account(sender) + " " + String.join(", ", all.clauses);
     }
 
-    private static TransactionWords ofPayload(
-            PublicKey sender, Payload payload, LedgerWords words, UnaryOperator<String> label) {
-        Transaction bare = BareTransaction.of(sender, payload);
+    private static TransactionWords ofBody(TransactionBody body, LedgerWords words, UnaryOperator<String> label) {
+        Transaction bare = BareTransaction.of(body.sender(), body.payload());
         TransactionSummary summary = new PayloadSummaries(words.prefix(), bare).whole(Optional.empty());
-        return new TransactionWords(summary, Optional.of(bare.body()), words, label);
+        return new TransactionWords(summary, Optional.of(body), words, label);
+    }
+
+    private boolean isFailure() {
+        return body.map(known -> known.isFailure() && !BareTransaction.isBare(known))
+                .orElse(summary.expiry() == 0);
     }
 
     /** With {@link #administration} it covers every kind; a summary has no visitor, so a test checks that. */
@@ -130,6 +134,8 @@ public final class TransactionWords {
             transfer.payments().forEach(each -> deed("pays", amount(each.amount()) + " to " + label.apply(each.to())));
         } else if (payload instanceof PayloadSummary.Inscription stored) {
             inscription(stored);
+        } else if (payload instanceof PayloadSummary.Notarisation failure && isFailure()) {
+            deed("records", "that transaction " + failure.notarised().hex() + " has failed, and is not made");
         } else if (payload instanceof PayloadSummary.Notarisation document) {
             detail("notarises", document.notarised().hex());
             clauses.add("notarises " + document.notarised().hex() + ", or cancels the transaction with that id");

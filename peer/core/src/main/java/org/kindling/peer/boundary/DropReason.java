@@ -26,6 +26,7 @@ public record DropReason(Fault fault, long nonce, Height expiry, Optional<Addres
             case TRANSACTION_EXPIRED -> "it expired at " + Expiry.of(expiry.value());
             case CONFLICTING_TRANSACTION ->
                 "it was replaced by one with a higher fee or an earlier expiry that also has nonce " + nonce;
+            case TRANSACTION_FAILED -> "it was void at its turn, and the ledger has recorded its failure";
             case BALANCE_TOO_LOW -> "the balance of its sender is too low";
             case MEMBER_CHANGED_SINCE -> "the decisions about its member in the ledger are not those that it follows";
             default -> "it is void: " + fault.text();

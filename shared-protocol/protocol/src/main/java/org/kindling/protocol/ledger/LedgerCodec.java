@@ -159,12 +159,22 @@ public final class LedgerCodec {
 
     /** A transaction as part of a larger message. */
     public static TransactionMessage toSchema(Transaction transaction) {
+        if (transaction.failed().isPresent()) {
+            return toSchema(transaction.body(), transaction.failed().get());
+        }
         return transaction.approvals().isEmpty()
                 ? TransactionMessage.newBuilder()
                         .setBody(toSchema(transaction.body()))
                         .setSignature(bytes(transaction.signature().bytes()))
                         .build()
                 : toSchema(transaction.body(), transaction.approvals());
+    }
+
+    static TransactionMessage toSchema(TransactionBody failure, Transaction failed) {
+        return TransactionMessage.newBuilder()
+                .setBody(toSchema(failure))
+                .setFailed(bytes(failed.encoded()))
+                .build();
     }
 
     /** The encoding of a transaction with the signatures of its signers, also of too few. */

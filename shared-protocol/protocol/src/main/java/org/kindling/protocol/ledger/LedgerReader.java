@@ -52,13 +52,19 @@ public final class LedgerReader {
     /** The protobuf tag of the header: field number and wire type. */
     private static final int BLOCK_HEADER_TAG = BlockMessage.HEADER_FIELD_NUMBER << 3 | 2;
 
-    private static final CanonicalForm<TransactionMessage, Transaction> TRANSACTION = new CanonicalForm<>(
+    private static final CanonicalForm<TransactionMessage, Transaction> SIGNED = new CanonicalForm<>(
             "transaction",
             Transaction.BYTES_MAX,
             TransactionMessage.getDefaultInstance(),
             in -> in.getBody().hasSigners()
                     ? new Transaction(body(in.getBody()), MembershipCodec.approvals(in.getApprovalsList()))
                     : new Transaction(body(in.getBody()), new Signature(bytes(in.getSignature()))),
+            LedgerCodec::encode);
+    private static final CanonicalForm<TransactionMessage, Transaction> TRANSACTION = new CanonicalForm<>(
+            "transaction",
+            Transaction.BYTES_MAX,
+            TransactionMessage.getDefaultInstance(),
+            in -> in.getFailed().isEmpty() ? SIGNED.within(in) : readFailure(in),
             LedgerCodec::encode);
     private static final CanonicalForm<BlockHeaderMessage, BlockHeader> HEADER = new CanonicalForm<>(
             "block header",
@@ -226,6 +232,13 @@ public final class LedgerReader {
      */
     public static TwoVotes twoVotes(byte[] bytes) throws MalformedException {
         return TWO_VOTES.decode(bytes);
+    }
+
+    /** Its body follows from the failed transaction, so the canonical rule refuses any other. */
+    private static Transaction readFailure(TransactionMessage in) throws MalformedException {
+        return SIGNED.decode(in.getFailed().toByteArray())
+                .failure(/* paysFee= */ in.getBody().getFee() != 0)
+                .orElseThrow(() -> new MalformedException(Fault.OUT_OF_RANGE, "a transaction that cannot fail"));
     }
 
     private static Vote readVote(VoteMessage in) throws MalformedException {

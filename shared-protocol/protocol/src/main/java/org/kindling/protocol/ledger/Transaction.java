@@ -1,6 +1,7 @@
 package org.kindling.protocol.ledger;
 
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.kindling.protocol.Bytes;
 import org.kindling.protocol.Check;
@@ -20,6 +21,7 @@ public final class Transaction {
     private final TransactionBody body;
     private final Signature signature;
     private final List<Recovery.Approval> approvals;
+    private final @Nullable Transaction failed;
     private final Bytes encoded;
     /** Rationale for this copy and {@link #shortId}: passes over a block then read one object per transaction. */
     private final int sizeBytes;
@@ -109,6 +111,45 @@ public final class Transaction {
         this.source = source;
         this.bodyFrom = bodyFrom;
         this.bodyTo = bodyTo;
+        this.failed = null;
+    }
+
+    private Transaction(TransactionBody body, Transaction failed) {
+        this.body = body;
+        this.failed = failed;
+        this.signature = failed.signature;
+        this.approvals = failed.approvals;
+        this.encoded = Bytes.wrap(LedgerCodec.toSchema(body, failed).toByteArray());
+        this.sizeBytes = encoded.size();
+        this.source = LedgerCodec.encode(body);
+        this.bodyFrom = 0;
+        this.bodyTo = source.length;
+    }
+
+    /**
+     * The transaction that uses up the nonce of this one if the ledger refuses it, from version 4 of the rules on. It
+     * notarises this id, as a cancellation does, and carries this transaction in place of a signature. Peers make it.
+     *
+     * @param paysFee whether it has the fee of this one, or none
+     * @return empty if this is a failure itself, or too large to be carried
+     */
+    public Optional<Transaction> failure(boolean paysFee) {
+        TransactionBody record = new TransactionBody(
+                body.network(),
+                body.branch(),
+                body.sender(),
+                body.nonce(),
+                paysFee ? body.fee() : Amount.ZERO,
+                Height.GENESIS,
+                new Payload.Notarisation(id()),
+                body.signers());
+        return Optional.of(new Transaction(record, this))
+                .filter(failure -> !body.isFailure() && failure.sizeBytes <= BYTES_MAX);
+    }
+
+    /** The transaction of which this is the {@link #failure}, and whose signatures it has. */
+    public Optional<Transaction> failed() {
+        return Optional.ofNullable(failed);
     }
 
     /** The signed content. */
@@ -128,6 +169,9 @@ public final class Transaction {
 
     /** Whether the sender's key, or else the signers that the body names, have signed the id. */
     public boolean isTrulySigned(SignatureRule rule) {
+        if (body.isFailure()) {
+            return failed != null && failed.isTrulySigned(rule);
+        }
         return approvals.isEmpty()
                 ? rule.accepts(body.sender(), id(), signature)
                 : approvals.stream()
@@ -198,7 +242,10 @@ public final class Transaction {
 
     @Override
     public boolean equals(Object other) {
-        return other instanceof Transaction that && id().equals(that.id()) && signature.equals(that.signature);
+        return other instanceof Transaction that
+                && id().equals(that.id())
+                && signature.equals(that.signature)
+                && (failed == null) == (that.failed == null);
     }
 
     @Override

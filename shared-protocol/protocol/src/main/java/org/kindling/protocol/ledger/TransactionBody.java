@@ -62,6 +62,14 @@ public record TransactionBody(
         return expiry.value() >= TIME_MIN;
     }
 
+    /**
+     * Whether this is the body of a {@link Transaction#failure}: the notarised transaction was not made. Rationale for
+     * the expiry of 0: no block can include a signed transaction with it.
+     */
+    public boolean isFailure() {
+        return expiry.value() == 0 && payload instanceof Payload.Notarisation;
+    }
+
     /** The id of the transaction, which its signatures cover. */
     public Hash id() {
         byte[] encoded = LedgerCodec.encode(this);

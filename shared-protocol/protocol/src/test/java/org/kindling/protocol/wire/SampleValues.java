@@ -143,6 +143,10 @@ final class SampleValues {
                 transaction("transaction-transfer", "transfer of two payments", Samples.transfer(0)),
                 transaction("transaction-inscription", "inscription of five bytes", Samples.inscription()),
                 transaction("transaction-notarisation", "notarised document hash", Samples.notarisation()),
+                transaction(
+                        "transaction-failure",
+                        "failure of the transfer, without its fee",
+                        Samples.transfer(0).failure(/* paysFee= */ false).orElseThrow()),
                 transaction("transaction-stake", "stake of 500 units on validator 2", Samples.stake()),
                 transaction("transaction-unstake", "unstake of 200 units from validator 2", Samples.unstake()),
                 transaction(

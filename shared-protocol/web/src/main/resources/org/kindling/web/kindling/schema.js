@@ -11,7 +11,7 @@ export const SCHEMA = /** @type {const} */ ({
     17 recoverKeys KeyRecovery?, 18 ready Empty?, 19 newSecret 32?, 20 inherit Inherit?, 21 rename NamedMember?,
     22 booking Booking?, 23 ask Ask?, 24 answer Answer?, 25 collect Collect?, 26 configure Configure?,
     27 cosign Cosign?, 28 pledging Pledging?, 32 signers Signers?`,
-  Transaction: '1 body Body, 2 signature 64?, 3 approvals Approval*',
+  Transaction: '1 body Body, 2 signature 64?, 3 approvals Approval*, 4 failed bytes?',
   Empty: '',
   Approval: '1 operator 32, 2 signature 64',
   Signers: '1 needed uint, 2 keys 32*',

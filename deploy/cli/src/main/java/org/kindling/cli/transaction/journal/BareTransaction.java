@@ -14,6 +14,10 @@ import org.kindling.protocol.ledger.TransactionBody;
 public final class BareTransaction {
     private BareTransaction() {}
 
+    public static boolean isBare(TransactionBody body) {
+        return body.network().hash().equals(Hash.ZERO);
+    }
+
     public static Transaction of(PublicKey sender, Payload payload) {
         return new Transaction(
                 new TransactionBody(new NetworkId(Hash.ZERO), 0, sender, 0, Amount.ZERO, Height.of(0), payload),

@@ -116,6 +116,9 @@ public final class Mempool {
      * refused what this peer has accepted, everything behind it would wait until it is announced again.
      */
     public Verdict submittable(Transaction transaction, StateTrie state, Height next) {
+        if (transaction.failed().isPresent()) {
+            return new Verdict.Rejected(Fault.NOT_FAILED);
+        }
         Verdict verdict = admissible(transaction, Origin.LOCAL, state, next);
         WaitingTransaction entry = WaitingTransaction.of(transaction, Long.MAX_VALUE, Origin.LOCAL);
         if (verdict.refusal().equals(Optional.of(Fault.MEMBER_CHANGED_SINCE))) {
@@ -385,11 +388,16 @@ public final class Mempool {
         if (!replaces(entry.transaction(), rival.transaction())) {
             return Optional.of(Fault.CONFLICTING_TRANSACTION);
         }
-        boolean isTooOften = entry.fee().isZero() && rival.replacements() >= REPLACEMENTS_MAX / share;
+        boolean isTooOften =
+                entry.fee().isZero() && !rival.isFailure() && rival.replacements() >= REPLACEMENTS_MAX / share;
         return isTooOften ? Optional.of(Fault.REPLACED_TOO_OFTEN) : Optional.empty();
     }
 
+    /** A failure gives way to any other transaction, so that one which was refused and kept displaces no good one. */
     private boolean replaces(Transaction transaction, Transaction rival) {
+        if (transaction.failed().isPresent() || rival.failed().isPresent()) {
+            return transaction.failed().isEmpty();
+        }
         long fee = transaction.body().fee().units();
         return fee == 0 && rival.body().fee().isZero()
                 ? rival.body().expiry().isAbove(transaction.body().expiry())
@@ -400,6 +408,16 @@ public final class Mempool {
     public boolean hasRival(Transaction transaction) {
         return !contains(transaction.id())
                 && index.rival(transaction.sender(), transaction.body().nonce()).isPresent();
+    }
+
+    /** The waiting transaction with the sender and the nonce of this one, which may be this one. */
+    public Optional<Transaction> inPlaceOf(Transaction transaction) {
+        return index.rival(transaction.sender(), transaction.body().nonce()).map(WaitingTransaction::transaction);
+    }
+
+    /** Whether a transaction of the same sender waits with a later nonce. */
+    public boolean hasFollower(Transaction transaction) {
+        return !index.queue(transaction.sender()).endsBefore(transaction.body().nonce() + 1);
     }
 
     /** Whether a waiting transaction with the same nonce takes precedence over this one. */

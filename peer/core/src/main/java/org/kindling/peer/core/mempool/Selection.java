@@ -10,6 +10,7 @@ import java.util.PriorityQueue;
 import org.jspecify.annotations.Nullable;
 import org.kindling.peer.core.chain.state.StakesInBlock;
 import org.kindling.peer.core.chain.trie.StateTrie;
+import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Block;
 import org.kindling.protocol.ledger.Height;
@@ -28,6 +29,11 @@ final class Selection {
     private final List<Transaction> chosen = new ArrayList<>();
     private final Map<Address, Cursor> cursors = new LinkedHashMap<>();
     private final PriorityQueue<WaitingTransaction> unblocked = new PriorityQueue<>(WaitingTransaction.BEST_FIRST);
+
+    /** Failures wait for all others, which may bring what their transactions lack. Their room is kept. */
+    private final Map<Hash, WaitingTransaction> failures = new LinkedHashMap<>();
+
+    private boolean takesFailures;
     private int bytesLeft;
 
     /** State of one sender: its next nonce, and transactions encountered before their turn. */
@@ -51,11 +57,23 @@ final class Selection {
     void prefer(List<WaitingTransaction> urgent, int bytesMax) {
         int extra = Math.max(0, bytesMax - bytesLeft);
         bytesLeft += extra;
+        takesFailures = true;
         urgent.forEach(this::offer);
+        takesFailures = false;
         bytesLeft -= extra;
     }
 
     List<Transaction> of(Collection<WaitingTransaction> bestFirst) {
+        offerAll(bestFirst);
+        takesFailures = true;
+        for (WaitingTransaction failure : failures.values()) {
+            bytesLeft += failure.sizeBytes();
+            offerAll(List.of(failure));
+        }
+        return List.copyOf(chosen);
+    }
+
+    private void offerAll(Collection<WaitingTransaction> bestFirst) {
         Iterator<WaitingTransaction> remaining = bestFirst.iterator();
         WaitingTransaction candidate = next(remaining);
         while (chosen.size() < Block.TRANSACTIONS_MAX) {
@@ -73,7 +91,6 @@ final class Selection {
                 candidate = next(remaining);
             }
         }
-        return List.copyOf(chosen);
     }
 
     private static @Nullable WaitingTransaction next(Iterator<WaitingTransaction> remaining) {
@@ -89,6 +106,10 @@ final class Selection {
         boolean fits = chosen.size() < Block.TRANSACTIONS_MAX
                 && waiting.sizeBytes() <= bytesLeft
                 && !waiting.isExpired(height, state);
+        if (fits && waiting.isFailure() && !takesFailures) {
+            bytesLeft -= failures.put(waiting.id(), waiting) == null ? waiting.sizeBytes() : 0;
+            return;
+        }
         if (!fits || !stakes.takePaid(waiting.transaction())) {
             return;
         }

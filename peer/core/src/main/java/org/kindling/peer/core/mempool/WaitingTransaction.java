@@ -54,7 +54,8 @@ record WaitingTransaction(
     /** Whether it concerns stakes, members or the books, so that transactions of others can make it void. */
     boolean isConditional() {
         return switch (PayloadKind.of(transaction)) {
-            case TRANSFER, INSCRIPTION, NOTARISATION -> false;
+            case TRANSFER, INSCRIPTION -> false;
+            case NOTARISATION -> isFailure();
             case STAKE,
                     UNSTAKE,
                     WITHDRAWAL,
@@ -115,7 +116,11 @@ record WaitingTransaction(
     }
 
     boolean isExpired(Height next, StateTrie state) {
-        return Mandates.isExpired(state, transaction, next);
+        return Mandates.isExpired(state, transaction, next) && !isFailure();
+    }
+
+    boolean isFailure() {
+        return transaction.failed().isPresent();
     }
 
     @Override

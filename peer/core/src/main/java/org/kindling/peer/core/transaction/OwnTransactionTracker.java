@@ -20,6 +20,7 @@ public final class OwnTransactionTracker {
     private static final long SAVE_DROPPED_MILLIS = 1_000;
 
     private final OwnTransactions own;
+    private final VoidTransactions voided;
     private final FinalHeight finalHeight;
     private final Chain chain;
     private final Mempool mempool;
@@ -44,6 +45,7 @@ public final class OwnTransactionTracker {
             Outbox out,
             long nowMillis) {
         this.own = own;
+        this.voided = new VoidTransactions(own, chain, mempool, nowMillis);
         this.finalHeight = finalHeight;
         this.chain = chain;
         this.mempool = mempool;
@@ -69,7 +71,8 @@ public final class OwnTransactionTracker {
         if (own.isReviewDue() || isReminderDue) {
             gossip.announceAgain(own.review(chain, mempool, nowMillis, out), out);
         }
-        for (Transaction removed : mempool.takeRemoved()) {
+        List<Transaction> allRemoved = mempool.takeRemoved();
+        for (Transaction removed : allRemoved) {
             own.removed(removed, chain, mempool, nowMillis, out);
             if (!mempool.contains(removed.id())) {
                 gossip.forgetRemoved(removed.id());
@@ -77,6 +80,7 @@ public final class OwnTransactionTracker {
         }
         Checkpoint checkpoint = finalHeight.lastFinal();
         if (isChanged || !checkpoint.equals(lastFinal)) {
+            gossip.announceAgain(voided.review(allRemoved, nowMillis), out);
             lastFinal = checkpoint;
             own.forgetFinal(finalHeight.height(), finalHeight.forgottenHeight(), out);
         }

@@ -38,7 +38,8 @@ import org.kindling.protocol.message.Message;
  *
  * <p>What the mempool has no room for, or what is void on the best chain, is held here and offered to the mempool after
  * every block. A transaction is dropped when the block after which it is void is final, or when its sender replaces it.
- * Rationale: a user who reads "dropped" pays again.
+ * One that {@link VoidTransactions} lets fail is kept until its failure is final. Rationale: a user who reads "dropped"
+ * pays again.
  */
 public final class OwnTransactions {
     /** Upper bounds for transactions that are neither final nor dropped; beyond them submissions are refused. */
@@ -56,12 +57,12 @@ public final class OwnTransactions {
      * How long a fault that other transactions can cure must last before it counts. Rationale: after a reorganisation
      * the income or the admission of a sender may be on its way into a block again.
      */
-    private static final long CURE_MILLIS = 20_000;
+    static final long CURE_MILLIS = 20_000;
 
     private static final int FILTER_BITS = 1 << 14;
 
     /** Faults of the mempool of this peer or of the moment, not of the transaction. */
-    private static final Set<Fault> NO_ROOM = EnumSet.of(
+    static final Set<Fault> NO_ROOM = EnumSet.of(
             Fault.TOO_MANY_PENDING,
             Fault.NONCE_TOO_FAR,
             Fault.NONCE_GAP,
@@ -73,7 +74,7 @@ public final class OwnTransactions {
             Fault.TRANSACTION_EXPIRES_TOO_LATE);
 
     /** Faults that no later block cures. */
-    private static final Set<Fault> INCURABLE = EnumSet.of(
+    static final Set<Fault> INCURABLE = EnumSet.of(
             Fault.NONCE_USED,
             Fault.TRANSACTION_EXPIRED,
             Fault.ALREADY_A_MEMBER,
@@ -104,7 +105,11 @@ public final class OwnTransactions {
     /** The latest that this peer has signed by itself. */
     private final Set<Hash> automatic = BoundedMap.set(DROPPED_MAX);
 
+    /** Void ones whose failure is in no block yet, with their faults. */
+    private Map<Hash, Fault> failing = Map.of();
+
     private final long unfinalMax;
+    private boolean isReorganised;
     private long waitingBytes;
     private boolean isReviewDue;
     private boolean isDroppedUnsaved;
@@ -186,6 +191,7 @@ public final class OwnTransactions {
     List<Hash> tipMoved(List<Block> adopted, List<Block> abandoned, Chain chain) {
         isReviewDue = true;
         for (Block block : abandoned) {
+            isReorganised |= !block.transactions().isEmpty();
             for (Transaction transaction : included.abandon(block)) {
                 add(transaction);
                 reverted.put(transaction.id(), block.height());
@@ -272,9 +278,41 @@ public final class OwnTransactions {
     void forgetFinal(long finalHeight, long forgotten, Outbox out) {
         included.forgetUpTo(forgotten);
         held.values().stream()
-                .filter(hold -> hold.voidHeight() <= finalHeight)
+                .filter(hold -> hold.voidHeight() <= finalHeight
+                        && !failing.containsKey(hold.transaction().id()))
                 .toList()
                 .forEach(hold -> drop(hold.transaction(), hold.fault(), out));
+    }
+
+    /** Whether a block with transactions was abandoned since the last call. */
+    boolean takeReorganised() {
+        boolean wasReorganised = isReorganised;
+        isReorganised = false;
+        return wasReorganised;
+    }
+
+    /** Those that violate a rule on the best chain. */
+    Map<Transaction, Fault> voidOnes() {
+        Map<Transaction, Fault> faults = new LinkedHashMap<>();
+        held.values().stream()
+                .filter(hold -> !NO_ROOM.contains(hold.fault()))
+                .forEach(hold -> faults.put(hold.transaction(), hold.fault()));
+        return faults;
+    }
+
+    /** Keeps these. Earlier ones whose nonce is used now keep their fault, and are dropped when that is final. */
+    void awaitFailures(Map<Hash, Fault> awaited, Chain chain) {
+        failing.forEach((id, fault) -> held.computeIfPresent(
+                id,
+                (same, hold) -> isNonceUsed(hold.transaction(), chain)
+                        ? new Hold(
+                                hold.transaction(),
+                                fault,
+                                hold.sinceMillis(),
+                                chain.height().value(),
+                                true)
+                        : hold));
+        failing = awaited;
     }
 
     // ------------------------------------------------------------------ the mempool
@@ -337,7 +375,7 @@ public final class OwnTransactions {
         Optional<Fault> fault = verdict.refusal();
         if (fault.isEmpty()) {
             held.remove(transaction.id());
-        } else if (fault.get() == Fault.CONFLICTING_TRANSACTION && mempool.isReplaced(transaction)) {
+        } else if (fault.get() == Fault.CONFLICTING_TRANSACTION && isReplacedHere(transaction, mempool)) {
             drop(transaction, fault.get(), out);
         } else {
             Hold hold = hold(transaction, fault.get(), chain, mempool, nowMillis);
@@ -349,6 +387,21 @@ public final class OwnTransactions {
         return fault;
     }
 
+    /** A rival from another peer may be lost with that peer, and then neither would be made. */
+    private boolean isReplacedHere(Transaction transaction, Mempool mempool) {
+        return mempool.isReplaced(transaction)
+                && mempool.inPlaceOf(transaction)
+                        .filter(rival -> waiting.containsKey(rival.id()))
+                        .isPresent();
+    }
+
+    /** Whether earlier transactions of its sender can go into the next block, and so may change its fault. */
+    static boolean followsOthers(Transaction transaction, Chain chain, Mempool mempool) {
+        Account sender = chain.state().account(transaction.sender());
+        return transaction.body().nonce() > sender.nonce()
+                && mempool.nextNonce(transaction.sender(), sender) > sender.nonce();
+    }
+
     private Hold hold(Transaction transaction, Fault fault, Chain chain, Mempool mempool, long nowMillis) {
         long head = chain.height().value();
         if (isExpiredOnlyByOwnClock(transaction, fault, chain, mempool)) {
@@ -357,11 +410,12 @@ public final class OwnTransactions {
         if (INCURABLE.contains(fault) || fault == Fault.MEMBER_CHANGED_SINCE && isOvertaken(transaction, chain)) {
             return new Hold(transaction, fault, nowMillis, head, true);
         }
-        Account account = chain.state().account(transaction.sender());
-        boolean followsOthers = transaction.body().nonce() > account.nonce()
-                && mempool.nextNonce(transaction.sender(), account) > account.nonce();
+
         Hold before = held.get(transaction.id());
-        if (NO_ROOM.contains(fault) || followsOthers || before == null || before.fault() != fault) {
+        if (NO_ROOM.contains(fault)
+                || followsOthers(transaction, chain, mempool)
+                || before == null
+                || before.fault() != fault) {
             return new Hold(transaction, fault, nowMillis, NOT_VOID, false);
         }
         boolean hasLasted = chain.headHeader().timeMillis() >= before.sinceMillis() + CURE_MILLIS;
@@ -399,19 +453,22 @@ public final class OwnTransactions {
     }
 
     /**
-     * The next waiting transactions to announce again, only those that the mempool can serve. Each call rotates the
-     * order.
+     * The next waiting transactions or their failures to announce again, only those that the mempool can serve. Each
+     * call rotates the order.
      */
     List<Hash> nextToAnnounce(int most, Mempool mempool) {
         List<Transaction> selected = waiting.values().stream()
-                .filter(transaction -> mempool.contains(transaction.id()))
+                .filter(transaction -> mempool.contains(transaction.id()) || failing.containsKey(transaction.id()))
                 .limit(most)
                 .toList();
         for (Transaction transaction : selected) {
             waiting.remove(transaction.id());
             waiting.put(transaction.id(), transaction);
         }
-        return selected.stream().map(Transaction::id).toList();
+        return selected.stream()
+                .flatMap(transaction -> mempool.inPlaceOf(transaction).stream())
+                .map(Transaction::id)
+                .toList();
     }
 
     // ------------------------------------------------------------------ dropped ones

@@ -92,7 +92,10 @@ public final class KnownSignatures {
         }
     }
 
-    /** The transactions whose signature still needs a check, in the same order. */
+    /**
+     * The transactions whose signature still needs a check, in the same order. Failures always do, because a copy
+     * with the same id and signature may lack the failed transaction.
+     */
     public List<Transaction> unknown(List<Transaction> transactions) {
         if (transactions.isEmpty()) {
             return transactions;
@@ -102,7 +105,7 @@ public final class KnownSignatures {
             return transactions;
         }
         return transactions.stream()
-                .filter(transaction -> !known.contains(Known.of(transaction)))
+                .filter(transaction -> transaction.body().isFailure() || !known.contains(Known.of(transaction)))
                 .toList();
     }
 }

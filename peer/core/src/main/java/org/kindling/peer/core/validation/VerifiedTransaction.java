@@ -19,6 +19,8 @@ public final class VerifiedTransaction {
     /** Whether the sender signed the transaction id, and others the approvals in the payload. */
     public static boolean isTrulySigned(Transaction transaction, SignatureRule rule) {
         return transaction
+                        .failed()
+                        .orElse(transaction)
                         .body()
                         .payload()
                         .fold(new ApprovalCheck(transaction.body().sender(), rule))

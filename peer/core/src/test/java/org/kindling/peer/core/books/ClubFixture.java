@@ -286,7 +286,7 @@ public final class ClubFixture {
         return send(signed.complete());
     }
 
-    private Optional<Fault> send(Transaction transaction) {
+    public Optional<Fault> send(Transaction transaction) {
         if (!VerifiedTransaction.isTrulySigned(transaction, SignatureRule.best())) {
             return Optional.of(Fault.TRANSACTION_FORGED);
         }

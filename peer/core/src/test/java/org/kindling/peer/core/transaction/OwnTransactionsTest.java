@@ -32,11 +32,16 @@ import org.kindling.peer.core.PeerFixture;
 import org.kindling.peer.core.chain.BlockFixture;
 import org.kindling.peer.core.chain.StakeChainFixture;
 import org.kindling.peer.core.mempool.ClubFixture;
+import org.kindling.peer.core.rules.KnownVersion;
 import org.kindling.protocol.Fault;
 import org.kindling.protocol.crypto.Hash;
+import org.kindling.protocol.ledger.Amount;
 import org.kindling.protocol.ledger.Block;
 import org.kindling.protocol.ledger.Height;
 import org.kindling.protocol.ledger.NetworkSpec;
+import org.kindling.protocol.ledger.Payload;
+import org.kindling.protocol.ledger.RuleSet;
+import org.kindling.protocol.ledger.Setting;
 import org.kindling.protocol.ledger.Transaction;
 import org.kindling.protocol.membership.MembershipRules.Access;
 import org.kindling.protocol.message.Message;
@@ -268,12 +273,130 @@ final class OwnTransactionsTest {
         assertThat(view().mempool(9)).contains(first);
     }
 
+    @Test
+    void aRivalFromAnotherPeerMayBeLostSoItDropsNothing() {
+        start(club.spec());
+        Transaction record = club.record(ADMIN, 0, 10);
+        Transaction other = club.record(ADMIN, 0, 20, ClubFixture.EXPIRY - 1);
+        submit(record);
+
+        gossip(other);
+        assertThat(view().mempool(9)).containsExactly(other);
+        one.pass(2_000);
+        one.serve();
+        restart();
+
+        assertThat(view().mempool(9)).containsExactly(record);
+    }
+
+    @Test
+    void aVoidPaymentIsKeptAcrossRestartsUntilItsFailureIsFinal() {
+        startWithCredit();
+        Transaction large = onCredit(0, 60);
+        Transaction behind = onCredit(1, 10);
+        submit(large);
+        submit(behind);
+
+        grow(limit(1, 20));
+        growFinal(25);
+        assertThat(view().nextNonce(address(DEPUTY))).isEqualTo(2);
+        restart();
+        growFinal(25);
+        one.pass(25_000);
+        assertThat(view().waitingOf(address(DEPUTY))).containsExactly(failure(large), behind);
+        grow(failure(large), behind);
+        assertThat(view().dropReason(large.id())).isEmpty();
+        growFinal(4);
+
+        assertThat(view().dropReason(large.id()).map(DropReason::fault)).contains(Fault.BALANCE_TOO_LOW);
+    }
+
+    @Test
+    void thePaymentsOfAPeerThatIsOffFailAndGoOn() {
+        startWithCredit();
+        gossip(onCredit(0, 30), onCredit(1, 40), onCredit(2, 10));
+
+        grow(limit(1, 50));
+        grow(onCredit(0, 30));
+
+        assertThat(view().waitingOf(address(DEPUTY))).containsExactly(failure(onCredit(1, 40)), onCredit(2, 10));
+        grow(limit(2, 100));
+        assertThat(view().waitingOf(address(DEPUTY))).containsExactly(onCredit(1, 40), onCredit(2, 10));
+    }
+
+    @Test
+    void aReorganisationTakesAFailureBackAndDefersTheNext() {
+        startWithCredit();
+        Transaction payment = onCredit(0, 60);
+        submit(payment);
+        grow(limit(1, 20));
+        grow(failure(payment));
+
+        reorganise(limit(0, 100));
+        assertThat(view().waitingOf(address(DEPUTY))).containsExactly(payment);
+        grow(limit(1, 20));
+
+        assertThat(view().waitingOf(address(DEPUTY))).isEmpty();
+        assertThat(view().waiting(payment.id())).isPresent();
+    }
+
+    @Test
+    void anExpiredRecordFailsOnlyIfItHoldsUpAnother() {
+        startWithCredit();
+        ClubFixture fourth = new ClubFixture(spec);
+        Transaction early = fourth.record(DEPUTY, 0, 10, 2);
+        List.of(early, onCredit(1, 1), fourth.record(ADMIN, 1, 10, 2)).forEach(this::submit);
+
+        grow();
+
+        assertThat(view().mempool(9)).containsExactlyInAnyOrder(failure(early), onCredit(1, 1));
+    }
+
+    /** Version 4 with a limit of 100, long after the start of the peer. */
+    private void startWithCredit() {
+        NetworkSpec like = club.spec();
+        start(new NetworkSpec(
+                        "club",
+                        like.genesisTimeMillis(),
+                        "test",
+                        1,
+                        like.rules(),
+                        Amount.ZERO,
+                        Amount.ZERO,
+                        List.of(new NetworkSpec.Allocation(address(ADMIN), Amount.of(1_000))),
+                        like.voting())
+                .with(like.membership())
+                .with(new RuleSet(4, 0)));
+        one.pass(OwnTransactions.CURE_MILLIS);
+        grow(limit(0, 100));
+    }
+
+    private Transaction limit(long nonce, long units) {
+        return new ClubFixture(spec)
+                .sign(ADMIN, nonce, ClubFixture.EXPIRY, Payload.Configure.of(Setting.CREDIT_LIMIT, units));
+    }
+
+    private Transaction onCredit(long nonce, long units) {
+        return new ClubFixture(spec)
+                .sign(DEPUTY, nonce, ClubFixture.EXPIRY, Payload.Transfer.to(address(BOB), Amount.of(units)));
+    }
+
+    private static Transaction failure(Transaction transaction) {
+        return transaction.failure(/* paysFee= */ false).orElseThrow();
+    }
+
+    private void gossip(Transaction... transactions) {
+        one.hear(link, new Message.Transactions(List.of(transactions)));
+        one.serve();
+    }
+
     private void start(NetworkSpec network) {
         spec = network;
         validator = spec.voting().isOn() ? branch(0) : null;
         ledger = new BlockFixture(spec);
         head = ledger.genesis();
         one = new PeerFixture(spec, StoredState.nothing(), id -> Optional.ofNullable(archive.get(id))).started();
+        one.agent = KnownVersion.addTo(one.agent, RuleSet.LATEST_VERSION);
         link = one.linked(1);
     }
 
@@ -306,6 +429,7 @@ final class OwnTransactionsTest {
                 Optional.empty());
         one = new PeerFixture(spec, recovered, id -> Optional.ofNullable(archive.get(id))).started();
         one.written.addAll(0, written);
+        one.agent = KnownVersion.addTo(one.agent, RuleSet.LATEST_VERSION);
         link = one.linked(1);
     }
 

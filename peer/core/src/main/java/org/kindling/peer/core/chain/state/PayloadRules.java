@@ -39,7 +39,10 @@ public final class PayloadRules {
 
     /** The first version of the rules that knows the payload of this transaction. */
     public static int firstVersionOf(Transaction transaction) {
-        return RuleSelector.of(transaction).feature().firstVersion();
+        // Every release reads the body of a failure.
+        return transaction.failed().isPresent()
+                ? Feature.BASICS.firstVersion()
+                : RuleSelector.of(transaction).feature().firstVersion();
     }
 
     /** What a transaction credits to other accounts. */
@@ -73,7 +76,7 @@ public final class PayloadRules {
         if (closed.isPresent()) {
             return closed;
         }
-        if (hasKeyChanges && !isAuthorised(state, transaction)) {
+        if (hasKeyChanges && !isAuthorised(state, transaction) && !FailureRule.isOfLoneSigner(state, transaction)) {
             return Optional.of(Fault.WRONG_SIGNERS);
         }
         if (Feature.QUOTA.isIn(version) && Quota.isExceededBy(state, transaction)) {
@@ -110,7 +113,7 @@ public final class PayloadRules {
      */
     private Optional<Fault> writerFault(StateView state, Transaction transaction, long version) {
         TransactionBody body = transaction.body();
-        if (!spec.membership().isOn() || body.payload().isFree()) {
+        if (!spec.membership().isOn() || body.payload().isFree() || FailureRule.isOfLoneSigner(state, transaction)) {
             return Optional.empty();
         }
         if (Feature.BOOKS.isIn(version) && state.isTreasury(body.sender())) {

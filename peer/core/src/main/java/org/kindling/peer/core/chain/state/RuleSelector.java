@@ -1,5 +1,6 @@
 package org.kindling.peer.core.chain.state;
 
+import java.util.Optional;
 import org.kindling.peer.core.chain.payload.PayloadRule;
 import org.kindling.peer.core.chain.payload.account.InheritRule;
 import org.kindling.peer.core.chain.payload.account.InscriptionRule;
@@ -35,7 +36,10 @@ final class RuleSelector implements PayloadCases<PayloadRule> {
     private RuleSelector() {}
 
     static PayloadRule of(Transaction transaction) {
-        return transaction.body().payload().fold(RULES);
+        Optional<Transaction> failed = transaction.failed();
+        return failed.isPresent()
+                ? new FailureRule(failed.get())
+                : transaction.body().payload().fold(RULES);
     }
 
     @Override

@@ -82,7 +82,8 @@ public final class StateTransition {
         if (fault.isPresent()) {
             return fault;
         }
-        if (Mandates.isExpired(changes, transaction, context.height())) {
+        if (Mandates.isExpired(changes, transaction, context.height())
+                && transaction.failed().isEmpty()) {
             return Optional.of(Fault.TRANSACTION_EXPIRED);
         }
         StateChanges.Entry account = changes.entry(transaction.sender());

@@ -25,7 +25,9 @@ public final class TransactionRules {
         if (!body.network().equals(network) || body.rulesId() != rulesId) {
             return Optional.of(Fault.TRANSACTION_OF_ANOTHER_NETWORK);
         }
-        if (!body.payload().isFree() && body.fee().isLessThan(spec.feeMin(transaction.sizeBytes()))) {
+        if (!body.payload().isFree()
+                && body.fee().isLessThan(spec.feeMin(transaction.sizeBytes()))
+                && transaction.failed().isEmpty()) {
             return Optional.of(Fault.FEE_TOO_LOW);
         }
         return Optional.empty();

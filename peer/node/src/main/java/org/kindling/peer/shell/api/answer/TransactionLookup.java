@@ -6,16 +6,19 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.kindling.api.chain.Assessment;
+import org.kindling.api.chain.Confirmation;
 import org.kindling.peer.boundary.Delay;
 import org.kindling.peer.boundary.DropReason;
 import org.kindling.peer.boundary.PeerView;
 import org.kindling.peer.shell.PeerAccess;
 import org.kindling.peer.shell.disk.Location;
+import org.kindling.protocol.Fault;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.ledger.Block;
 import org.kindling.protocol.ledger.BlockHeader;
 import org.kindling.protocol.ledger.Height;
 import org.kindling.protocol.ledger.Transaction;
+import org.kindling.protocol.ledger.TransactionBody;
 
 /**
  * Finds the status of a transaction: pending, in a block of the best chain, or dropped.
@@ -27,6 +30,8 @@ import org.kindling.protocol.ledger.Transaction;
  * Rationale: after a crash the index is rebuilt, and a wrong answer could lead a user to pay twice.
  */
 public final class TransactionLookup {
+    private static final int NOTARISATIONS_MAX = 16;
+
     private final PeerAccess peer;
     private final int newestBlocksMax;
 
@@ -59,7 +64,7 @@ public final class TransactionLookup {
             }
         }
 
-        /** It was submitted here and is no longer pending. */
+        /** It was submitted here and is no longer pending, or its failure is final. */
         record Dropped(Hash id, DropReason reason) implements Status {}
     }
 
@@ -69,6 +74,7 @@ public final class TransactionLookup {
      */
     public record Place(Hash block, Height height, long timeMillis, Assessment assessment) {}
 
+    /** @param location of the transaction, or else of its failure */
     record Indexed(Optional<Location> location, Height reach) {}
 
     /** Empty if the transaction is unknown; fails with a {@code RequestRejected} if that cannot be decided yet. */
@@ -79,7 +85,15 @@ public final class TransactionLookup {
     /** As {@link #of} with one query of the index, without the unknown ones; fails if any cannot be decided yet. */
     public Future<Map<Hash, Status>> ofAll(List<Hash> ids) {
         return IndexAnswer.of(
-                        peer, index -> ids.stream().map(index::transaction).toList())
+                        peer,
+                        index -> ids.stream()
+                                .map(id -> index.transaction(id)
+                                        .or(() -> index.notarisations(id, NOTARISATIONS_MAX).stream()
+                                                .filter(found -> found.transaction()
+                                                        .body()
+                                                        .isFailure())
+                                                .findFirst()))
+                                .toList())
                 .compose(answer -> peer.ask(view -> {
                     Height reach = answer.reach(view);
                     Map<Hash, Status> found = new HashMap<>();
@@ -95,8 +109,8 @@ public final class TransactionLookup {
     Optional<Status> status(PeerView view, Hash id, Indexed indexed) {
         Optional<Status> waiting =
                 view.waiting(id).map(transaction -> new Status.Pending(transaction, view.delay(transaction)));
-        Optional<Status> found =
-                waiting.or(() -> inOldBlock(view, indexed)).or(() -> inNewBlock(view, id, indexed.reach()));
+        Optional<Status> found = waiting.or(() -> inOldBlock(view, indexed).flatMap(old -> unlessFailed(view, id, old)))
+                .or(() -> inNewBlock(view, id, indexed.reach()));
         long head = view.head().height().value();
         if (found.isEmpty() && head - indexed.reach().value() > newestBlocksMax) {
             throw IndexAnswer.incomplete(view, indexed.reach());
@@ -104,7 +118,23 @@ public final class TransactionLookup {
         return found.or(() -> view.dropReason(id).map(reason -> new Status.Dropped(id, reason)));
     }
 
-    private static Optional<Status> inOldBlock(PeerView view, Indexed indexed) {
+    /** A failure counts once it is final. Only the peer that has held the transaction knows its fault. */
+    private static Optional<Status> unlessFailed(PeerView view, Hash id, Status.InBlock found) {
+        Optional<Transaction> failed =
+                found.transaction().failed().filter(each -> each.id().equals(id));
+        if (failed.isEmpty()) {
+            return Optional.of(found);
+        }
+        TransactionBody body = failed.get().body();
+        DropReason reason = view.dropReason(id)
+                .filter(own ->
+                        own.fault() != Fault.NONCE_USED && own.contested().isEmpty())
+                .orElseGet(() -> new DropReason(Fault.TRANSACTION_FAILED, body.nonce(), body.expiry()));
+        return Optional.<Status>of(new Status.Dropped(id, reason))
+                .filter(any -> found.place().assessment().status() == Confirmation.FINAL);
+    }
+
+    private static Optional<Status.InBlock> inOldBlock(PeerView view, Indexed indexed) {
         return indexed.location()
                 .filter(location -> view.isOnBestChain(location.block()))
                 .map(location -> settled(
@@ -131,7 +161,7 @@ public final class TransactionLookup {
         return Optional.empty();
     }
 
-    private static Status settled(PeerView view, Transaction transaction, Hash block, Height height) {
+    private static Status.InBlock settled(PeerView view, Transaction transaction, Hash block, Height height) {
         long timeMillis = view.header(block).orElseThrow().timeMillis();
         return new Status.InBlock(
                 transaction, new Place(block, height, timeMillis, ChainAnswers.assessment(view, height, block)));

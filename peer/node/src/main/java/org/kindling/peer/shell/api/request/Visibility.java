@@ -69,7 +69,8 @@ public record Visibility(boolean isRestricted, Set<Address> own) {
                                 .content()
                                 .account()));
             case INSCRIPTION, STAKE, UNSTAKE, WITHDRAWAL, SET_KEYS, RENEW_SECRET -> isSent;
-            case JOIN, RENAME, CHANGE_MEMBER, READY, EXCLUSION, NOTARISATION -> true;
+            case NOTARISATION -> isSent || transaction.failed().map(this::shows).orElse(true);
+            case JOIN, RENAME, CHANGE_MEMBER, READY, EXCLUSION -> true;
         };
     }
 

@@ -72,7 +72,7 @@ public record MarksRoute(PeerAccess peer, FirstSync firstSync) {
                 Optional.of(cancelled).filter(ids -> !ids.isEmpty()));
     }
 
-    /** A cancellation is the account's own notarisation of the id. */
+    /** A cancellation is the account's own notarisation of the id. After a failure, the id is still wanted. */
     private Future<List<Hash>> cancelled(Seen seen, List<Hash> sent) {
         if (sent.isEmpty()) {
             return Future.succeededFuture(List.of());
@@ -85,6 +85,7 @@ public record MarksRoute(PeerAccess peer, FirstSync firstSync) {
                                         index.notarisations(id, NOTARISATIONS_MAX).stream()
                                                 .map(Location::transaction))
                                 .anyMatch(other -> other.sender().equals(seen.account())
+                                        && !other.body().isFailure()
                                         && other.body().payload().equals(new Payload.Notarisation(id))))
                         .toList(),
                 (view, found) -> found.value());

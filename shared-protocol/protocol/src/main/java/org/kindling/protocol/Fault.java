@@ -72,7 +72,7 @@ public enum Fault {
     INVITATION_WITHDRAWN(Blame.NONE, "a withdrawn invitation"),
     APPROVALS_MISSING(Blame.NONE, "a membership change that too few administrators have approved"),
     MEMBER_CHANGED_SINCE(Blame.NONE, "a membership change that was decided before another one"),
-    ADMINS_TOO_FEW(Blame.NONE, "a membership change that would leave too few administrators"),
+    ADMINS_TOO_FEW(Blame.NONE, "a change of members or keys that would leave too few administrators"),
     AMOUNT_OVERFLOW(Blame.HOSTILE, "amounts whose sum exceeds the maximum supply"),
     MEMPOOL_FULL(Blame.NONE, "no room in the mempool for this fee"),
     TOO_MANY_PENDING(Blame.NONE, "too many pending transactions of one sender"),
@@ -149,6 +149,10 @@ public enum Fault {
     NOT_DUE(Blame.NONE, "a claim for periods that are not the next due ones"),
     SIGNER_REMOVED(
             Blame.NONE, "a transaction of the treasury or a shared account that a key of a removed member has signed"),
+    KEY_REPLACED(
+            Blame.NONE, "a signature, a role or a signer's place for a key that is replaced, or is being recovered"),
+    KEY_VALIDATES(Blame.NONE, "a change of keys that would leave a validator with a replaced key"),
+    SIGNER_NEEDED(Blame.NONE, "a step by which one key would bar or replace a signer of the treasury"),
     UNKNOWN_PLEDGE(Blame.NONE, "a tab or partnership that is not in the ledger"),
     PLEDGE_EXISTS(Blame.NONE, "a tab or partnership that was opened before"),
     PLEDGE_CLOSED(Blame.NONE, "a tab or partnership that has ended"),
@@ -234,6 +238,11 @@ public enum Fault {
                 "the treasury pays deposits, expenses and write-offs, and receives withdrawals and dues";
             case SIGNER_REMOVED ->
                 "an administrator admits that member or key with 'kindling member promote', or gives the treasury new signers with 'kindling member recover'";
+            case KEY_REPLACED ->
+                "use the present key, which 'kindling wallet keys' shows; 'kindling member list' shows roles to end";
+            case KEY_VALIDATES -> "first end that role with 'kindling member promote'";
+            case SIGNER_NEEDED ->
+                "first change the signers with 'kindling treasury signers' or 'kindling member recover treasury'";
             case FREE_CLAIMS_USED_UP -> "send it from a wallet";
             case PARTNER_WAITING -> "'kindling partner list' shows what is missing";
             case PARTNER_LIMIT ->

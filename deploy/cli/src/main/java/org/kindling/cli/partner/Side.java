@@ -240,7 +240,7 @@ final class Side {
                                     .map(PledgeAct.Balance::choice)
                                     .filter(choice -> !stored.hasExited(choice.account()))
                                     .anyMatch(choice -> ChildAccount.proven(
-                                                    letter.evidence()::path, root, choice.account())
+                                                    letter.evidence()::path, root, choice.account(), stored.state())
                                             .filter(account -> account.hasMade(choice, stored.state())
                                                     && account.balance().units() <= stored.available())
                                             .isPresent()));

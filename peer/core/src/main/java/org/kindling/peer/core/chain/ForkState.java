@@ -15,6 +15,7 @@ import org.kindling.peer.core.chain.entry.Bond;
 import org.kindling.peer.core.chain.entry.Pauses;
 import org.kindling.peer.core.chain.entry.StoredBytes;
 import org.kindling.peer.core.chain.payload.StakingRules;
+import org.kindling.peer.core.chain.payload.TreasuryGuard;
 import org.kindling.peer.core.chain.register.ForkPledges;
 import org.kindling.peer.core.chain.state.ActiveRules;
 import org.kindling.peer.core.chain.state.ForkBooks;
@@ -104,6 +105,11 @@ public final class ForkState {
         block.transactions().stream()
                 .filter(transaction -> PayloadKind.of(transaction) == PayloadKind.SET_KEYS)
                 .forEach(transaction -> objectors.add(transaction.body().sender()));
+        TreasuryGuard.of(replay.state().accounts())
+                .filter(guard -> block.transactions().stream()
+                        .anyMatch(transaction -> transaction.body().payload() instanceof PayloadV2.RecoverKeys sent
+                                && guard.isObjection(sent.recovery())))
+                .ifPresent(guard -> objectors.add(guard.treasury().firstKey()));
     }
 
     private void note(Transaction transaction, Height height) {
@@ -352,7 +358,7 @@ public final class ForkState {
         private void takeKeys(PublicKey key) {
             long clock = objectors.contains(key) ? Math.min(nowMillis, last.timeMillis()) : nowMillis;
             StateTrie then = ActiveRules.of(state).opened(spec, state, clock + pausedAfter(clock));
-            then.keys(Address.of(key)).ifPresent(status -> {
+            then.storedKeys(Address.of(key)).ifPresent(status -> {
                 keys.add(new Inheritance.Keys(key, status.keys()));
                 loseIf(status.recovery().isPresent(), Fork.Loss.KEY_RECOVERY, key);
             });

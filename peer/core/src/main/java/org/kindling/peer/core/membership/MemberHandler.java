@@ -7,6 +7,7 @@ import org.kindling.peer.boundary.PeerView;
 import org.kindling.peer.boundary.step.Outbox;
 import org.kindling.peer.boundary.step.PeerSetup;
 import org.kindling.peer.core.chain.payload.MemberRules;
+import org.kindling.peer.core.chain.payload.TreasuryGuard;
 import org.kindling.protocol.Fault;
 import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.internal.MemberEntry;
@@ -16,6 +17,7 @@ import org.kindling.protocol.ledger.NetworkSpec;
 import org.kindling.protocol.ledger.Payload;
 import org.kindling.protocol.ledger.PayloadV2;
 import org.kindling.protocol.membership.Credential;
+import org.kindling.protocol.membership.KeyRecovery;
 import org.kindling.protocol.membership.MemberChange;
 import org.kindling.protocol.message.Message;
 
@@ -75,15 +77,16 @@ public final class MemberHandler {
                 .forEach(transaction -> warning(transaction.body().payload()).ifPresent(out::report));
     }
 
-    private static Optional<MemberFact> warning(Payload payload) {
+    private Optional<MemberFact> warning(Payload payload) {
         return switch (PayloadKind.of(payload)) {
             case CHANGE_MEMBER ->
                 Optional.of(((Payload.ChangeMember) payload).change().content())
                         .filter(MemberChange.Content::isNotice)
                         .map(notice -> new MemberFact.NoticeGiven(notice.member()));
             case RECOVER_KEYS ->
-                Optional.of(new MemberFact.RecoveryStarted(
-                        ((PayloadV2.RecoverKeys) payload).recovery().content().account()));
+                Optional.of(((PayloadV2.RecoverKeys) payload).recovery().content())
+                        .filter(this::changesSigners)
+                        .map(recovery -> new MemberFact.RecoveryStarted(recovery.account()));
             case TRANSFER,
                     INSCRIPTION,
                     NOTARISATION,
@@ -105,6 +108,15 @@ public final class MemberHandler {
                     COSIGN,
                     PLEDGING -> Optional.empty();
         };
+    }
+
+    /** The objection of one signer of the treasury is a recovery that names the present signers. */
+    private boolean changesSigners(KeyRecovery.Content recovery) {
+        return TreasuryGuard.of(ledger::account)
+                .map(TreasuryGuard::treasury)
+                .filter(present -> present.firstKey().equals(recovery.account())
+                        && present.keys().signers().equals(recovery.signers()))
+                .isEmpty();
     }
 
     public void tipMoved() {

@@ -5,12 +5,12 @@ import java.util.stream.Stream;
 import org.kindling.peer.boundary.KeyStatus;
 import org.kindling.peer.boundary.PeerView;
 import org.kindling.peer.core.chain.entry.StateView;
+import org.kindling.peer.core.chain.entry.StoredHolders;
 import org.kindling.protocol.Fault;
 import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.internal.MemberEntry;
 import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.membership.Credential;
-import org.kindling.protocol.membership.MemberRole;
 
 /** Which keys may read a private network as wallets, by the state at the head alone. */
 @SuppressWarnings("OptionalUsedAsFieldOrParameterType")
@@ -19,7 +19,7 @@ public final class ReadAccess {
 
     /**
      * Why a key may not read; empty if it may. It must sign for the account of a member, hold a valid invitation, or be
-     * an administrator. Rationale: that role stays with a replaced key, which could invite another one.
+     * an administrator. Rationale: an administrator could invite another key.
      *
      * @param account the first key of the account for which the signer claims to sign
      * @param credential the signer's use of an invitation, with valid signatures
@@ -30,7 +30,9 @@ public final class ReadAccess {
         if (own.isRemoved()) {
             return Optional.of(Fault.NOT_A_MEMBER);
         }
-        if (own.is(MemberRole.ADMIN) || signsForMember(view, signer, signer) || signsForMember(view, account, signer)) {
+        if (StateView.of(view::account).isAdmin(signer)
+                || signsForMember(view, signer, signer)
+                || signsForMember(view, account, signer)) {
             return Optional.empty();
         }
         if (own.isKnown()) {
@@ -42,7 +44,10 @@ public final class ReadAccess {
     private static boolean signsForMember(PeerView view, PublicKey account, PublicKey signer) {
         StateView state = view::account;
         return (state.member(account).role().isPresent() || state.isTreasury(account))
-                && signsFor(view, account, signer);
+                && signsFor(view, account, signer)
+                && !(account.equals(signer)
+                        && state.isReplaced(signer)
+                        && StoredHolders.read(state, signer).isPresent());
     }
 
     /** A barred key does not count. The keys of a pending recovery do, because the administrators have named them. */

@@ -148,7 +148,8 @@ public final class ChildExit {
             boolean isPaid = ChildAccount.proven(
                             address -> Optional.ofNullable(given.get(address)).filter(read::add),
                             root,
-                            choice.account())
+                            choice.account(),
+                            parent.state())
                     .filter(account ->
                             account.balance().equals(balance.amount()) && account.hasMade(choice, parent.state()))
                     .isPresent();

@@ -29,7 +29,7 @@ record ValidatorDeciders(PeerSetup setup, Chain chain, RuleChangeRules rules) im
     public boolean needsOwnReadiness(RuleChange change) {
         LedgerState state = chain.ledgerState();
         return RuleChangeRules.isUpgrade(change.content(), state)
-                && rules.isApproved(change.approvers(), state)
+                && rules.isApproved(change, state)
                 && state.votes().mayVote(setup.validator().publicKey());
     }
 
@@ -52,7 +52,7 @@ record ValidatorDeciders(PeerSetup setup, Chain chain, RuleChangeRules rules) im
     @Override
     public RuleStatus.Wait waitOf(RuleChange change) {
         LedgerState state = chain.ledgerState();
-        if (!rules.isApproved(change.approvers(), state)) {
+        if (!rules.isApproved(change, state)) {
             return RuleStatus.Wait.APPROVALS;
         }
         BranchFinality votes = state.votes();
@@ -75,7 +75,7 @@ record ValidatorDeciders(PeerSetup setup, Chain chain, RuleChangeRules rules) im
         LedgerState state = chain.ledgerState();
         return proposals.stream()
                 .filter(change -> change.content().rules().version() > setup.rulesVersionMax()
-                        && rules.isApproved(change.approvers(), state)
+                        && rules.isApproved(change, state)
                         && rules.isReady(change, state))
                 .mapToInt(change -> change.content().rules().version())
                 .max()

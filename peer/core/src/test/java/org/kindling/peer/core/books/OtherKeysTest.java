@@ -75,7 +75,11 @@ final class OtherKeysTest {
         assertThat(club.state().cosigners(EXPENSE)).isEmpty();
         assertThat(club.send(PHONE, VOTE)).contains(Fault.SIGNER_REMOVED);
         assertThat(club.sendFor(FOUNDER, PAYMENT, PHONE, CLEO)).contains(Fault.SIGNER_REMOVED);
-        assertThat(club.fork().fork().send(PHONE, VOTE)).contains(Fault.SIGNER_REMOVED);
+        ClubFixture fork = club.fork().fork();
+        assertThat(fork.state().isBarred(PHONE.publicKey(), FOUNDER.publicKey()))
+                .isTrue();
+        assertThat(fork.send(PHONE, VOTE)).as("a fork has the latest rules").contains(Fault.WRONG_SIGNERS);
+        assertThat(fork.send(TABLET, VOTE)).contains(Fault.SIGNER_REMOVED);
         admit(ANNA);
         assertThat(club.sendFor(FOUNDER, PAYMENT, PHONE, CLEO)).isEmpty();
     }

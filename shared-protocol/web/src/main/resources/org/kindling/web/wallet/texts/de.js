@@ -659,6 +659,13 @@ export default {
     'Das Mitglied schuldet inzwischen weniger, daher wurde nichts erlassen. Sieh unter „Mitglieder“ auf sein ' +
     'Guthaben.',
   noAccess: 'Diese Wallet unterschreibt nicht mehr für das Konto.',
+  signerNeeded: 'Die Kasse braucht diese Unterschrift. Wähle erst unter „Unterschriften“ andere.',
+  keyReplaced: 'Dieser Schlüssel ist ersetzt oder wird gerade ersetzt. Nimm den aktuellen des Mitglieds.',
+  keyValidates: 'Dieser Schlüssel bestätigt Zahlungen. Ein Admin muss diese Rolle erst beenden.',
+  signersVoteToo: 'Ein höheres Limit braucht auch {count} Unterschriften der Kasse.',
+  noCreditYet: 'Ein neues Mitglied bekommt erst Kredit, wenn die Unterschriften der Kasse vorliegen.',
+  unguarded: 'Bis zu neueren Regeln kann ein Admin allein Kredit geben und Unterzeichnende entfernen.',
+  laterKeyStays: 'Der aktuelle Schlüssel dieses Mitglieds steht eigens in der Liste. Entferne erst ihn.',
   signerRemoved: 'Ein ehemaliges Mitglied kann für dieses Konto nicht unterschreiben. Frage einen Admin.',
   keptPrivate: 'In diesem Verein sehen das nur der Kassenwart und die Admins.',
 

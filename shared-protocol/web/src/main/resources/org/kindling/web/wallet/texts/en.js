@@ -632,6 +632,13 @@ export default {
   noSuchDebt:
     'The member owes less than this by now, so nothing was written off. Look at their balance under “Members”.',
   noAccess: 'This wallet no longer signs for the account.',
+  signerNeeded: 'The treasury needs this signer. First choose others under “Signatures”.',
+  keyReplaced: 'This key was replaced, or is being recovered. Use the member’s present key.',
+  keyValidates: 'This key confirms payments. An administrator must end that role first.',
+  signersVoteToo: 'A higher limit also needs {count} of the treasury’s signers.',
+  noCreditYet: 'A new member gets credit only once the treasury’s signers agree to it.',
+  unguarded: 'Until the club upgrades its rules, one administrator can still grant credit and remove signers.',
+  laterKeyStays: 'This member’s present key is a member of its own in the list. Remove that one first.',
   signerRemoved: 'A former member cannot sign for this account. Ask an administrator.',
   keptPrivate: 'In this club, only the treasurer and the administrators can see that.',
 

@@ -642,6 +642,13 @@ export default {
   requestClosed: 'Esta solicitud ya se respondió o se retiró. Si se aceptó o se pagó, eso sigue valiendo.',
   noSuchDebt: 'El miembro ya debe menos, así que no se ha condonado nada. Mira su saldo en «Miembros».',
   noAccess: 'Este monedero ya no firma por la cuenta.',
+  signerNeeded: 'La caja necesita esta firma. Elige antes a otros en «Firmas».',
+  keyReplaced: 'Esta clave fue sustituida o está en recuperación. Usa la clave actual del miembro.',
+  keyValidates: 'Esta clave confirma pagos. Un admin debe retirarle antes esa función.',
+  signersVoteToo: 'Un límite más alto necesita además a {count} firmantes de la caja.',
+  noCreditYet: 'Un miembro nuevo solo tiene crédito cuando lo aprueban los firmantes de la caja.',
+  unguarded: 'Hasta que el club actualice sus reglas, un solo admin puede dar crédito y quitar firmantes.',
+  laterKeyStays: 'La clave actual de este miembro figura aparte en la lista. Quítala primero.',
   signerRemoved: 'Un antiguo miembro no puede firmar por esta cuenta. Pregunta a un admin.',
   keptPrivate: 'En este club, solo el tesorero y los admins pueden verlo.',
 

@@ -656,6 +656,13 @@ export default {
   requestClosed: 'Cette demande a déjà reçu une réponse ou a été retirée. Un accord ou un paiement reste valable.',
   noSuchDebt: 'Le membre doit désormais moins que cela : rien n’a été remis. Regardez son solde sous « Membres ».',
   noAccess: 'Ce portefeuille ne signe plus pour ce compte.',
+  signerNeeded: 'La caisse a besoin de ce signataire. Choisissez-en d’abord d’autres.',
+  keyReplaced: 'Cette clé est remplacée ou en cours de récupération. Utilisez la clé actuelle du membre.',
+  keyValidates: 'Cette clé confirme les paiements. Un admin doit d’abord mettre fin à ce rôle.',
+  signersVoteToo: 'Un découvert plus élevé demande aussi {count} signataires de la caisse.',
+  noCreditYet: 'Un nouveau membre n’a de découvert qu’avec l’accord des signataires de la caisse.',
+  unguarded: 'Avec les règles actuelles, un seul admin peut accorder un découvert et retirer des signataires.',
+  laterKeyStays: 'La clé actuelle de ce membre figure à part dans la liste. Retirez-la d’abord.',
   signerRemoved: 'Un ancien membre ne peut pas signer pour ce compte. Demandez à un admin.',
   keptPrivate: 'Dans ce club, seuls le trésorier et les admins peuvent le voir.',
 

@@ -7,6 +7,7 @@ import java.util.Set;
 import java.util.function.Function;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.PublicKey;
+import org.kindling.protocol.internal.Feature;
 import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Amount;
 import org.kindling.protocol.ledger.PledgeAct;
@@ -17,7 +18,7 @@ import org.kindling.protocol.proof.AccountPath;
  * What an exit needs to know of an account of a child ledger.
  *
  * @param keys empty if it has never changed them
- * @param barred of the treasury: the signers that its ledger has removed
+ * @param barred the signers that cannot sign in its ledger
  */
 @SuppressWarnings("OptionalUsedAsFieldOrParameterType")
 public record ChildAccount(PublicKey firstKey, Amount balance, Optional<Signers> keys, List<PublicKey> barred) {
@@ -26,35 +27,35 @@ public record ChildAccount(PublicKey firstKey, Amount balance, Optional<Signers>
     public static ChildAccount in(StateView child, PublicKey firstKey) {
         Address address = Address.of(firstKey);
         Optional<Signers> keys = child.keys(address).map(status -> status.keys().signers());
-        List<PublicKey> barred = child.isTreasury(firstKey)
-                ? keys.orElse(Signers.of(firstKey)).keys().stream()
-                        .filter(key -> child.isBarred(key, firstKey))
-                        .toList()
-                : List.of();
+        List<PublicKey> barred = PresentKeys.unable(child, firstKey);
         return new ChildAccount(firstKey, child.account(address).balance(), keys, barred);
     }
 
-    /** The addresses whose paths prove it. */
+    /** The addresses whose paths prove it, under any rules of the parent. */
     public static List<Address> entries(StateView child, PublicKey firstKey) {
         Set<Address> read = new LinkedHashSet<>();
-        ChildAccount.in(
-                address -> {
-                    read.add(address);
-                    return child.account(address);
-                },
-                firstKey);
+        StateView noting = address -> {
+            read.add(address);
+            return child.account(address);
+        };
+        ChildAccount.in(withStoredKeys(noting), firstKey);
+        ChildAccount.in(noting, firstKey);
         return List.copyOf(read);
+    }
+
+    private static StateView withStoredKeys(StateView child) {
+        return Preview.under(Feature.PLEDGES.firstVersion(), child);
     }
 
     /** Empty if a path is missing or false, or if the entries are none that an honest ledger has. */
     public static Optional<ChildAccount> proven(
-            Function<Address, Optional<AccountPath>> paths, Hash root, PublicKey firstKey) {
+            Function<Address, Optional<AccountPath>> paths, Hash root, PublicKey firstKey, StateView parent) {
+        StateView child = address -> paths.apply(address)
+                .flatMap(path -> path.verify(root))
+                .orElseThrow(() -> new IllegalArgumentException("no path of " + address));
         try {
-            return Optional.of(in(
-                    address -> paths.apply(address)
-                            .flatMap(path -> path.verify(root))
-                            .orElseThrow(() -> new IllegalArgumentException("no path of " + address)),
-                    firstKey));
+            return Optional.of(
+                    in(parent.has(Feature.PRESENT_KEYS) ? new Preview(child) : withStoredKeys(child), firstKey));
         } catch (IllegalArgumentException | IndexOutOfBoundsException | ArithmeticException unproven) {
             return Optional.empty();
         }

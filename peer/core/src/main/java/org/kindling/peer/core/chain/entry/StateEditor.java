@@ -41,7 +41,7 @@ public interface StateEditor extends StateView {
         if (entry.role().isEmpty() && member(key).role().isPresent() && has(Feature.BOOKS) && !isTreasury(key)) {
             StoredBooks.noteRemoval(this, key);
         }
-        boolean wasAdmin = isAdmin(key);
+        boolean wasAdmin = member(key).is(MemberRole.ADMIN);
         boolean isAdmin = entry.is(MemberRole.ADMIN);
         setNumber(EntryKind.ADMINS.at(), admins() + (isAdmin ? 1 : 0) - (wasAdmin ? 1 : 0));
         setNumber(EntryKind.MEMBER.at(key), entry.stored());

@@ -101,8 +101,9 @@ public interface StateView {
                 : entry;
     }
 
+    /** Whether a key has that role, and is not replaced. */
     default boolean isAdmin(PublicKey key) {
-        return member(key).is(MemberRole.ADMIN);
+        return member(key).is(MemberRole.ADMIN) && !isReplaced(key);
     }
 
     /** The number of administrators. */
@@ -158,13 +159,24 @@ public interface StateView {
 
     /** The keys of an account by the clock of the state; empty if it has never changed them. */
     default Optional<KeyStatus> keys(Address account) {
+        return storedKeys(account).map(stored -> PresentKeys.of(this, stored));
+    }
+
+    /** The same as they were named, although some may be replaced. */
+    default Optional<KeyStatus> storedKeys(Address account) {
         return hasKeyChanges() ? StoredKeys.read(this, account) : Optional.empty();
     }
 
-    /** Whether a signer of an account is a removed member, or another key of one that has no role of its own. */
+    /** Whether the account of this key has other keys now; never without {@link Feature#PRESENT_KEYS}. */
+    default boolean isReplaced(PublicKey key) {
+        return PresentKeys.replacement(this, key).isPresent();
+    }
+
+    /** Whether a signer of an account is a removed member, another key of one without a role, or in a vacant place. */
     default boolean isBarred(PublicKey signer, PublicKey account) {
         MemberEntry own = member(signer);
-        return own.isKnown() ? own.isRemoved() : StoredHolders.isBarred(this, signer, account);
+        return (own.isKnown() ? own.isRemoved() : StoredHolders.isBarred(this, signer, account))
+                || PresentKeys.isBarred(this, signer, account);
     }
 
     /** How long a recovery of this account takes; 0 if there can be none. The treasury always has one. */

@@ -7,9 +7,11 @@ import java.util.stream.Stream;
 import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.internal.EntryKind;
 import org.kindling.protocol.internal.Feature;
+import org.kindling.protocol.internal.MemberEntry;
 import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Signers;
 import org.kindling.protocol.ledger.TransactionBody;
+import org.kindling.protocol.membership.MemberRole;
 
 /**
  * Links the other keys of a member to it. Rationale for the signature of such a key: a member can name any key as its
@@ -32,15 +34,35 @@ public final class StoredHolders {
 
     /** Notes a valid transaction. A key keeps its first holder for as long as that is a member. */
     public static void note(StateEditor state, TransactionBody body) {
-        soleSigner(body)
-                .filter(key -> state.has(Feature.HOLDERS)
-                        && isPersonal(state, body.sender())
-                        && !state.member(key).isKnown()
-                        && read(state, key)
-                                .filter(holder -> isPersonal(state, holder))
-                                .isEmpty())
-                .ifPresent(key ->
-                        StoredBytes.write(state, words(key), body.sender().bytes()));
+        soleSigner(body).ifPresent(key -> note(state, body.sender(), key));
+    }
+
+    /** Notes that a key has signed alone for an account. */
+    public static void note(StateEditor state, PublicKey account, PublicKey key) {
+        if (state.has(Feature.HOLDERS)
+                && isPersonal(state, account)
+                && read(state, key).filter(holder -> isPersonal(state, holder)).isEmpty()
+                && canBeHeld(state, account, key)) {
+            StoredBytes.write(state, words(key), account.bytes());
+        }
+    }
+
+    /** A promoted administrator without a name is the later key of a member, and no further person. */
+    private static boolean canBeHeld(StateView state, PublicKey account, PublicKey key) {
+        MemberEntry own = state.member(key);
+        if (!state.has(Feature.PRESENT_KEYS)) {
+            return !own.isKnown();
+        }
+        boolean isPromoted = own.role().equals(Optional.of(MemberRole.ADMIN))
+                && own.sequence() > 0
+                && state.adminSinceMillis(key) > 0
+                && StoredNames.of(state, key).isEmpty();
+        return !state.isReplaced(key)
+                && state.storedKeys(Address.of(account))
+                        .filter(stored -> stored.keys().signers().equals(Signers.of(key)))
+                        .filter(stored -> !own.isKnown()
+                                || isPromoted && stored.recovery().isEmpty())
+                        .isPresent();
     }
 
     /** Whether the holder of a key is removed, and the key is not the only signer of this member's account. */

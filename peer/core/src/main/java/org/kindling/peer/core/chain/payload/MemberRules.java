@@ -62,6 +62,7 @@ public record MemberRules(NetworkSpec spec) {
         long clock = state.clockMillis();
         long due = state.noticeDueMillis(admin);
         return state.has(Feature.NOTICE)
+                && !state.isReplaced(admin)
                 && spec.membership().adminsNeeded() == 1
                 && clock >= state.adminSinceMillis(admin) + NOTICE_MILLIS
                 && (due == 0 || clock < due);
@@ -87,11 +88,14 @@ public record MemberRules(NetworkSpec spec) {
         return spec.voting().isOn() ? spec.voting().founders().get(0).stake().units() : 0;
     }
 
-    /** Whether enough administrators have signed that validators are lost. */
+    /** Whether enough administrators have signed that validators are lost; by the roles alone, as clients judge it. */
     public boolean isApproved(StateView state, Recovery exclusion) {
         return spec.membership().isOn()
-                && approvalFault(state, exclusion.approvals(), /* isCritical= */ true)
-                        .isEmpty();
+                && exclusion.approvals().stream()
+                                .filter(approval ->
+                                        state.member(approval.operator()).is(MemberRole.ADMIN))
+                                .count()
+                        >= spec.membership().adminsNeeded();
     }
 
     /** Takes the role from a validator that administrators have excluded, so that they can appoint it again. */

@@ -24,6 +24,7 @@ import org.kindling.protocol.ledger.Purpose;
 import org.kindling.protocol.ledger.Request;
 import org.kindling.protocol.ledger.Setting;
 import org.kindling.protocol.ledger.Transaction;
+import org.kindling.protocol.proof.RoleDecision;
 
 /** What the blocks of a network say about its books, and what a fork inherits of them. */
 public final class ForkBooks {
@@ -51,6 +52,7 @@ public final class ForkBooks {
         StoredHolders.soleSigner(transaction.body()).stream()
                 .flatMap(StoredHolders::entries)
                 .forEach(carried::add);
+        RoleDecision.in(transaction.body()).ifPresent(decision -> carried.add(EntryKind.LIMIT.at(decision.member())));
         Payloads.booking(payload)
                 .flatMap(Payload.Booking::once)
                 .ifPresent(mark -> carried.add(EntryKind.BOOKED.at(transaction.sender(), mark)));

@@ -3,6 +3,7 @@ package org.kindling.peer.core.chain.state;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.kindling.peer.core.chain.entry.PresentKeys;
 import org.kindling.peer.core.chain.entry.StateEditor;
 import org.kindling.peer.core.chain.entry.StateView;
 import org.kindling.peer.core.chain.entry.StoredHolders;
@@ -13,6 +14,7 @@ import org.kindling.protocol.Fault;
 import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.internal.Feature;
 import org.kindling.protocol.internal.PayloadKind;
+import org.kindling.protocol.internal.Payloads;
 import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Height;
 import org.kindling.protocol.ledger.NetworkSpec;
@@ -22,6 +24,7 @@ import org.kindling.protocol.ledger.Recovery;
 import org.kindling.protocol.ledger.Signers;
 import org.kindling.protocol.ledger.Transaction;
 import org.kindling.protocol.ledger.TransactionBody;
+import org.kindling.protocol.membership.MemberRole;
 import org.kindling.protocol.membership.MembershipRules;
 
 /**
@@ -79,7 +82,7 @@ public final class PayloadRules {
         if (hasKeyChanges && !isAuthorised(state, transaction) && !FailureRule.isOfLoneSigner(state, transaction)) {
             return Optional.of(Fault.WRONG_SIGNERS);
         }
-        if (Feature.QUOTA.isIn(version) && Quota.isExceededBy(state, transaction)) {
+        if (Feature.QUOTA.isIn(version) && Quota.isExceededBy(state, transaction) && !isObjection(state, transaction)) {
             return Optional.of(Fault.QUOTA_USED_UP);
         }
         if (Feature.PLEDGES.isIn(version) && state.isFrozen() && movesUnits(transaction)) {
@@ -93,7 +96,7 @@ public final class PayloadRules {
         return !transaction.cost().isZero() || PayloadKind.of(transaction) == PayloadKind.COLLECT;
     }
 
-    /** A role stays with its key, so that key administers by itself as long as it spends nothing. */
+    /** A role belongs to a key, so that key administers by itself as long as it spends nothing. */
     private static boolean isAuthorised(StateView state, Transaction transaction) {
         TransactionBody body = transaction.body();
         if (body.signers().isEmpty()
@@ -113,20 +116,68 @@ public final class PayloadRules {
      */
     private Optional<Fault> writerFault(StateView state, Transaction transaction, long version) {
         TransactionBody body = transaction.body();
-        if (!spec.membership().isOn() || body.payload().isFree() || FailureRule.isOfLoneSigner(state, transaction)) {
+        if (FailureRule.isOfLoneSigner(state, transaction)) {
             return Optional.empty();
         }
-        if (Feature.BOOKS.isIn(version) && state.isTreasury(body.sender())) {
+        if (body.payload().isFree() && (body.signers().isEmpty() || !Feature.PRESENT_KEYS.isIn(version))) {
+            return Feature.PRESENT_KEYS.isIn(version) && usesLostNonce(state, body)
+                    ? Optional.of(Fault.KEY_REPLACED)
+                    : Optional.empty();
+        }
+        boolean isTreasury = spec.membership().isOn() && Feature.BOOKS.isIn(version) && state.isTreasury(body.sender());
+        if (isTreasury || body.signers().isPresent()) {
             Stream<PublicKey> signers = body.signers().isEmpty()
                     ? Stream.of(body.sender())
                     : transaction.approvals().stream().map(Recovery.Approval::operator);
-            return signers.anyMatch(key -> state.isBarred(key, body.sender()))
-                    ? Optional.of(Fault.SIGNER_REMOVED)
-                    : Optional.empty();
+            List<PublicKey> unable = signers.filter(PresentKeys.unable(state, body.sender())::contains)
+                    .toList();
+            if (unable.stream().anyMatch(state::isReplaced)) {
+                return Optional.of(Fault.KEY_REPLACED);
+            }
+            if (!unable.isEmpty() && (isTreasury || !isObjection(state, transaction))) {
+                return Optional.of(Fault.SIGNER_REMOVED);
+            }
         }
         boolean isStranger = spec.membership().access() == MembershipRules.Access.COMMUNITY
                 && state.member(body.sender()).role().isEmpty();
-        return isStranger ? Optional.of(Fault.NOT_A_MEMBER) : Optional.empty();
+        return isStranger && !isTreasury && !isObjection(state, transaction)
+                ? Optional.of(Fault.NOT_A_MEMBER)
+                : Optional.empty();
+    }
+
+    /** Whether a member's former key sends a free payload. The keys of collectors are public, and so never former. */
+    private static boolean usesLostNonce(StateView state, TransactionBody body) {
+        PublicKey key = body.sender();
+        if (!state.hasKeyChanges()
+                || !state.member(key).isKnown()
+                || PayloadKind.of(body.payload()) == PayloadKind.COLLECT
+                || Payloads.pledgeAct(body.payload())
+                        .filter(act -> act.pledge().collector().publicKey().equals(key))
+                        .isPresent()) {
+            return false;
+        }
+        boolean hasOffice = state.member(key)
+                .role()
+                .filter(role -> role != MemberRole.MEMBER)
+                .isPresent();
+        return state.isReplaced(key)
+                || !hasOffice
+                        && state.keys(Address.of(key))
+                                .filter(status ->
+                                        !status.keys().signers().keys().contains(key))
+                                .isPresent();
+    }
+
+    /** Whether it only ends a recovery. Rationale: administrators must not prevent that by a removal or a quota. */
+    private boolean isObjection(StateView state, Transaction transaction) {
+        TransactionBody body = transaction.body();
+
+        return state.has(Feature.PRESENT_KEYS)
+                && !spec.feeMin(transaction.sizeBytes()).isLessThan(body.fee())
+                && state.keys(Address.of(body.sender()))
+                        .filter(status -> status.recovery().isPresent()
+                                && body.payload().equals(new PayloadV2.SetKeys(status.keys())))
+                        .isPresent();
     }
 
     /** Applies a transaction without faults, whose cost is debited and whose payments are credited. */

@@ -1,6 +1,9 @@
 package org.kindling.peer.core.chain.state;
 
 import java.util.List;
+import org.kindling.peer.core.chain.entry.Preview;
+import org.kindling.peer.core.chain.entry.StateView;
+import org.kindling.peer.core.chain.payload.Offices;
 import org.kindling.peer.core.consensus.finality.BranchFinality;
 import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.identity.NetworkId;
@@ -23,7 +26,7 @@ public final class RuleChangeRules {
     /** Whether the block on this state, which is that after the given height, may contain the change. */
     public boolean isDue(RuleChange change, LedgerState before, Height height) {
         return isPossible(change.content(), ActiveRules.of(before.accounts()))
-                && isApproved(change.approvers(), before)
+                && isApproved(change, before)
                 && isReady(change, before)
                 && isFinal(change.content().from(), before, height);
     }
@@ -46,14 +49,18 @@ public final class RuleChangeRules {
     /** Administrators decide, or validators in a network without members. */
     public boolean mayApprove(PublicKey key, LedgerState state) {
         return spec.membership().isOn()
-                ? state.accounts().member(key).is(MemberRole.ADMIN)
+                ? state.accounts().isAdmin(key)
                 : state.votes().voters().contains(key);
     }
 
-    /** @param keys distinct ones */
-    public boolean isApproved(List<PublicKey> keys, LedgerState state) {
+    /** Approvers must stay administrators under the new rules, so that an upgrade leaves enough of them. */
+    public boolean isApproved(RuleChange change, LedgerState state) {
+        List<PublicKey> keys = change.approvers();
+        StateView after = Preview.under(change.content().rules().version(), state.accounts());
         return spec.membership().isOn()
-                ? keys.stream().filter(key -> mayApprove(key, state)).count()
+                ? keys.stream()
+                                .filter(key -> Offices.holds(after, key, MemberRole.ADMIN))
+                                .count()
                         >= spec.membership().adminsNeeded()
                 : state.votes().voters().isSupermajority(keys);
     }

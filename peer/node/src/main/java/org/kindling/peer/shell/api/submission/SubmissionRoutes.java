@@ -347,6 +347,9 @@ public final class SubmissionRoutes {
                     RULES_TOO_OLD,
                     WRONG_SIGNERS,
                     SIGNER_REMOVED,
+                    KEY_REPLACED,
+                    KEY_VALIDATES,
+                    SIGNER_NEEDED,
                     QUOTA_USED_UP,
                     INHERITANCE_OPEN -> new Problem(422, fault.slug(), "Refused", withRemedy);
             default -> Problem.refused(fault);

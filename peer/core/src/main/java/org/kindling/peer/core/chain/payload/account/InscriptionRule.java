@@ -1,14 +1,18 @@
 package org.kindling.peer.core.chain.payload.account;
 
+import java.util.List;
 import java.util.Optional;
 import org.kindling.peer.core.chain.entry.StateEditor;
 import org.kindling.peer.core.chain.entry.StateView;
+import org.kindling.peer.core.chain.payload.Offices;
 import org.kindling.peer.core.chain.payload.PayloadRule;
 import org.kindling.peer.core.chain.payload.RuleContext;
 import org.kindling.peer.core.chain.payload.StakeChanges;
 import org.kindling.protocol.Fault;
+import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.internal.Feature;
 import org.kindling.protocol.ledger.Payload;
+import org.kindling.protocol.ledger.Signers;
 
 /** Any bytes may be stored. */
 public record InscriptionRule(Payload.Inscription payload) implements PayloadRule {
@@ -19,7 +23,12 @@ public record InscriptionRule(Payload.Inscription payload) implements PayloadRul
 
     @Override
     public Optional<Fault> fault(StateView state, RuleContext context) {
-        return Optional.empty();
+        // The list of files knows roles but no keys, and would take it for the record of an administrator.
+        List<PublicKey> keys =
+                context.transaction().body().signers().map(Signers::keys).orElse(List.of(context.sender()));
+        return keys.size() == 1 && Offices.isDormant(state, keys.get(0))
+                ? Optional.of(Fault.KEY_REPLACED)
+                : Optional.empty();
     }
 
     @Override

@@ -1,17 +1,21 @@
 package org.kindling.peer.core.chain.payload.account;
 
+import java.util.List;
 import java.util.Optional;
 import org.kindling.peer.boundary.KeyStatus;
 import org.kindling.peer.core.chain.entry.StateEditor;
 import org.kindling.peer.core.chain.entry.StateView;
+import org.kindling.peer.core.chain.payload.Offices;
 import org.kindling.peer.core.chain.payload.PayloadRule;
 import org.kindling.peer.core.chain.payload.RuleContext;
 import org.kindling.peer.core.chain.payload.StakeChanges;
+import org.kindling.peer.core.chain.payload.TreasuryGuard;
 import org.kindling.protocol.Fault;
 import org.kindling.protocol.internal.Feature;
 import org.kindling.protocol.ledger.AccountKeys;
 import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.PayloadV2;
+import org.kindling.protocol.ledger.Recovery;
 import org.kindling.protocol.ledger.Signers;
 import org.kindling.protocol.membership.KeyRecovery;
 
@@ -31,22 +35,44 @@ public record RecoverKeysRule(PayloadV2.RecoverKeys payload) implements PayloadR
         long sequence = state.keys(Address.of(content.account()))
                 .map(KeyStatus::sequence)
                 .orElse(0L);
-        return sequence == content.sequence()
-                ? context.members().approvalFault(state, payload.recovery().approvals(), /* isCritical= */ true)
-                : Optional.of(Fault.KEYS_CHANGED_SINCE);
+        if (sequence != content.sequence()) {
+            return Optional.of(Fault.KEYS_CHANGED_SINCE);
+        }
+        if (isObjection(state)) {
+            return Optional.empty();
+        }
+        List<Recovery.Approval> approvals = payload.recovery().approvals();
+        return context.members()
+                .approvalFault(state, approvals, /* isCritical= */ true)
+                .or(() -> TreasuryGuard.against(state, context.spec(), approvals)
+                        .filter(guard -> guard.isUnwatched(content.account()))
+                        .map(guard -> Fault.SIGNER_NEEDED))
+                .or(() -> Offices.keysFault(state, context, content.account(), content.signers(), this::store));
+    }
+
+    private boolean isObjection(StateView state) {
+        return TreasuryGuard.of(state)
+                .filter(guard -> guard.isObjection(payload.recovery()))
+                .isPresent();
     }
 
     @Override
     public void apply(StateEditor state, StakeChanges stakes, RuleContext context) {
+        store(state);
+    }
+
+    private void store(StateEditor state) {
+        boolean isObjection = isObjection(state);
         KeyRecovery.Content content = payload.recovery().content();
         Address account = Address.of(content.account());
-        AccountKeys present =
-                state.keys(account).map(KeyStatus::keys).orElse(new AccountKeys(Signers.of(content.account()), 0));
+        AccountKeys present = state.storedKeys(account)
+                .map(KeyStatus::keys)
+                .orElse(new AccountKeys(Signers.of(content.account()), 0));
         // Makes the signers of an earlier recovery that is due the stored ones, and counts this change.
         state.setKeys(content.account(), present);
-        state.startRecovery(
-                account,
-                new KeyStatus.Pending(
-                        content.signers(), state.clockMillis() + state.recoveryMillis(content.account())));
+        if (!isObjection) {
+            long dueMillis = state.clockMillis() + TreasuryGuard.recoveryMillis(state, content.account());
+            state.startRecovery(account, new KeyStatus.Pending(content.signers(), dueMillis));
+        }
     }
 }

@@ -3,6 +3,7 @@ package org.kindling.peer.core.chain.payload.account;
 import java.util.Optional;
 import org.kindling.peer.core.chain.entry.StateEditor;
 import org.kindling.peer.core.chain.entry.StateView;
+import org.kindling.peer.core.chain.payload.Offices;
 import org.kindling.peer.core.chain.payload.PayloadRule;
 import org.kindling.peer.core.chain.payload.RuleContext;
 import org.kindling.peer.core.chain.payload.StakeChanges;
@@ -22,7 +23,12 @@ public record SetKeysRule(PayloadV2.SetKeys payload) implements PayloadRule {
         return payload.keys().recoveryMillis() > 0
                         && !context.spec().membership().isOn()
                 ? Optional.of(Fault.MEMBERSHIP_UNKNOWN)
-                : Optional.empty();
+                : Offices.keysFault(
+                        state,
+                        context,
+                        context.sender(),
+                        payload.keys().signers(),
+                        after -> after.setKeys(context.sender(), payload.keys()));
     }
 
     @Override

@@ -3,12 +3,15 @@ package org.kindling.peer.core.chain.payload.books;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.kindling.peer.core.chain.entry.Preview;
 import org.kindling.peer.core.chain.entry.StateEditor;
 import org.kindling.peer.core.chain.entry.StateView;
 import org.kindling.peer.core.chain.entry.StoredSettings;
+import org.kindling.peer.core.chain.payload.Offices;
 import org.kindling.peer.core.chain.payload.PayloadRule;
 import org.kindling.peer.core.chain.payload.RuleContext;
 import org.kindling.peer.core.chain.payload.StakeChanges;
+import org.kindling.peer.core.chain.payload.TreasuryGuard;
 import org.kindling.protocol.Fault;
 import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.internal.Feature;
@@ -61,9 +64,14 @@ public record ConfigureRule(Payload.Configure payload) implements PayloadRule {
         if (payload.member().filter(key -> state.member(key).role().isEmpty()).isPresent()) {
             return Optional.of(Fault.NOT_A_MEMBER);
         }
+        // The replay of the validators knows roles but no keys, and would count such a vote.
+        if (payload.setting() == Setting.STALL
+                && earlierVoters(state).stream().anyMatch(key -> Offices.isDormant(state, key))) {
+            return Optional.of(Fault.KEY_REPLACED);
+        }
         boolean hasTreasury = state.treasury().isPresent();
         return switch (payload.setting()) {
-            case TREASURY -> hasTreasury ? Optional.of(Fault.TREASURY_NAMED) : Optional.empty();
+            case TREASURY -> hasTreasury ? Optional.of(Fault.TREASURY_NAMED) : adoptionFault(state, context.spec());
             case CREDIT_LIMIT ->
                 hasTreasury
                         ? Optional.of(Fault.CHILD_LEDGER).filter(any -> state.isChild())
@@ -72,6 +80,19 @@ public record ConfigureRule(Payload.Configure payload) implements PayloadRule {
                 context.spec().membership().isPrivate() ? Optional.empty() : Optional.of(Fault.NOT_PRIVATE);
             case STALL, BLOCK_SIZE -> Optional.empty();
         };
+    }
+
+    /** The choice decides which first key counts as replaced. */
+    private Optional<Fault> adoptionFault(StateView state, NetworkSpec spec) {
+        Preview after = new Preview(state);
+        after.choose(payload.setting(), payload.member(), payload.value());
+        return Offices.isDormant(state, payload.member().orElseThrow())
+                ? Optional.of(Fault.KEY_REPLACED)
+                : Offices.fault(state, after, spec, spec.membership().admins());
+    }
+
+    private Optional<TreasuryGuard> guard(StateView state, NetworkSpec spec) {
+        return TreasuryGuard.over(state, needed(spec), payload);
     }
 
     /** Rationale: administrators can recover the treasury, so they must not make any account one. */
@@ -85,7 +106,10 @@ public record ConfigureRule(Payload.Configure payload) implements PayloadRule {
         if (isConsentOfSigners(context)) {
             return areEnough(state, context.spec(), voters) ? Optional.empty() : Optional.of(Fault.APPROVALS_MISSING);
         }
-        if (decides(state, context.spec(), sender)) {
+        if (decides(state, context.spec(), sender)
+                || guard(state, context.spec())
+                        .filter(guard -> guard.able().contains(sender))
+                        .isPresent()) {
             return Optional.empty();
         }
         if (!mustConsent().equals(Optional.of(sender)) || voters.isEmpty() || voters.contains(sender)) {
@@ -120,15 +144,23 @@ public record ConfigureRule(Payload.Configure payload) implements PayloadRule {
     @Override
     public void apply(StateEditor state, StakeChanges stakes, RuleContext context) {
         NetworkSpec spec = context.spec();
+        Optional<TreasuryGuard> guard = guard(state, spec);
+        List<PublicKey> signers = guard.map(TreasuryGuard::able).orElse(List.of());
         List<PublicKey> voters = Stream.concat(earlierVoters(state).stream(), Stream.of(context.sender()))
-                .filter(key -> decides(state, spec, key) || mustConsent().equals(Optional.of(key)))
+                .filter(key ->
+                        decides(state, spec, key) || mustConsent().equals(Optional.of(key)) || signers.contains(key))
                 .distinct()
                 .toList();
-        boolean hasConsent = mustConsent().stream().allMatch(key -> voters.contains(key) && signsAlone(state, key));
+        boolean hasConsent = mustConsent().stream().allMatch(key -> voters.contains(key) && signsAlone(state, key))
+                && guard.stream().allMatch(treasury -> treasury.missing(voters) == 0);
         if (isConsentOfSigners(context) || hasConsent && areEnough(state, spec, voters)) {
             state.choose(payload.setting(), payload.member(), payload.value());
         } else {
-            List<PublicKey> latest = voters.subList(Math.max(0, voters.size() - needed(spec) - 1), voters.size());
+            List<PublicKey> others =
+                    voters.stream().filter(key -> !signers.contains(key)).toList();
+            List<PublicKey> dropped = others.subList(0, Math.max(0, others.size() - needed(spec) - 1));
+            List<PublicKey> latest =
+                    voters.stream().filter(key -> !dropped.contains(key)).toList();
             state.propose(payload.setting(), payload.member(), new StoredSettings.Proposal(payload.value(), latest));
         }
     }

@@ -34,7 +34,7 @@ public record CosignRule(Payload.Cosign payload) implements PayloadRule {
             return Optional.of(Fault.WRONG_SIGNERS);
         }
         if (state.isBarred(context.sender(), account)) {
-            return Optional.of(Fault.SIGNER_REMOVED);
+            return Optional.of(state.isReplaced(context.sender()) ? Fault.KEY_REPLACED : Fault.SIGNER_REMOVED);
         }
         return payload.answer()
                 .map(answer -> answerFault(state, answer, context.sender(), signers.get()))
@@ -44,8 +44,8 @@ public record CosignRule(Payload.Cosign payload) implements PayloadRule {
     }
 
     /**
-     * Such a key would use up the nonces and the quota of an account that it has lost. The treasury must go on paying
-     * until it has new signers, which administrators can enforce.
+     * Such a key would use up the nonces and the quota of an account that it has lost. Where places do not follow
+     * the keys, the treasury must go on paying until it has new signers.
      */
     private static boolean isReplaced(StateView state, PublicKey sender) {
         return state.keys(Address.of(sender))

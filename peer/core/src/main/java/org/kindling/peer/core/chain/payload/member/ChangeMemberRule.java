@@ -2,17 +2,23 @@ package org.kindling.peer.core.chain.payload.member;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
+import org.kindling.peer.core.chain.entry.PresentKeys;
+import org.kindling.peer.core.chain.entry.Preview;
 import org.kindling.peer.core.chain.entry.StateEditor;
 import org.kindling.peer.core.chain.entry.StateView;
 import org.kindling.peer.core.chain.entry.StoredNames;
 import org.kindling.peer.core.chain.payload.MemberRules;
+import org.kindling.peer.core.chain.payload.Offices;
 import org.kindling.peer.core.chain.payload.PayloadRule;
 import org.kindling.peer.core.chain.payload.RuleContext;
 import org.kindling.peer.core.chain.payload.StakeChanges;
+import org.kindling.peer.core.chain.payload.TreasuryGuard;
 import org.kindling.protocol.Fault;
 import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.internal.Feature;
 import org.kindling.protocol.internal.MemberEntry;
+import org.kindling.protocol.ledger.NetworkSpec;
 import org.kindling.protocol.ledger.Payload;
 import org.kindling.protocol.ledger.Recovery;
 import org.kindling.protocol.membership.MemberChange;
@@ -57,7 +63,27 @@ public record ChangeMemberRule(Payload.ChangeMember payload) implements PayloadR
         if (losesAdmin && !isOwn && context.members().needsNotice(state, member)) {
             return Optional.of(Fault.NOTICE_NEEDED);
         }
-        return context.members().approvalFault(state, approvals, isCritical(before) || isCritical(after));
+        return context.members()
+                .approvalFault(state, approvals, isCritical(before) || isCritical(after))
+                .or(() -> keysFault(state, context.spec(), before));
+    }
+
+    private Optional<Fault> keysFault(StateView state, NetworkSpec spec, MemberEntry before) {
+        if (!state.hasKeyChanges() || !state.has(Feature.PRESENT_KEYS)) {
+            return Optional.empty();
+        }
+        PublicKey member = content().member();
+        boolean gains = Stream.of(MemberRole.ADMIN, MemberRole.VALIDATOR)
+                .anyMatch(role -> after(before).is(role) && !before.is(role));
+        if (gains && !PresentKeys.lasts(state, member)) {
+            return Optional.of(Fault.KEY_REPLACED);
+        }
+        Preview changed = new Preview(state);
+        changed.setMember(member, after(before));
+        return TreasuryGuard.against(state, spec, payload.change().approvals())
+                .filter(guard -> content().role().isEmpty() && guard.needs(member))
+                .map(guard -> Fault.SIGNER_NEEDED)
+                .or(() -> Offices.fault(state, changed, spec, List.of(member)));
     }
 
     @Override
@@ -71,6 +97,9 @@ public record ChangeMemberRule(Payload.ChangeMember payload) implements PayloadR
             StoredNames.add(state, member, "");
         }
         context.members().assign(state, stakes, member, after(before));
+        if (before.role().isEmpty() && content().role().isPresent()) {
+            TreasuryGuard.admit(state, context.spec(), member, payload.change().approvals());
+        }
         if (content().isNotice()) {
             state.giveNotice(member, state.clockMillis() + MemberRules.NOTICE_MILLIS);
         }

@@ -7,6 +7,7 @@ import org.kindling.peer.core.chain.entry.StoredNames;
 import org.kindling.peer.core.chain.payload.PayloadRule;
 import org.kindling.peer.core.chain.payload.RuleContext;
 import org.kindling.peer.core.chain.payload.StakeChanges;
+import org.kindling.peer.core.chain.payload.TreasuryGuard;
 import org.kindling.protocol.Fault;
 import org.kindling.protocol.internal.Feature;
 import org.kindling.protocol.internal.MemberEntry;
@@ -33,6 +34,11 @@ public record JoinRule(Payload.Join payload) implements PayloadRule {
         state.use(grant().invitation());
         StoredNames.set(state, context.sender(), grant().name());
         context.members().assign(state, stakes, context.sender(), new MemberEntry(Optional.of(grant().role()), 0));
+        TreasuryGuard.admit(
+                state,
+                context.spec(),
+                context.sender(),
+                payload.credential().grant().approvals());
     }
 
     private Grant.Content grant() {

@@ -89,7 +89,7 @@ final class EndRules {
             Optional<Evidence> evidence = Evidence.decode(act.evidence());
             for (PledgeAct.Balance balance : act.balances()) {
                 Optional<ChildAccount> account = evidence.flatMap(paths -> ChildAccount.proven(
-                                paths::path, root, balance.choice().account()))
+                                paths::path, root, balance.choice().account(), state))
                         .filter(proven -> proven.balance().equals(balance.amount()));
                 if (account.isEmpty()) {
                     return Optional.of(Fault.CLAIM_UNPROVEN);

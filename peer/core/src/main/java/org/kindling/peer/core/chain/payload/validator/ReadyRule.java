@@ -1,6 +1,7 @@
 package org.kindling.peer.core.chain.payload.validator;
 
 import java.util.Optional;
+import org.kindling.peer.core.chain.entry.PresentKeys;
 import org.kindling.peer.core.chain.entry.StateEditor;
 import org.kindling.peer.core.chain.entry.StateView;
 import org.kindling.peer.core.chain.payload.PayloadRule;
@@ -19,6 +20,9 @@ public record ReadyRule(PayloadV2.Ready payload) implements PayloadRule {
 
     @Override
     public Optional<Fault> fault(StateView state, RuleContext context) {
+        if (!PresentKeys.lasts(state, context.sender())) {
+            return Optional.of(Fault.KEY_REPLACED);
+        }
         return state.isAwaited(context.sender()) && !state.isGuilty(context.sender())
                 ? Optional.empty()
                 : Optional.of(Fault.NOT_AWAITED);

@@ -146,6 +146,10 @@ public enum Fault {
     REQUEST_CLOSED(Blame.NONE, "a request that was answered or ended before"),
     NOT_A_PARTY(Blame.NONE, "an answer to a request that only the other side can give"),
     NO_SUCH_DEBT(Blame.NONE, "a write-off of more than is owed"),
+    NOT_REVERSIBLE(Blame.NONE, "a reversal that is too late, repeated, too large, or not of a deposit or an expense"),
+    CLOSING_NOT_DUE(Blame.NONE, "the closing of an account before its notice is over and its member is removed"),
+    ACCOUNT_KEPT(Blame.NONE, "a new member with an invitation that takes over an existing account"),
+    TAKEOVER_UNSIGNED(Blame.NONE, "an invitation to a kept account that too few signers of the treasury have signed"),
     NOT_DUE(Blame.NONE, "a claim for periods that are not the next due ones"),
     SIGNER_REMOVED(
             Blame.NONE, "a transaction of the treasury or a shared account that a key of a removed member has signed"),
@@ -234,6 +238,8 @@ public enum Fault {
                 "'kindling wallet keys' lists the keys that sign for the account; if a change of them waits, sign again once that is in a block";
             case QUOTA_USED_UP -> "pay a fee of one unit per KiB, or send it after midnight UTC";
             case NO_TREASURY -> "an administrator names one with 'kindling treasury adopt'";
+            case ACCOUNT_KEPT -> "use it with 'kindling wallet join', or in the present wallet page";
+            case TAKEOVER_UNSIGNED -> "further signers run 'kindling treasury invite'";
             case WRONG_DIRECTION ->
                 "the treasury pays deposits, expenses and write-offs, and receives withdrawals and dues";
             case SIGNER_REMOVED ->

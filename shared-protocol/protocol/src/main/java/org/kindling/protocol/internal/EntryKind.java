@@ -128,6 +128,20 @@ public enum EntryKind {
     ANY_LIMIT(Domain.BOOKS, 21, Scope.NETWORK),
     /** Whether phones read only their own accounts, a setting. */
     PRIVATE_DEBTS(Domain.BOOKS, 22, Scope.NETWORK),
+    /** For how long a new booking can be reversed, a setting. */
+    REVERSAL_PERIOD(Domain.BOOKS, 60, Scope.NETWORK),
+    /** What the treasury can take back from an account, by the mark of that reversal. */
+    REVERSIBLE(Domain.BOOKS, 61, Scope.MARK),
+    /** When that ends, less {@link #PAUSED}. */
+    REVERSIBLE_UNTIL(Domain.BOOKS, 62, Scope.MARK),
+    /** The id of the request that last gave notice of closing an account, in words. */
+    CLOSING(Domain.BOOKS, 63, Scope.ACCOUNT),
+    /** When that notice is over. */
+    CLOSING_DUE(Domain.BOOKS, 64, Scope.ACCOUNT),
+    /** The invitation to a kept account, then the signers that have voted for it, in words. */
+    TAKEOVER(Domain.BOOKS, 65, Scope.ACCOUNT),
+    /** When an invitation to a kept account expires. */
+    TAKEOVER_UNTIL(Domain.BOOKS, 66, Scope.KEY),
     /** The {@link org.kindling.protocol.ledger.Progress} of a request, by its id. */
     REQUEST(Domain.BOOKS, 23, Scope.MARK),
     /** 1 for a mark that an account has used in a booking. */

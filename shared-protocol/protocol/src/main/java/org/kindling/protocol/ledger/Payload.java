@@ -267,7 +267,12 @@ public sealed interface Payload
                             mistake.purpose().category(),
                             mistake.purpose().reference()),
                     Optional.of(transaction),
-                    Optional.of(Hash.tagged(Domain.BOOKS, PAY_BACK, transaction.toArray())));
+                    Optional.of(payBackMark(transaction)));
+        }
+
+        /** The mark with which an account pays this transaction back. */
+        public static Hash payBackMark(Hash transaction) {
+            return Hash.tagged(Domain.BOOKS, PAY_BACK, transaction.toArray());
         }
 
         /** The same, but only once for this mark. */

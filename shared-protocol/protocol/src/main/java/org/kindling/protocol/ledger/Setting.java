@@ -13,7 +13,9 @@ public enum Setting {
     /** For how many milliseconds nothing must have become final before validators can be excluded; up to 30 days. */
     STALL(4, 0, 30 * 86_400_000L),
     /** The most bytes of transactions in a block. */
-    BLOCK_SIZE(5, 2L * Transaction.BYTES_MAX, Block.BYTES_MAX);
+    BLOCK_SIZE(5, 2L * Transaction.BYTES_MAX, Block.BYTES_MAX),
+    /** For how many milliseconds the treasury can reverse a booking that it makes from now on; up to 400 days. */
+    REVERSAL_PERIOD(6, 0, 400 * 86_400_000L);
 
     /** The most that all members together can owe. Rationale: with what they borrow, balances still fit. */
     public static final long DEBTS_MAX = Amount.MAX_UNITS / 4;

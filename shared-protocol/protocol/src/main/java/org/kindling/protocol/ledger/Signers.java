@@ -2,6 +2,8 @@ package org.kindling.protocol.ledger;
 
 import java.util.List;
 import org.kindling.protocol.Check;
+import org.kindling.protocol.crypto.Domain;
+import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.PublicKey;
 
 /**
@@ -13,6 +15,10 @@ import org.kindling.protocol.crypto.PublicKey;
 public record Signers(int needed, List<PublicKey> keys) {
     /** The maximum number of keys. */
     public static final int KEYS_MAX = 16;
+
+    /** Those of an account that the treasury keeps for a member: a hash, for which no secret key is known. */
+    public static final Signers KEPT =
+            of(new PublicKey(Hash.tagged(Domain.BOOKS, new byte[] {(byte) 242}).bytes()));
 
     public Signers {
         keys = Recovery.ascending(keys, KEYS_MAX, "signers");

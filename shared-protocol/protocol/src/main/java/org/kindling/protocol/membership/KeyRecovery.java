@@ -37,6 +37,15 @@ public record KeyRecovery(Content content, List<Recovery.Approval> approvals) {
         approvals = Approvals.checked(approvals);
     }
 
+    /**
+     * For a {@link Signers#KEPT} account. A signer of the treasury names an invitation with it, and that invitation
+     * then names the member's key.
+     */
+    public static KeyRecovery ofKept(NetworkId network, PublicKey account, PublicKey named, KeyPair approver) {
+        Content content = new Content(network, account, 0, Signers.of(named));
+        return new KeyRecovery(content, List.of(content.sign(approver)));
+    }
+
     /** Verifies the signatures of all approvals. */
     public boolean isTrulySigned(SignatureRule rule) {
         return Approvals.areTrulySigned(approvals, KeysCodec.digest(content), rule);

@@ -9,6 +9,7 @@ import org.kindling.peer.boundary.PeerView;
 import org.kindling.peer.core.chain.entry.Mandates;
 import org.kindling.peer.core.chain.entry.Pauses;
 import org.kindling.peer.core.chain.entry.StateView;
+import org.kindling.peer.core.chain.entry.StoredCharges;
 import org.kindling.peer.core.chain.state.ActiveRules;
 import org.kindling.protocol.crypto.KeyPair;
 import org.kindling.protocol.crypto.PublicKey;
@@ -52,8 +53,9 @@ public final class Claims {
         for (Due due : late) {
             Request order = due.order();
             long left = funds.computeIfAbsent(order.payer(), payer -> state.funds(payer) - committed(view, order));
-            long most =
-                    order.purpose().kind() == Purpose.Kind.WRITE_OFF ? Math.min(left, state.debt(order.payee())) : left;
+            long most = order.purpose().kind() == Purpose.Kind.WRITE_OFF
+                    ? Math.min(left, state.debt(order.payee()))
+                    : StoredCharges.funds(state, order, left);
             int covered =
                     (int) Math.min(due.periods(clock), most / order.amount().units());
             int periods = stops.free(order, due.progress().paid(), covered);

@@ -260,8 +260,9 @@ public final class ForkState {
                 case PAID_UP -> books.paidUp();
                 case BORROWED -> accounts().map(account -> kind.at(account, 0));
                 case DEBT -> takeDebts();
+                case REVERSIBLE, REVERSIBLE_UNTIL -> books.charges().ofBookings(kind);
                 case TREASURY, LIMIT, DEFAULT_LIMIT, ANY_LIMIT, PRIVATE_DEBTS, STALL, BLOCK_SIZE -> carried();
-                case REQUEST, REQUESTS, BOOKED, HOLDER, COSIGNED -> carried();
+                case REQUEST, REQUESTS, BOOKED, REVERSAL_PERIOD, HOLDER, COSIGNED -> carried();
                 case PLEDGES, CHILD, TAB, PARTNER, PARTNER_TERMS, PARTNER_TOTALS, PARTNER_VALIDATORS -> carried();
                 case PARTNER_SLOTS, PARTNER_NAME, CHILD_ROOT, OUTBOX, INBOX, EXITED -> carried();
                 case SENT -> pledges.marks(state);
@@ -271,13 +272,11 @@ public final class ForkState {
                 case DEBTS, SUPPLY, STALL_CHANGED, STALL_IN_FORCE -> Stream.of(kind.at());
                 // Taken with the member.
                 case RENAMED -> known.stream().map(kind::at);
-                case LISTING ->
-                    accounts().flatMap(account -> StoredBytes.addresses(state, index -> kind.at(account, index)));
+                case LISTING -> words(kind);
                 case LAST_LISTED -> StoredBytes.addresses(state, kind::at);
                 // Taken with the keys.
                 case RECOVERY_DELAY, RECOVERY_DUE -> accounts().map(account -> kind.at(account, 0));
-                case FIRST_KEY, SIGNERS, NEXT_SIGNERS ->
-                    accounts().flatMap(account -> StoredBytes.addresses(state, index -> kind.at(account, index)));
+                case FIRST_KEY, SIGNERS, NEXT_SIGNERS -> words(kind);
                 case ANY_KEY_CHANGE -> Stream.of(kind.at(0));
                 // Taken into the spec.
                 case IDLE, QUOTA -> Stream.of(kind.at());
@@ -287,6 +286,9 @@ public final class ForkState {
                 case PROPOSAL -> books.proposals(state);
                 // These begin anew.
                 case PAUSED, PAUSE_BEGIN -> Stream.of(kind.at());
+                case CLOSING, TAKEOVER -> words(kind);
+                case CLOSING_DUE -> accounts().map(account -> kind.at(account, 0));
+                case TAKEOVER_UNTIL -> books.charges().ofInvitations();
                 case PLEDGE_DUE, CHILD_HEARD, IDLE_CLAIMS -> pledges.entries(kind);
                 case DEADLINES -> Pauses.deadlineEntries().stream();
                 case PAUSED_BEFORE -> times().map(entry -> kind.at(entry, 0));
@@ -295,6 +297,10 @@ public final class ForkState {
                 case USAGE -> known.stream().map(kind::at);
                 case SECRET -> StoredBytes.addresses(state, kind::at);
             };
+        }
+
+        private Stream<Address> words(EntryKind kind) {
+            return accounts().flatMap(account -> StoredBytes.addresses(state, index -> kind.at(account, index)));
         }
 
         private Stream<Address> carried() {
@@ -321,6 +327,7 @@ public final class ForkState {
             return Stream.of(
                     EntryKind.ADMIN_SINCE.at(key),
                     EntryKind.NOTICE.at(key),
+                    EntryKind.CLOSING_DUE.at(Address.of(key), 0),
                     EntryKind.RECOVERY_DUE.at(Address.of(key), 0));
         }
 

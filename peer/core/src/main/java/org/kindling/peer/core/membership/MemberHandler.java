@@ -6,6 +6,7 @@ import org.kindling.peer.boundary.MemberFact;
 import org.kindling.peer.boundary.PeerView;
 import org.kindling.peer.boundary.step.Outbox;
 import org.kindling.peer.boundary.step.PeerSetup;
+import org.kindling.peer.core.chain.entry.StateView;
 import org.kindling.peer.core.chain.payload.MemberRules;
 import org.kindling.peer.core.chain.payload.TreasuryGuard;
 import org.kindling.protocol.Fault;
@@ -86,6 +87,9 @@ public final class MemberHandler {
             case RECOVER_KEYS ->
                 Optional.of(((PayloadV2.RecoverKeys) payload).recovery().content())
                         .filter(this::changesSigners)
+                        // Otherwise it is about a kept account, which no key could object to.
+                        .filter(recovery -> recovery.sequence() > 0
+                                || StateView.of(ledger::account).isTreasury(recovery.account()))
                         .map(recovery -> new MemberFact.RecoveryStarted(recovery.account()));
             case TRANSFER,
                     INSCRIPTION,

@@ -57,6 +57,10 @@ public final class Mandates {
     }
 
     private static boolean isOfPresentKeys(StateView state, Request request) {
+        if (StoredCharges.isForTreasury(state, request)) {
+            return state.cosigners(request).size()
+                    >= state.signers(state.treasury().orElseThrow()).needed();
+        }
         return state.keys(request.from())
                 .map(status -> suffices(state, request, status.keys().signers(), state.cosigners(request)))
                 .orElseGet(() -> !state.isBarred(request.payer(), request.payer()));

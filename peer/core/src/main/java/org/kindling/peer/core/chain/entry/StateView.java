@@ -20,6 +20,7 @@ import org.kindling.protocol.ledger.Progress;
 import org.kindling.protocol.ledger.Request;
 import org.kindling.protocol.ledger.RuleSet;
 import org.kindling.protocol.ledger.Setting;
+import org.kindling.protocol.ledger.Signers;
 import org.kindling.protocol.ledger.Tab;
 import org.kindling.protocol.ledger.Transaction;
 import org.kindling.protocol.membership.MemberRole;
@@ -167,6 +168,11 @@ public interface StateView {
         return hasKeyChanges() ? StoredKeys.read(this, account) : Optional.empty();
     }
 
+    /** The present ones; the first key, if the account has never changed them. */
+    default Signers signers(PublicKey firstKey) {
+        return keys(Address.of(firstKey)).map(status -> status.keys().signers()).orElse(Signers.of(firstKey));
+    }
+
     /** Whether the account of this key has other keys now; never without {@link Feature#PRESENT_KEYS}. */
     default boolean isReplaced(PublicKey key) {
         return PresentKeys.replacement(this, key).isPresent();
@@ -243,11 +249,11 @@ public interface StateView {
         return StoredBooks.progress(this, request);
     }
 
-    /** The present signers of the payer that have voted for a request, and are not barred. */
+    /** The present signers of the payer, or of the treasury in its place, that have voted and are not barred. */
     default List<PublicKey> cosigners(Request request) {
-        return keys(request.from()).stream()
-                .flatMap(status -> status.keys().signers().keys().stream())
-                .filter(key -> Mandates.hasVoted(this, request, key) && !isBarred(key, request.payer()))
+        PublicKey account = StoredCharges.consenting(this, request);
+        return signers(account).keys().stream()
+                .filter(key -> Mandates.hasVoted(this, request, key) && !isBarred(key, account))
                 .toList();
     }
 

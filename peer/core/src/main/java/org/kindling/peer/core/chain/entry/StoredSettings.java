@@ -31,6 +31,7 @@ public final class StoredSettings {
             case PRIVATE_DEBTS -> EntryKind.PRIVATE_DEBTS.at();
             case STALL -> EntryKind.STALL.at();
             case BLOCK_SIZE -> EntryKind.BLOCK_SIZE.at();
+            case REVERSAL_PERIOD -> EntryKind.REVERSAL_PERIOD.at();
         };
     }
 

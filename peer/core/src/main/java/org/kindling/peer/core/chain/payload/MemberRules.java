@@ -27,7 +27,8 @@ public record MemberRules(NetworkSpec spec) {
     /** Why a credential does not admit this key in the block at this height; empty if it does. */
     public Optional<Fault> joinFault(StateView state, PublicKey joining, Credential credential, Height height) {
         Grant.Content content = credential.grant().content();
-        if (!content.network().equals(spec.id()) || joining.equals(content.invitation())) {
+        if (!content.network().equals(spec.id())
+                || joining.equals(content.invitation()) && !state.has(Feature.KEPT_ACCOUNTS)) {
             return Optional.of(Fault.NOT_A_MEMBER);
         }
         if (state.member(joining).isKnown()) {

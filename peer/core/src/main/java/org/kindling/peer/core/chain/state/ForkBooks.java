@@ -38,10 +38,16 @@ public final class ForkBooks {
     private final Set<Address> voted = new TreeSet<>();
 
     private final DuesByHand byHand = new DuesByHand();
+    private final ForkCharges charges = new ForkCharges();
+
+    public ForkCharges charges() {
+        return charges;
+    }
 
     /** @param timeMillis of its block */
     public void note(Transaction transaction, long timeMillis) {
         byHand.add(transaction, timeMillis);
+        charges.note(transaction.body());
         Payload payload = transaction.body().payload();
         for (Request request : Payloads.requests(transaction.body())) {
             requests.put(StoredBooks.entry(request), request);
@@ -100,6 +106,7 @@ public final class ForkBooks {
             Progress now = byHand.of(request).progress(state, request);
             values.put(entry, new Progress(now.stage(), now.paid(), now.periods(), 0).stored());
         });
+        charges.carry(state, values);
         return values.entrySet().stream()
                 .filter(entry -> entry.getValue() != 0)
                 .map(entry -> new Inheritance.Entry(entry.getKey(), entry.getValue()))

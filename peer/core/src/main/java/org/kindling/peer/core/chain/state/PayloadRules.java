@@ -6,10 +6,12 @@ import java.util.stream.Stream;
 import org.kindling.peer.core.chain.entry.PresentKeys;
 import org.kindling.peer.core.chain.entry.StateEditor;
 import org.kindling.peer.core.chain.entry.StateView;
+import org.kindling.peer.core.chain.entry.StoredCharges;
 import org.kindling.peer.core.chain.entry.StoredHolders;
 import org.kindling.peer.core.chain.payload.PayloadRule;
 import org.kindling.peer.core.chain.payload.RuleContext;
 import org.kindling.peer.core.chain.payload.StakeChanges;
+import org.kindling.peer.core.chain.payload.treasury.TreasuryRules;
 import org.kindling.protocol.Fault;
 import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.internal.Feature;
@@ -89,7 +91,9 @@ public final class PayloadRules {
             return Optional.of(Fault.CHILD_ENDED);
         }
         Optional<Fault> barred = writerFault(state, transaction, version);
-        return barred.isPresent() ? barred : rule.fault(state, context);
+        return barred.isPresent()
+                ? barred
+                : TreasuryRules.select(state, transaction.body(), rule).fault(state, context);
     }
 
     private static boolean movesUnits(Transaction transaction) {
@@ -168,16 +172,17 @@ public final class PayloadRules {
                                 .isPresent();
     }
 
-    /** Whether it only ends a recovery. Rationale: administrators must not prevent that by a removal or a quota. */
+    /** Whether it only ends a recovery or a closing. Rationale: no removal and no quota must prevent that. */
     private boolean isObjection(StateView state, Transaction transaction) {
         TransactionBody body = transaction.body();
 
         return state.has(Feature.PRESENT_KEYS)
                 && !spec.feeMin(transaction.sizeBytes()).isLessThan(body.fee())
-                && state.keys(Address.of(body.sender()))
-                        .filter(status -> status.recovery().isPresent()
-                                && body.payload().equals(new PayloadV2.SetKeys(status.keys())))
-                        .isPresent();
+                && (StoredCharges.isObjection(state, body.payload())
+                        || state.keys(Address.of(body.sender()))
+                                .filter(status -> status.recovery().isPresent()
+                                        && body.payload().equals(new PayloadV2.SetKeys(status.keys())))
+                                .isPresent());
     }
 
     /** Applies a transaction without faults, whose cost is debited and whose payments are credited. */
@@ -188,7 +193,8 @@ public final class PayloadRules {
     static void apply(StateEditor state, StakeChanges stakes, PayloadRule rule, RuleContext context) {
         Quota.apply(state, context.transaction());
         StoredHolders.note(state, context.transaction().body());
-        rule.apply(state, stakes, context);
+        TreasuryRules.select(state, context.transaction().body(), rule).apply(state, stakes, context);
+        StoredCharges.note(state, context.transaction());
     }
 
     /** Applies only what concerns validators and members, which needs no account of a user. */

@@ -350,6 +350,8 @@ public final class SubmissionRoutes {
                     KEY_REPLACED,
                     KEY_VALIDATES,
                     SIGNER_NEEDED,
+                    ACCOUNT_KEPT,
+                    TAKEOVER_UNSIGNED,
                     QUOTA_USED_UP,
                     INHERITANCE_OPEN -> new Problem(422, fault.slug(), "Refused", withRemedy);
             default -> Problem.refused(fault);

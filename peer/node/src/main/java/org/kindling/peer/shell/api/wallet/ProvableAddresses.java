@@ -103,6 +103,7 @@ record ProvableAddresses(StateView state) {
     Stream<Address> ofRequest(Request request) {
         return Stream.of(
                         Stream.of(StoredBooks.entry(request)),
+                        state.cosigners(request).stream().map(signer -> StoredBooks.vote(request, signer)),
                         Stream.of(request.from(), request.payee())
                                 .flatMap(party -> IntStream.rangeClosed(0, state.removals(party) + 1)
                                         .mapToObj(word -> EntryKind.REMOVALS.at(party, word))),

@@ -5,6 +5,7 @@ import java.util.Optional;
 import org.kindling.peer.core.chain.entry.Mandates;
 import org.kindling.peer.core.chain.entry.StateEditor;
 import org.kindling.peer.core.chain.entry.StateView;
+import org.kindling.peer.core.chain.entry.StoredCharges;
 import org.kindling.peer.core.chain.payload.PayloadRule;
 import org.kindling.peer.core.chain.payload.RuleContext;
 import org.kindling.peer.core.chain.payload.StakeChanges;
@@ -37,7 +38,7 @@ public record CollectRule(Payload.Collect payload) implements PayloadRule {
                 || !context.transaction().body().fee().isZero()) {
             return Optional.of(Fault.NOT_A_PARTY);
         }
-        return payload.amount().units() <= state.funds(order.payer())
+        return payload.amount().units() <= StoredCharges.funds(state, order, state.funds(order.payer()))
                 ? BookingRule.debtFault(state, order.purpose(), List.of(new Payment(order.payee(), payload.amount())))
                 : Optional.of(Fault.BALANCE_TOO_LOW);
     }

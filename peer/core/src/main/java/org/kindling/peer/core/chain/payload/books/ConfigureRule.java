@@ -28,6 +28,9 @@ import org.kindling.protocol.ledger.Signers;
 public record ConfigureRule(Payload.Configure payload) implements PayloadRule {
     @Override
     public Feature feature() {
+        if (payload.setting() == Setting.REVERSAL_PERIOD) {
+            return Feature.REVERSALS;
+        }
         return isOfBooks() ? Feature.BOOKS : Feature.SETTINGS;
     }
 
@@ -47,7 +50,7 @@ public record ConfigureRule(Payload.Configure payload) implements PayloadRule {
 
     private boolean isOfBooks() {
         return switch (payload.setting()) {
-            case TREASURY, CREDIT_LIMIT, PRIVATE_DEBTS -> true;
+            case TREASURY, CREDIT_LIMIT, PRIVATE_DEBTS, REVERSAL_PERIOD -> true;
             case STALL, BLOCK_SIZE -> false;
         };
     }
@@ -78,7 +81,7 @@ public record ConfigureRule(Payload.Configure payload) implements PayloadRule {
                         : Optional.of(Fault.NO_TREASURY);
             case PRIVATE_DEBTS ->
                 context.spec().membership().isPrivate() ? Optional.empty() : Optional.of(Fault.NOT_PRIVATE);
-            case STALL, BLOCK_SIZE -> Optional.empty();
+            case STALL, BLOCK_SIZE, REVERSAL_PERIOD -> Optional.empty();
         };
     }
 

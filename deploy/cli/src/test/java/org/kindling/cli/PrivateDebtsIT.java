@@ -125,6 +125,8 @@ final class PrivateDebtsIT {
             PeerRoutes.FINAL_EVENTS,
             PeerRoutes.BOOKS,
             PeerRoutes.SETTING,
+            PeerRoutes.CHARGES,
+            PeerRoutes.KEPT,
             PeerRoutes.REQUESTS,
             PeerRoutes.REQUEST,
             PeerRoutes.STATEMENT,
@@ -383,6 +385,10 @@ final class PrivateDebtsIT {
             String bens = operator.address(ben);
             String treasury = operator.address(founder);
             assertThat(read(PeerRoutes.NETWORK.at(), phone)).contains("club");
+            assertThat(read(PeerRoutes.KEPT.at(), phone)).contains("[]");
+            assertThat(read(PeerRoutes.CHARGES.at(cleo.publicKey().hex()), phone))
+                    .contains("balance");
+            assertRefused(PeerRoutes.CHARGES.at(ben.publicKey().hex()), phone);
             assertThat(read(PeerRoutes.HEAD.at(), phone)).contains("height");
             assertThat(read(PeerRoutes.WALLETS.at(), phone)).contains(url.text());
             assertThat(read(PeerRoutes.NOTARISATIONS.at(Hash.ZERO.hex()), phone))

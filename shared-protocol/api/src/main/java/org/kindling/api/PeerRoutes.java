@@ -5,6 +5,8 @@ import static org.kindling.api.ApiRoute.get;
 
 import org.kindling.api.ApiRoute.Method;
 import org.kindling.api.books.BooksAnswer;
+import org.kindling.api.books.ChargesAnswer;
+import org.kindling.api.books.KeptAnswer;
 import org.kindling.api.books.MarksAnswer;
 import org.kindling.api.books.RequestAnswer;
 import org.kindling.api.books.RequestsAnswer;
@@ -130,6 +132,9 @@ public final class PeerRoutes {
     public static final ApiRoute<Void, BooksAnswer> BOOKS = get("/v1/books", BooksAnswer.class);
     public static final ApiRoute<Void, SettingAnswer> SETTING =
             get("/v1/settings/{name}", SettingAnswer.class, "member");
+    public static final ApiRoute<Void, ChargesAnswer> CHARGES =
+            get("/v1/charges/{key}", ChargesAnswer.class, "booking");
+    public static final ApiRoute<Void, KeptAnswer> KEPT = get("/v1/kept", KeptAnswer.class);
     public static final ApiRoute<Void, RequestsAnswer> REQUESTS =
             get("/v1/requests", RequestsAnswer.class, "account", "alive", "before", "count");
     public static final ApiRoute<Void, RequestAnswer> REQUEST = get("/v1/requests/{id}", RequestAnswer.class);

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import org.kindling.api.ApiRoute;
 import org.kindling.api.PeerRoutes;
+import org.kindling.api.books.BookingSummary;
 import org.kindling.api.books.BooksAnswer;
 import org.kindling.api.books.RequestAnswer;
 import org.kindling.api.books.SettingAnswer;
@@ -17,10 +18,13 @@ import org.kindling.api.books.StatementQuery;
 import org.kindling.api.json.Answer;
 import org.kindling.api.ledger.AccountAnswer;
 import org.kindling.api.ledger.SubmitAnswer;
+import org.kindling.api.ledger.TransactionAnswer;
+import org.kindling.api.ledger.TransactionSummary;
 import org.kindling.client.http.ProblemException;
 import org.kindling.client.internal.Retries;
 import org.kindling.client.internal.books.PlannedBooks;
 import org.kindling.client.wallet.Wallet;
+import org.kindling.club.ChargePlan;
 import org.kindling.protocol.Check;
 import org.kindling.protocol.MalformedException;
 import org.kindling.protocol.Slug;
@@ -111,6 +115,26 @@ public final class Books {
         } catch (MalformedException e) {
             throw new IOException("the peer has sent a damaged request; nothing was sent", e);
         }
+    }
+
+    /**
+     * Votes, with the key of one of the treasury's signers, to reverse what a deposit or an expense has paid to a
+     * member. Validators collect it once enough have voted. It needs version 4 of the rules.
+     *
+     * @param member the first key of its account
+     * @param reference why; the member reads it
+     * @throws RefusedException if not so much can be reversed
+     */
+    public Receipt reverse(Wallet signer, Hash booking, PublicKey member, long units, String reference)
+            throws IOException {
+        String category = client.peer()
+                .transaction(booking)
+                .flatMap(TransactionAnswer::transaction)
+                .flatMap(TransactionSummary::booking)
+                .flatMap(BookingSummary::category)
+                .orElse("");
+        ChargePlan.Reversal wish = new ChargePlan.Reversal(booking, Optional.of(Amount.of(units)), category, reference);
+        return client.send(signer, planned.reversal(signer.address(), member, wish));
     }
 
     /** Votes as an administrator; {@link #setting} says whether further votes are needed. */

@@ -3,13 +3,16 @@ package org.kindling.cli.books;
 import java.time.Duration;
 import java.util.List;
 import org.kindling.api.books.BooksAnswer;
+import org.kindling.api.books.KeptAnswer;
 import org.kindling.api.json.JsonInline;
 import org.kindling.api.pledge.PartnerAnswer;
+import org.kindling.cli.member.KeptAccounts;
 import org.kindling.cli.option.LedgerWords;
 import org.kindling.cli.option.PeerOption;
 import org.kindling.cli.support.Durations;
 import org.kindling.cli.support.KeysText;
 import org.kindling.cli.support.Printer;
+import org.kindling.cli.transaction.Charging;
 import org.kindling.cli.transaction.Club;
 import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.ledger.Signers;
@@ -25,6 +28,11 @@ import picocli.CommandLine.Mixin;
             TreasuryBookings.Deposit.class,
             TreasuryBookings.Expense.class,
             TreasuryBookings.WriteOff.class,
+            TreasuryCharges.Reverse.class,
+            TreasuryCharges.Close.class,
+            KeptAccounts.Keep.class,
+            TreasuryCharges.Debit.class,
+            KeptAccounts.Invite.class,
             TreasurySignersCommand.class,
             TreasuryHandoverCommand.class,
             TreasuryAdoptCommand.class
@@ -87,6 +95,12 @@ public final class TreasuryCommand implements Runnable {
         printer.line("");
         printer.line("account   " + club.words().label(treasury.address()));
         printer.line("signers   " + club.describe(signers));
+        List<PublicKey> kept = Charging.kept(club.network(), peer).accounts().stream()
+                .map(KeptAnswer.Entry::key)
+                .toList();
+        if (!kept.isEmpty()) {
+            printer.line("keeps     " + club.names(kept));
+        }
         printer.line("recovery  by the administrators, after "
                 + Durations.approximate(Duration.ofMillis(treasury.recoveryMillis())));
     }

@@ -87,24 +87,13 @@ final class InvitationOutput {
             throw new CommandFailed(ExitCode.USAGE, "a phone cannot be a validator; leave out --phone or --role");
         }
         boolean isLink = isForWallet && missing == 0;
-        String text = isLink
-                ? WalletLinks.of(peer, printer)
-                        .with(capsule.invitation().orElseThrow())
-                        .text()
-                : capsule.text();
-        if (save != null) {
-            NewFile.write(save, (text + "\n").getBytes(StandardCharsets.US_ASCII), NewFile.PRIVATE);
-        }
+        String text = isLink ? text(capsule, peer, printer) : capsule.text();
+        show(text, printer);
         record(invitation, peer, printer);
         if (printer.isJson()) {
             Optional<Answer<ForecastAnswer>> forecast =
                     prediction.map(known -> known.answer().without(List.of("objection", "canBeForced")));
             printer.json(new Result(invitation.json(), text, missing, left.toSeconds(), forecast));
-        } else if (save == null) {
-            printer.line(text);
-        }
-        if (isQr) {
-            printer.qr(text);
         }
         String named = save == null ? "CAPSULE" : ShellWord.of(save);
         printer.message("admits " + Count.of(content.uses(), content.role().word())
@@ -130,6 +119,27 @@ final class InvitationOutput {
                         : "not valid yet: " + Count.of(missing, "more administrator")
                                 + " must approve it with: kindling invite approve " + named
                                 + " --admin-key FILE --data DIR" + (isForWallet ? " --phone" : ""));
+    }
+
+    /** A wallet link or a capsule. */
+    String text(Capsule capsule, PeerOption peer, Printer printer) {
+        return isForWallet
+                ? WalletLinks.of(peer, printer)
+                        .with(capsule.invitation().orElseThrow())
+                        .text()
+                : capsule.cutToFit().text();
+    }
+
+    /** In all forms but JSON. */
+    void show(String text, Printer printer) {
+        if (save != null) {
+            NewFile.write(save, (text + "\n").getBytes(StandardCharsets.US_ASCII), NewFile.PRIVATE);
+        } else if (!printer.isJson()) {
+            printer.line(text);
+        }
+        if (isQr) {
+            printer.qr(text);
+        }
     }
 
     /** For {@code invite list}. */

@@ -102,6 +102,8 @@ public final class Settings implements IDefaultValueProvider {
             "--consent",
             "--stall",
             "--block-size",
+            "--reversal-period",
+            "--amount",
             "--private-debts",
             "--since",
             "--until",

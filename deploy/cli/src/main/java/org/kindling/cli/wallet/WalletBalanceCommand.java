@@ -2,6 +2,7 @@ package org.kindling.cli.wallet;
 
 import java.io.IOException;
 import java.net.HttpURLConnection;
+import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.kindling.api.PeerRoutes;
@@ -23,6 +24,7 @@ import org.kindling.cli.transaction.Club;
 import org.kindling.client.PeerClient;
 import org.kindling.client.http.ProblemException;
 import org.kindling.protocol.crypto.PublicKey;
+import org.kindling.protocol.internal.Feature;
 import org.kindling.protocol.ledger.Address;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -100,6 +102,14 @@ final class WalletBalanceCommand implements Runnable {
         }
         key.flatMap(own -> peer.answer(PeerRoutes.MEMBER.at(own.hex())).value().creditLimit())
                 .ifPresent(limit -> printer.message("it may owe up to " + club.text(limit)));
+        key.filter(any -> Feature.REVERSALS.isIn(club.network().versionOfRules())
+                        && club.treasuryKey().isPresent())
+                .flatMap(own -> club.charges(own, Optional.empty()).closingDue())
+                .ifPresent(
+                        due -> printer.message(
+                                "warning: the treasury wants to close this account, from "
+                                        + due.truncatedTo(ChronoUnit.SECONDS)
+                                        + " on; to object, find that in 'kindling request list', and run 'kindling request decline'"));
     }
 
     private static Optional<StakeAnswer> stake(PeerClient peer, String address, PublicKey key) throws IOException {

@@ -1,9 +1,12 @@
 package org.kindling.cli.wallet.send;
 
+import java.util.Optional;
+import org.kindling.api.chain.NetworkAnswer;
 import org.kindling.cli.member.Appointment;
 import org.kindling.cli.option.CapsuleArgument;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.ExitCode;
+import org.kindling.cli.transaction.Charging;
 import org.kindling.cli.transaction.Dispatch;
 import org.kindling.cli.transaction.WalletParameter;
 import org.kindling.client.PeerClient;
@@ -11,8 +14,13 @@ import org.kindling.client.wallet.Wallet;
 import org.kindling.protocol.Fault;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.KeyPair;
+import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.ledger.Payload;
+import org.kindling.protocol.ledger.PayloadV2;
 import org.kindling.protocol.membership.Credential;
+import org.kindling.protocol.membership.Invitation;
+import org.kindling.protocol.membership.KeyRecovery;
+import org.kindling.protocol.membership.MemberName;
 import org.kindling.protocol.membership.MemberRole;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -51,7 +59,8 @@ public final class WalletJoinCommand implements Runnable {
     public void run() {
         dispatch.requireReachable();
         KeyPair key = wallet.key();
-        Credential credential = CapsuleArgument.invitationIn(invitation).credentialOf(key.publicKey());
+        Invitation held = CapsuleArgument.invitationIn(invitation);
+        Credential credential = held.credentialOf(key.publicKey());
         if (!credential
                 .grant()
                 .content()
@@ -66,10 +75,25 @@ public final class WalletJoinCommand implements Runnable {
             if (credential.grant().content().role().includes(MemberRole.VALIDATOR)) {
                 Appointment.check(key.publicKey(), dispatch.peer(), dispatch.printer(), isForced);
             }
-            return new Payload.Join(credential);
+            return takeover(held, key.publicKey()).orElse(new Payload.Join(credential));
         });
         Hash id = dispatch.sender(wallet.file(), Wallet.of(key)).send(join).id();
         dispatch.printer().message("logged by the peer; the wallet may write once this is in a block");
         dispatch.finish(id, new Result(id));
+    }
+
+    /** Empty unless the invitation is for an account that the treasury keeps. */
+    private Optional<Payload> takeover(Invitation held, PublicKey key) {
+        NetworkAnswer network = dispatch.peer().query(PeerClient::network);
+        KeyPair approver = KeyPair.fromSeed(held.seed());
+        return Charging.kept(network, dispatch.peer())
+                .offeredTo(approver.publicKey())
+                .map(account -> {
+                    dispatch.printer()
+                            .message("this takes over the account of "
+                                    + MemberName.shown(held.grant().content().name())
+                                    + "; its dues then need your consent, see 'kindling request list'");
+                    return new PayloadV2.RecoverKeys(KeyRecovery.ofKept(network.id(), account, key, approver));
+                });
     }
 }

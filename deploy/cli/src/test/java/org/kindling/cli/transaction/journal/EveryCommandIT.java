@@ -52,6 +52,13 @@ final class EveryCommandIT {
             2 credit set 20 Ben Cleo $ADMIN
             - wallet send ~/cleo.wallet --to Ben=5 $FINAL
             1 treasury write-off $FOUNDER Cleo
+            1 treasury keep $FOUNDER Otto
+            booked=- treasury deposit $FOUNDER --to Otto=9 $FINAL
+            1 treasury reverse $FOUNDER $booked --amount 1
+            1 treasury debit $FOUNDER Otto 1
+            1 treasury close $FOUNDER Otto
+            1 treasury invite $FOUNDER Otto
+            - member revoke Otto $ADMIN $FINAL
             asked=1 request new ~/anna.wallet 1 Ben
             1 request pay ~/ben.wallet $asked
             asked=1 request new ~/anna.wallet 1 Ben

@@ -16,6 +16,7 @@ public final class BooksService implements PeerService {
             @Override
             public void routes(RouteTable table) {
                 new BooksRoutes(host).addTo(table);
+                new ChargeRoutes(host.peer()).addTo(table);
                 new StatementRoutes(host.peer()).addTo(table);
             }
         };

@@ -145,6 +145,11 @@ final class ApiIT {
         assertThat(get("/v1/settings/{name}", "/v1/settings/stall").json().containsKey("value"))
                 .isFalse();
         assertThat(get("/v1/settings/{name}", "/v1/settings/colour").status()).isEqualTo(400);
+        assertThat(get("/v1/kept").json().getJsonArray("accounts")).isEmpty();
+        assertThat(get("/v1/charges/{key}", "/v1/charges/" + NOWHERE.hex())
+                        .json()
+                        .getBoolean("kept"))
+                .isFalse();
         assertThat(get("/v1/requests").json().getJsonArray("requests")).isEmpty();
         assertThat(get("/v1/requests/{id}", "/v1/requests/" + NOWHERE.hex())
                         .json()

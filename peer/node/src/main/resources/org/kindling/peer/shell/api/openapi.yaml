@@ -290,12 +290,28 @@ paths:
       summary: "The treasury, what is owed either way, and the settings, in the newest block"
       responses:
         "200": {description: "Totals and settings", content: {application/json: {schema: {$ref: "#/components/schemas/Books"}}}}
+  /v1/charges/{key}:
+    get:
+      operationId: charges
+      summary: "What the treasury may take from the account of a member"
+      parameters:
+        - {name: key, in: path, required: true, description: "the first key of the account", schema: {$ref: "#/components/schemas/Hash"}}
+        - {name: booking, in: query, description: "the id of a transaction that has paid it", schema: {$ref: "#/components/schemas/Hash"}}
+      responses:
+        "200": {description: "In the newest block", content: {application/json: {schema: {$ref: "#/components/schemas/Charges"}}}}
+        "400": {$ref: "#/components/responses/Problem"}
+  /v1/kept:
+    get:
+      operationId: kept
+      summary: "The accounts that the treasury keeps, and the invitations that take them over"
+      responses:
+        "200": {description: "In the newest block", content: {application/json: {schema: {$ref: "#/components/schemas/Kept"}}}}
   /v1/settings/{name}:
     get:
       operationId: setting
       summary: "A setting, and the votes for a new value"
       parameters:
-        - {name: name, in: path, required: true, schema: {type: string, enum: [treasury, credit-limit, private-debts, stall, block-size]}}
+        - {name: name, in: path, required: true, schema: {type: string, enum: [treasury, credit-limit, private-debts, stall, block-size, reversal-period]}}
         - {name: member, in: query, description: "the key of the member whose limit it is, or of a candidate for the treasury", schema: {$ref: "#/components/schemas/Hash"}}
       responses:
         "200": {description: "The setting", content: {application/json: {schema: {$ref: "#/components/schemas/Setting"}}}}
@@ -1889,6 +1905,49 @@ components:
         privateDebts: {type: boolean, description: "whether a member's phone reads only its own account"}
         stallMillis: {type: integer, minimum: 0, description: "for how long nothing must have become final before validators can be excluded; 0 for the default"}
         blockBytes: {type: integer, minimum: 0, description: "the most bytes of transactions in a block"}
+      additionalProperties: false
+    Charges:
+      type: object
+      required: [member, balance, kept, closable, returned]
+      properties:
+        member: {$ref: "#/components/schemas/Hash"}
+        treasury: {$ref: "#/components/schemas/Hash"}
+        balance: {type: integer, description: "less the debt"}
+        kept: {type: boolean, description: "whether the treasury keeps the account"}
+        closingDue: {type: string, format: date-time, description: "when the notice of closing is over, at the earliest"}
+        closable: {type: boolean, description: "whether that notice is over, and the member is removed"}
+        reversible:
+          type: object
+          description: "of the booking; absent if nothing is left of it, or ever was"
+          required: [kind, amount, until]
+          properties:
+            kind: {type: string, enum: [payment, deposit, withdrawal, dues, expense, correction, write-off]}
+            amount: {type: integer, minimum: 0, description: "what was not paid back; 0 after the period"}
+            until: {type: string, format: date-time}
+          additionalProperties: false
+        returned: {type: boolean, description: "whether the booking was reversed or paid back"}
+      additionalProperties: false
+    Kept:
+      type: object
+      required: [accounts]
+      properties:
+        accounts:
+          type: array
+          items:
+            type: object
+            required: [key]
+            properties:
+              key: {$ref: "#/components/schemas/Hash"}
+              takeover:
+                type: object
+                required: [invitation, until, voters, missing]
+                properties:
+                  invitation: {$ref: "#/components/schemas/Hash"}
+                  until: {type: string, format: date-time}
+                  voters: {type: array, items: {$ref: "#/components/schemas/Hash"}}
+                  missing: {type: integer, minimum: 0, description: "how many more signers of the treasury must vote"}
+                additionalProperties: false
+            additionalProperties: false
       additionalProperties: false
     Setting:
       type: object

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import org.kindling.api.ApiRoute;
 import org.kindling.api.PeerRoutes;
+import org.kindling.api.books.ChargesAnswer;
 import org.kindling.api.books.RequestAnswer;
 import org.kindling.api.books.RequestsAnswer;
 import org.kindling.api.ledger.AccountAnswer;
@@ -16,6 +17,8 @@ import org.kindling.client.internal.LedgerAccess;
 import org.kindling.client.internal.Retries;
 import org.kindling.client.tab.Tabs;
 import org.kindling.club.BooksView;
+import org.kindling.protocol.crypto.Hash;
+import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.internal.EntryKind;
 import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Progress;
@@ -45,6 +48,13 @@ public abstract class PeerBooks implements BooksView {
 
     public AccountAnswer account(Address address) {
         return read(PeerRoutes.ACCOUNT.at(text(address)));
+    }
+
+    /** @param booking a transaction that the treasury may want to reverse */
+    @SuppressWarnings("OptionalUsedAsFieldOrParameterType")
+    public ChargesAnswer charges(PublicKey member, Optional<Hash> booking) {
+        ApiRoute.Target<Void, ChargesAnswer> route = PeerRoutes.CHARGES.at(member.hex());
+        return read(booking.map(id -> route.with("booking", id.hex())).orElse(route));
     }
 
     private long number(Address entry) {

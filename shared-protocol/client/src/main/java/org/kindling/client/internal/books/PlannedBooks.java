@@ -15,10 +15,13 @@ import org.kindling.client.internal.LedgerAccess;
 import org.kindling.client.internal.Retries;
 import org.kindling.club.Acts;
 import org.kindling.club.BooksView;
+import org.kindling.club.ChargePlan;
 import org.kindling.club.DuesPlan;
 import org.kindling.club.Plan;
 import org.kindling.club.WriteOffPlan;
+import org.kindling.protocol.Slug;
 import org.kindling.protocol.crypto.Hash;
+import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Payload;
 
@@ -88,6 +91,17 @@ public final class PlannedBooks extends PeerBooks {
             }
         }
         return last;
+    }
+
+    /** The vote for a reversal, unless the plan refuses. */
+    public Payload reversal(Address signer, PublicKey member, ChargePlan.Reversal wish) throws IOException {
+        Plan<ChargePlan.Reason> plan =
+                afterBlock(signer, () -> ChargePlan.reversal(this, charges(member, Optional.of(wish.booking())), wish));
+        if (plan.refusal().isPresent()) {
+            throw refusal.apply(
+                    "this booking cannot be reversed (" + Slug.of(plan.refusal().get()) + "); nothing was sent");
+        }
+        return plan.payloads().get(0);
     }
 
     /** A program cannot be asked whether other dues shall end, and a receipt cannot name a payer that was left out. */

@@ -1,6 +1,8 @@
 import assert from 'node:assert/strict';
 import {test} from 'node:test';
 import {addressOf, base64, encode, hex, payloads, requestId, schedules} from 'kindling-client';
+import {marked} from '../../main/resources/org/kindling/web/kindling/marks.js';
+import {asTold, isPayable} from '../../main/resources/org/kindling/web/kindling/requests.js';
 import {duesPlan, serialOf} from '../../main/resources/org/kindling/web/wallet/plans/dues.js';
 import * as repeats from '../../main/resources/org/kindling/web/wallet/repeats.js';
 import {key} from '../support/ledger.js';
@@ -46,6 +48,27 @@ test('a payer is warned only of other periods that are paid or still can be', ()
   assert.ok(twinOf(summer, earlier(proven(DUES, 12, 12))));
   assert.ok(!twinOf(summer, earlier(proven(DUES, 6, 6))));
   assert.ok(!twinOf(summer, earlier(proven(DUES, 0, 0), proven(summer, 0, 6))));
+});
+
+test('a code is used only by a payment of this account with its mark', () => {
+  const booking = marked('code:1', BOAT);
+  const body = base64(encode('Body', {network: new Uint8Array(32).fill(1), sender: BEN, booking}));
+  const wallet = {history: [{body, timeMillis: 0}], stored: {outbox: []}};
+
+  assert.match(repeats.codeUse(wallet, BEN, booking.once), /paid this already/);
+  assert.equal(repeats.codeUse(wallet, TREASURY, booking.once), '');
+  assert.equal(repeats.codeUse(wallet, BEN, marked('code:2', BOAT).once), '');
+});
+
+test('the word of a peer lowers arrears, and neither raises them nor reopens what is paid', () => {
+  const late = {...proven(DUES, 0, 12), state: 'overdue', arrears: 1_000};
+  const shown = (paidByHand, arrears) => asTold({...late, told: {needsConsent: false, paidByHand, arrears}});
+
+  assert.deepEqual([shown(700, 500).paid, shown(700, 500).arrears], [1, 500]);
+  assert.equal(shown(0, 9_000).arrears, 1_000);
+  assert.equal(shown(6_000, 0).state, 'paid');
+  assert.ok(isPayable({...proven(DUES, 1, 2), state: 'stopped', told: {needsConsent: true}}));
+  assert.ok(!isPayable({...proven(DUES, 2, 2), state: 'stopped', told: {needsConsent: true}}));
 });
 
 test('an equal request repeats one that was not declined', () => {

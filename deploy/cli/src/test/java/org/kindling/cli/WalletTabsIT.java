@@ -212,6 +212,11 @@ final class WalletTabsIT {
         second.sees("You have paid this already, on");
         second.inspect("paid-already");
         assertThat(Treasurer.bills(club, name)).containsExactly("bill-cake");
+        second.sees("Another payment needs a new code");
+        assertThat(second.page.getByText("Pay 3.00 EUR").isVisible()).isFalse();
+        ben.tap("Ask for this amount");
+        second.page.navigate(ben.field("Request for 3.00").inputValue());
+        second.tap("Review");
         second.tap("Pay 3.00 EUR again");
         anna.hasBalance("94.00 EUR");
     }

@@ -71,8 +71,7 @@ final class DuesPeriods {
             LocalDate first = terms.schedule().day(0);
             ask(
                     new Terms(old.amount(), old.purpose(), old.schedule()),
-                    period -> period < order.periods()
-                            && old.schedule().day(period).isBefore(first));
+                    period -> old.schedule().day(period).isBefore(first));
         }
         ask(terms, period -> !hasEnded);
     }
@@ -149,7 +148,7 @@ final class DuesPeriods {
         if (!rivals.contains(order)) {
             return order.periods();
         }
-        return order.waits() ? 0 : order.paid() + Math.toIntExact(order.arrears() / order.amount());
+        return order.paid() + (order.waits() ? 0 : Math.toIntExact(order.arrears() / order.amount()));
     }
 
     private boolean isRival(RequestAnswer order) {

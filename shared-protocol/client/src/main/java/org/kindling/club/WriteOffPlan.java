@@ -119,13 +119,14 @@ public final class WriteOffPlan {
                 .mapToLong(each -> each.underWay().orElse(debt))
                 .sum();
         long agreed = books.requests(debtor, /* isOnlyAlive= */ true).stream()
-                .filter(each -> each.kind() == BookingKind.WRITE_OFF && !each.waits())
+                .filter(each -> each.kind() == BookingKind.WRITE_OFF && !each.isPayable())
                 .mapToLong(each -> Math.min(debt, each.amount()) * (each.periods() - each.paid()))
                 .reduce(0, (sum, each) -> Math.min(debt, sum + each));
         // A block may have closed a tab or collected a write-off since the debt was read.
         return Math.max(0, Math.min(debt, books.debt(debtor)) - inTabs - elsewhere - agreed);
     }
 
+    /** A state or a relation of a later release counts as one in which money can come back. */
     public static List<Abroad> abroad(BooksView books, Address account) {
         List<Abroad> found = new ArrayList<>();
         for (PartnerAnswer other : books.ledgers()) {
@@ -133,10 +134,12 @@ public final class WriteOffPlan {
                 continue;
             }
             books.sent(account, other).stream()
-                    .filter(payment -> payment.state() == ForeignPaymentsAnswer.State.UNDER_WAY)
+                    .filter(payment -> payment.state() == ForeignPaymentsAnswer.State.UNDER_WAY
+                            || payment.state() == ForeignPaymentsAnswer.State.UNKNOWN)
                     .forEach(payment -> found.add(new Abroad(other.name(), Optional.of(payment.amount()))));
             // Any member can have been paid there.
-            if (other.relation() == PartnerAnswer.Relation.CHILD) {
+            if (other.relation() == PartnerAnswer.Relation.CHILD
+                    || other.relation() == PartnerAnswer.Relation.UNKNOWN) {
                 found.add(new Abroad(other.name(), Optional.empty()));
             }
         }

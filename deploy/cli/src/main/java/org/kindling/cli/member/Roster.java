@@ -274,6 +274,16 @@ public final class Roster {
         return invitation.uses() - admittedBy(invitation.key()).size();
     }
 
+    /** The people who are invited by name and have not joined, also if their invitation has expired. */
+    public List<String> invitedNames() {
+        return invitations.values().stream()
+                .filter(each -> each.uses() == 1 && (state(each).isPending() || state(each) == State.EXPIRED))
+                .map(KnownInvitation::name)
+                .filter(name -> People.isPersonal(name) && people().called(name).isEmpty())
+                .distinct()
+                .toList();
+    }
+
     /** How many members the known invitations still admit. */
     public long openPlaces() {
         return invitations.values().stream()

@@ -16,6 +16,7 @@ import org.kindling.cli.support.Printer;
 import org.kindling.cli.transaction.journal.Continuation;
 import org.kindling.client.Books;
 import org.kindling.client.wallet.Wallet;
+import org.kindling.club.WriteOffPlan;
 import org.kindling.protocol.Slug;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.PublicKey;
@@ -177,7 +178,10 @@ public final class Dispatch {
             if (!hasVoted || votes.size() >= actor.signers().needed()) {
                 send(actor, vote, club);
             }
-            needsSigners(actor.signers().needed() - votes.size() - (hasVoted ? 0 : 1), id);
+            needsSigners(
+                    actor.signers().needed() - votes.size() - (hasVoted ? 0 : 1),
+                    id,
+                    WriteOffPlan.isUncertain(club, vote));
         }
     }
 
@@ -221,12 +225,17 @@ public final class Dispatch {
 
     /** Says what the other signers of a request must do. */
     public void needsSigners(int count, Hash request) {
+        needsSigners(count, request, /* isForced= */ false);
+    }
+
+    /** @param isForced whether it writes off a debt that is not certain */
+    public void needsSigners(int count, Hash request, boolean isForced) {
         lacks(count);
         printer.message(
                 count <= 0
                         ? "enough signers have agreed"
                         : "nothing is paid until " + Count.of(count, "more signer") + (count == 1 ? " runs" : " run")
-                                + ": kindling request pay WALLET " + shortId(request));
+                                + ": kindling request pay WALLET " + shortId(request) + (isForced ? " --force" : ""));
     }
 
     /** Notes for the result that so many others must still agree. */

@@ -35,6 +35,11 @@ public record People(String network, List<MemberAnswer> members) {
         return MemberName.shown(member.provenance().name().orElse(""));
     }
 
+    /** Whether this is a name, and not one that Kindling gives to machines. */
+    public static boolean isPersonal(String name) {
+        return !name.isEmpty() && !MACHINE_NAME.matcher(name).matches();
+    }
+
     /** The balance less the debt. */
     public static long net(MemberAnswer member) {
         return balance(member) - member.debt().orElse(0L);

@@ -40,8 +40,18 @@ public final class VerifiedBooks {
     private final VerifiedClient client;
     private final PublicPeers peers;
 
-    /** A request or a standing order, and what has become of it. */
-    public record Claim(Request terms, Progress progress) {}
+    /**
+     * A request or a standing order, and what has become of it.
+     *
+     * @param needsConsent as in {@link RequestAnswer}, by the word of a peer
+     * @param paidByHand likewise, in units; the progress does not include them
+     */
+    public record Claim(Request terms, Progress progress, boolean needsConsent, long paidByHand) {
+        /** With only what is proven. */
+        public Claim(Request terms, Progress progress) {
+            this(terms, progress, false, 0);
+        }
+    }
 
     VerifiedBooks(VerifiedClient client, PublicPeers peers) {
         this.client = client;
@@ -108,14 +118,23 @@ public final class VerifiedBooks {
                     before.map(id -> first.with("before", id.hex())).orElse(first);
             Page page = peers.any(VerifiedClient.TIMEOUT, peer -> Page.of(peer.call(target), account));
             int known = found.size();
-            proven(page.terms()).forEach(claim -> found.put(claim.terms().id(), claim));
+            proven(page.terms()).forEach(claim -> found.put(claim.terms().id(), page.completed(claim)));
             // Only the newest requests can lack a proof, so a peer cannot keep this loop going with invented ones.
             before = before.isEmpty() || found.size() > known ? page.next() : Optional.empty();
         } while (before.isPresent());
         return List.copyOf(found.values());
     }
 
-    private record Page(List<Request> terms, Optional<Hash> next) {
+    private record Page(List<Request> terms, List<RequestAnswer> told, Optional<Hash> next) {
+        Claim completed(Claim proven) {
+            RequestAnswer word = told.get(terms.indexOf(proven.terms()));
+            return new Claim(
+                    proven.terms(),
+                    proven.progress(),
+                    proven.progress().isCollectable() && word.needsConsent().orElse(false),
+                    word.paidByHand().orElse(0L));
+        }
+
         static Page of(RequestsAnswer answer, Address account) throws MalformedException, ProofRefused {
             List<Request> all = new ArrayList<>();
             for (RequestAnswer request : answer.requests()) {
@@ -127,7 +146,7 @@ public final class VerifiedBooks {
                                     || terms.payee().equals(account))) {
                 throw new ProofRefused(ProofRefused.Reason.FORGED);
             }
-            return new Page(all, answer.next());
+            return new Page(all, answer.requests(), answer.next());
         }
     }
 

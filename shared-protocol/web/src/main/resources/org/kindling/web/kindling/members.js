@@ -30,7 +30,7 @@ import {isSameName, shownName, storedName} from './text.js';
 export const ROLES = {none: 0, member: 1, validator: 2, admin: 3};
 
 /** The names that the commands give to peers. */
-const MACHINE_NAME = /^(founder|server)(-[0-9a-f]{4})?$/i;
+export const MACHINE_NAME = /^(founder|server)(-[0-9a-f]{4})?$/i;
 /** Letters that Unicode does not take apart, as they are typed without them. @type {Record<string, string>} */
 const SPELLED = {ß: 'ss', æ: 'ae', œ: 'oe', ø: 'o', ł: 'l', đ: 'd', ı: 'i', ς: 'σ'};
 

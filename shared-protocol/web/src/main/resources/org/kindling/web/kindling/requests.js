@@ -2,6 +2,7 @@
 import {addressOf, entries} from './addresses.js';
 import {equal, fromHex, hex, tagged} from './bytes.js';
 import {decode, encode} from './codec.js';
+import {KINDS} from './payloads.js';
 import {ACCOUNTS_MAX} from './proofs.js';
 import {dueAt} from './schedules.js';
 import {accountIn} from './state.js';
@@ -17,6 +18,13 @@ import {accountIn} from './state.js';
  * @property {number} periods how many are to be paid at most; nothing is left to pay once both are equal
  * @property {number} arrears the units that are due and not paid; also before the payer has consented
  * @property {string[]} cosigned the keys of the payer's signers that have voted for it
+ * @property {Told} [told] what no proof shows
+ */
+/**
+ * @typedef {object} Told the word of a peer
+ * @property {boolean} needsConsent it was agreed, but is not collected until the payer accepts it again
+ * @property {number} paidByHand the units of bookings that count for these dues
+ * @property {number} arrears without those, and without the periods after the payer's removal
  */
 
 /** By their codes; `Progress` of Java has the encoding. */
@@ -36,6 +44,34 @@ export const termsOf = request => decode('Request', fromHex(request.terms));
 
 /** Whether it waits for an answer of the payer. @param {ProvenRequest} request */
 export const isUnanswered = ({state}) => state === 'open' || state === 'overdue';
+
+/** Whether the payer can accept or decline it. @param {ProvenRequest} request */
+export const isPayable = request =>
+  isUnanswered(request) || Boolean(request.told?.needsConsent && request.paid < request.periods);
+
+/**
+ * As people see it. A peer can only lower what is due.
+ * @type {(request: ProvenRequest) => ProvenRequest}
+ */
+export function asTold(request) {
+  if (!request.told) return request;
+  const {amount, schedule} = termsOf(request);
+  const paid = Math.min(schedule.periods, request.paid + Math.floor(request.told.paidByHand / amount));
+  const [periods, arrears] = [Math.max(paid, request.periods), Math.min(request.arrears, request.told.arrears)];
+  const runs = isUnanswered(request) || request.state === 'active';
+  const state = paid > request.paid && paid === (runs ? periods : schedule.periods) ? 'paid' : request.state;
+  return {...request, state, paid, periods, arrears};
+}
+
+/** Only dues can be paid by hand. @type {(answer: any, terms: Fields<'Request'>, proven: number) => {told?: Told}} */
+function toldIn(answer, {purpose, schedule}, proven) {
+  /** @type {(value: any, otherwise: number) => number} */
+  const units = (value, otherwise) => (Number.isSafeInteger(value) && value >= 0 ? value : otherwise);
+  const needsConsent = answer.needsConsent === true;
+  const paidByHand = KINDS[purpose.kind] === 'dues' ? units(answer.paidByHand, 0) : 0;
+  const arrears = paidByHand || (schedule.months && isUnanswered(answer)) ? units(answer.arrears, proven) : proven;
+  return needsConsent || paidByHand || arrears < proven ? {told: {needsConsent, paidByHand, arrears}} : {};
+}
 
 /**
  * The entries with the first removals of the payer and of the payee after the consent.
@@ -108,23 +144,22 @@ export async function storedPeriods(client, all) {
 export async function listRequests(client, account, {alive = false, only = () => true} = {}) {
   const own = client.parseAddress(account);
   const query = new URLSearchParams({account, count: String(PAGE_REQUESTS), ...(alive && {alive: 'true'})});
-  /** @type {Map<string, string[]>} */
+  /** @type {Map<string, {cosigned?: string[]}>} */
   const listed = new Map();
   for (let pages = 0; pages < PAGES_MAX; pages++) {
     /** @type {{requests: {termsHex: string, cosigned?: string[]}[], next?: string}} */
     const page = await client.ask(peer => peer.json(`/v1/requests?${query}`));
-    for (const {termsHex, cosigned = []} of page.requests.slice(0, PAGE_REQUESTS)) {
-      listed.set(termsHex.toLowerCase(), [...new Set(cosigned)].slice(0, SIGNERS_MAX));
-    }
+    for (const answer of page.requests.slice(0, PAGE_REQUESTS)) listed.set(answer.termsHex.toLowerCase(), answer);
     if (!page.next) break;
     query.set('before', page.next);
   }
-  const all = [...listed].flatMap(([text, signers]) => {
+  const all = [...listed].flatMap(([text, answer]) => {
+    const signers = [...new Set(answer.cosigned)].slice(0, SIGNERS_MAX);
     const terms = termsOf({terms: text});
     const [id, payer] = [requestId(terms), addressOf(terms.payer)];
     if (!(equal(payer, own) || equal(terms.payee, own)) || !only(terms)) return [];
     const votes = signers.map(key => entries.cosigned(payer, tagged('books', [253], fromHex(id), fromHex(key))));
-    return [{id, text, terms, signers, votes, entry: entries.request(payer, fromHex(id))}];
+    return [{id, text, answer, terms, signers, votes, entry: entries.request(payer, fromHex(id))}];
   });
   const {at: number, millis} = await numbersAt(
     client,
@@ -143,6 +178,8 @@ export async function listRequests(client, account, {alive = false, only = () =>
     const {late, ...progress} = progressOf(each.terms.schedule, numbers, millis);
     if (!numbers.stored || (alive && progress.paid === progress.periods)) return [];
     const cosigned = each.signers.filter((_, i) => number(each.votes[i]));
-    return [{id: each.id, terms: each.text, ...progress, arrears: late * each.terms.amount, cosigned}];
+    const arrears = late * each.terms.amount;
+    const told = toldIn(each.answer, each.terms, arrears);
+    return [{id: each.id, terms: each.text, ...progress, arrears, cosigned, ...told}];
   });
 }

@@ -13,6 +13,7 @@ export const FIRST_VERSIONS = {
   renaming: 2,
   books: 3,
   pauses: 3,
+  mandates: 4,
   pledges: 3
 };
 

@@ -30,6 +30,9 @@ import {sendOrPassOn} from './signing.js';
 export const dueNow = (wallet, schedule, amount) =>
   schedule.months ? amount * schedules.dueAt(schedule, wallet.nowMillis) : 0;
 
+/** @param {Wallet} wallet */
+export const oldRulesNote = wallet => !wallet.has('mandates') && p(t('stillCollected'), 'bad');
+
 /** @param {import('./repeats.js').Earlier} twin */
 export const overlapNote = ({terms, periods}) =>
   p(t('overlaps', {periods: scheduleText({...terms.schedule, periods})}), 'bad');
@@ -133,6 +136,7 @@ export function orderScreen(wallet, account) {
           twin && overlapNote(twin),
           due > 0 && p(t('dueAtOnce', {amount: wallet.amount(due)}), 'bad'),
           creditNote(wallet, account, due),
+          oldRulesNote(wallet),
           p(t('consentOnce'), 'quiet')
         ],
         label: t('agree'),

@@ -1,5 +1,6 @@
 // Reads a debt and what can still repay it, and explains why it cannot be written off.
-import {entries, hex, isUnanswered, listRequests, movements, payloads, termsOf} from '../kindling/index.js';
+import {entries, hex, listRequests, movements, payloads, termsOf} from '../kindling/index.js';
+import {isPayable} from '../kindling/requests.js';
 import {stateOf} from '../kindling/state.js';
 import {t} from './language.js';
 import {onDemand} from './modules.js';
@@ -48,7 +49,7 @@ export async function readDebtor(wallet, address) {
   const pledges = before.pledges() ? await pledgesOf(wallet, text) : {tabs: [], ledgers: []};
   const requests = await listRequests(client, text, {alive: true, only: isWriteOff});
   const agreed = requests
-    .filter(request => !isUnanswered(request))
+    .filter(request => !isPayable(request))
     .reduce((sum, request) => sum + termsOf(request).amount * (request.periods - request.paid), 0);
   // A tab may have been opened or closed meanwhile.
   const debt = Math.min(before.debt(address), (await prove()).debt(address));

@@ -12,6 +12,7 @@ import {
   termsOf,
   withApprovalAsync
 } from '../kindling/index.js';
+import {asTold} from '../kindling/requests.js';
 import {readDebtor, uncertainty} from './debts.js';
 import {ROLE_WORDS} from './deeds.js';
 import {button, confirmation, facts, open, p} from './dom.js';
@@ -68,7 +69,7 @@ async function owed({client}, member) {
   const own = requests.filter(request => hex(termsOf(request).payer) === hex(member));
   return {
     units,
-    arrears: own.reduce((sum, request) => sum + request.arrears, 0),
+    arrears: own.reduce((sum, request) => sum + asTold(request).arrears, 0),
     hasOrders: requests.some(request => request.state === 'active' && termsOf(request).schedule.months > 0)
   };
 }

@@ -1,11 +1,12 @@
 // The screens that set up dues.
 import {present} from '../kindling/codec.js';
 import {addressOf, hex, listRequests} from '../kindling/index.js';
+import {MACHINE_NAME} from '../kindling/members.js';
 import {storedPeriods} from '../kindling/requests.js';
 import {dueNow} from './asking.js';
 import {purposeRows, scheduleText} from './deeds.js';
 import {form, open, p} from './dom.js';
-import {actingFor, amountPart, membersPart, namesOf, people, periodsPart, purposePart, reviewScreen} from './fields.js';
+import {actingFor, amountPart, membersPart, namesOf, periodsPart, purposePart, reviewScreen} from './fields.js';
 import {day, t} from './language.js';
 import {duesPlan} from './plans/dues.js';
 import {demand} from './refusals.js';
@@ -16,6 +17,10 @@ import {sendOrPassOn} from './signing.js';
 /** @typedef {import('./wallet.js').Wallet} Wallet */
 /** @typedef {import('./dom.js').Screen} Screen */
 /** @typedef {import('./plans/plan.js').Plan<Objection>} Plan */
+
+/** The present people, whatever their role. @param {Wallet} wallet */
+export const duesPayers = wallet =>
+  wallet.members.filter(({name, isTreasury}) => name && !isTreasury && !MACHINE_NAME.test(name));
 
 /** @param {Plan} plan */
 const asksOf = plan => plan.payloads.map(({ask}) => present(ask));
@@ -79,7 +84,7 @@ function duesReview(wallet, treasury, {dues, payers}, plan) {
 /** @type {(wallet: Wallet, treasury: Uint8Array) => Screen} */
 export function newDuesScreen(wallet, treasury) {
   const [amount, periods, why] = [amountPart(wallet, t('amountEach')), periodsPart(), purposePart(wallet, ['dues'])];
-  const who = membersPart(wallet, t('whoPays'), people(wallet), () => true);
+  const who = membersPart(wallet, t('whoPays'), duesPayers(wallet), () => true);
   const review = async () => {
     const [chosen, payee] = [who.read(), addressOf(treasury)];
     const dues = {payee, amount: amount.read(), purpose: why.read(), schedule: periods.read()};

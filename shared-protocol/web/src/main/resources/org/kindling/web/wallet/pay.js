@@ -12,6 +12,7 @@ import {
   recipient,
   searchMembers
 } from '../kindling/index.js';
+import {marked} from '../kindling/marks.js';
 import {purposeRows} from './deeds.js';
 import {VERBATIM, button, confirmation, facts, field, fill, form, h, open, p} from './dom.js';
 import {actingFor, creditNote, reviewScreen} from './fields.js';
@@ -19,7 +20,7 @@ import {t, typedAmount} from './language.js';
 import {onDemand} from './modules.js';
 import {filePart, fileRow} from './picker.js';
 import {demand, hasCode} from './refusals.js';
-import {repetition, requestsOf} from './repeats.js';
+import {codeUse, repetition, requestsOf} from './repeats.js';
 import {waitingButton} from './requests.js';
 import {scanner} from './sharing.js';
 import {sendOrPassOn} from './signing.js';
@@ -43,6 +44,7 @@ export function payScreen(wallet, request) {
   const more = p(t('moreNames'), 'quiet');
   const attachment = filePart(wallet);
   let isRequested = false;
+  let code = '';
   /** The payee of a request, and the text that stands for it in the field. */
   let requested = {address: '', shown: ''};
   /** @param {string} address */
@@ -55,6 +57,7 @@ export function payScreen(wallet, request) {
     demand(fields.has('pay'), t('noRequest'));
     demand(wallet.fingerprint.startsWith(fields.get('network') ?? '-'), t('otherNetwork'));
     isRequested = fields.has('units');
+    code = fields.get('once') ?? '';
     showPayee(fields.get('pay') ?? '');
     amount.value = /^\d{1,15}$/.test(fields.get('units') ?? '') ? typedAmount(unit, Number(fields.get('units'))) : '';
     reference.value = fields.get('for') ?? '';
@@ -105,7 +108,9 @@ export function payScreen(wallet, request) {
       if (!foreign) throw error;
       return open(foreign);
     }
-    const order = {...readOrder(), to: wallet.client.parseAddress(address), isRequested};
+    // With the payee in the id, a code cannot use up that of another one.
+    const id = code && address === requested.address ? `code:${address}:${code}` : '';
+    const order = {...readOrder(), to: wallet.client.parseAddress(address), isRequested, id};
     const isShared = wallet.signersNeeded(wallet.account) > 1;
     const requests = isShared ? await requestsOf(wallet, wallet.account) : [];
     return open(confirmScreen(wallet, order, requests, await attachment.read()));
@@ -139,7 +144,7 @@ export function payScreen(wallet, request) {
 
 /**
  * @param {Wallet} wallet
- * @param {import('./repeats.js').Order} order
+ * @param {import('./repeats.js').Order & {id: string}} order `id`: the payment id of a code, or empty
  * @param {import('../kindling/requests.js').ProvenRequest[]} requests of the account
  * @param {Chosen} [file]
  * @returns {Screen}
@@ -157,14 +162,18 @@ function confirmScreen(wallet, order, requests, file) {
   const warning = h('p', {class: 'bad', role: 'alert'});
   const offer = h('div', {class: 'stack'});
   const transfer = {payments: [{to, amount}], reference};
-  const pay = confirmation('', () => sendOrPassOn(wallet, {transfer}, wallet.account, {file}));
+  const booking = order.id ? marked(order.id, {transfer}) : undefined;
+  const pay = confirmation('', () => sendOrPassOn(wallet, booking ? {booking} : {transfer}, wallet.account, {file}));
   // Another tab may pay the same while this screen is open.
   const onChange = () => {
-    const {text = '', waiting} = repetition(wallet, wallet.account, order, requests) ?? {};
+    const used = booking && codeUse(wallet, wallet.account, booking.once);
+    const {text: equal = '', waiting} = repetition(wallet, wallet.account, order, requests) ?? {};
+    const text = used ? `${used} ${t('codeOnce')}` : equal;
     if (pay.hasAttribute('aria-disabled') || (pay.textContent && warning.textContent === text)) return;
     fill(warning, text);
     fill(offer, waiting && waitingButton(wallet, waiting));
     offer.hidden = !waiting;
+    pay.hidden = Boolean(used);
     fill(pay, t(text ? 'payAgain' : 'payAmount', {amount: wallet.amount(amount)}));
   };
   return {

@@ -1,5 +1,6 @@
 // A request for a payment, as a QR code and a link, and the payments that arrive while it is shown.
-import {checkedReference, decode, fromBase64} from '../kindling/index.js';
+import {random} from '../kindling/bytes.js';
+import {checkedReference, decode, fromBase64, hex} from '../kindling/index.js';
 import {deed} from './deeds.js';
 import {facts, field, fill, form, h, p} from './dom.js';
 import {t} from './language.js';
@@ -47,6 +48,7 @@ export function receiveScreen(wallet) {
       pay: wallet.address,
       network: wallet.fingerprint.slice(0, 8),
       ...(units && {units: `${units}`}),
+      ...(units && wallet.has('books') && {once: hex(random(8))}),
       ...(text && {for: text})
     });
     const earlier = new Set(wallet.history.map(line => line.id));

@@ -14,6 +14,8 @@ import {
   termsOf,
   transactionOf
 } from '../kindling/index.js';
+import {paidUnder} from '../kindling/marks.js';
+import {asTold} from '../kindling/requests.js';
 import {t, when} from './language.js';
 import {areSameDues} from './plans/dues.js';
 
@@ -52,7 +54,7 @@ export function withUnsent(requests, outbox) {
     return shares.map(share => ({...common, ...share, payee: addressOf(body.cosign?.account ?? body.sender)}));
   });
   const all = new Map(unsent.map(terms => [requestId(terms), {terms, state: 'open', periods: terms.schedule.periods}]));
-  requests.forEach(request => all.set(request.id, {...request, terms: termsOf(request)}));
+  requests.forEach(request => all.set(request.id, {...asTold(request), terms: termsOf(request)}));
   return [...all.values()];
 }
 
@@ -78,6 +80,16 @@ export const twinOf = (wanted, earlier) =>
     if (!wanted.schedule.months) return isEqual && !terms.schedule.months;
     return (isEqual || areSameDues(wanted, terms)) && overlaps(wanted, other);
   });
+
+/**
+ * The warning if this wallet has used the mark of a code. The ledger refuses what another device has paid.
+ * @type {(wallet: Pick<Wallet, 'history' | 'stored'>, account: Uint8Array, mark: Uint8Array) => string}
+ */
+export function codeUse({history, stored}, account, mark) {
+  const line = history.find(({body}) => paidUnder(decode('Body', fromBase64(body)), account, mark));
+  if (line) return t('paidOn', {time: when(line.timeMillis)});
+  return onTheirWay(stored.outbox).some(body => paidUnder(body, account, mark)) ? t('paidOnItsWay') : '';
+}
 
 /**
  * The warning if an account has made the same payment, or is making it.

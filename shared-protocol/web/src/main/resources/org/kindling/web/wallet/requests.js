@@ -13,7 +13,8 @@ import {
   termsOf,
   transactionOf
 } from '../kindling/index.js';
-import {askScreen, orderScreen, overlapNote} from './asking.js';
+import {asTold, isPayable} from '../kindling/requests.js';
+import {askScreen, oldRulesNote, orderScreen, overlapNote} from './asking.js';
 import {purposeRows, purposeText, scheduleText, termsText} from './deeds.js';
 import {button, confirmation, facts, folded, h, open, p} from './dom.js';
 import {actingFor, creditNote, reviewScreen} from './fields.js';
@@ -45,11 +46,12 @@ export const isAlive = ({paid, periods}) => paid < periods;
 /** @type {(wallet: Wallet, request: ProvenRequest) => string} */
 function stateText(wallet, request) {
   const {state, arrears, cosigned} = request;
-  if (isUnanswered(request) && cosigned.length) {
+  if (isPayable(request) && cosigned.length) {
     return t(cosigned.includes(hex(wallet.key.publicKey)) ? 'waitsForOthers' : 'waitsForSignature');
   }
-  if (!termsOf(request).schedule.months) return STATE_WORDS[state];
-  const word = isUnanswered(request) ? t('notAgreed') : STATE_WORDS[state];
+  const stage = state === 'active' && isPayable(request) ? t('agreeAgain') : STATE_WORDS[state];
+  if (!termsOf(request).schedule.months) return stage;
+  const word = isUnanswered(request) ? t('notAgreed') : stage;
   return arrears ? `${word} · ${t('amountDue', {amount: wallet.amount(arrears)})}` : word;
 }
 
@@ -96,7 +98,7 @@ export function waiting(/** @type {Wallet} */ wallet) {
   /** @param {ProvenRequest} request */
   const needsMoney = request =>
     request.arrears > 0 && termsOf(request).amount > fundsOf(wallet.stored.proven ?? {units: 0});
-  return requests.filter(each => !answered.includes(each.id) && (isUnanswered(each) || needsMoney(each)));
+  return requests.map(asTold).filter(each => !answered.includes(each.id) && (isPayable(each) || needsMoney(each)));
 }
 
 /** @type {(wallet: Wallet, request: ProvenRequest, account: Uint8Array) => Promise<Screen>} */
@@ -106,8 +108,10 @@ async function requestScreen(wallet, request, account) {
   const {state, paid, periods, arrears, cosigned} = request;
   const isPayer = hex(payer) === hex(account);
   const isOrder = schedule.months > 0;
-  const mustAnswer = isPayer && isUnanswered(request);
-  const twin = mustAnswer && isOrder && twinOf(terms, withUnsent(await requestsOf(wallet, account), []));
+  const mustAnswer = isPayer && isPayable(request);
+  const isNewOrder = mustAnswer && isOrder && state !== 'stopped';
+  const byHand = request.told?.paidByHand ?? 0;
+  const twin = isNewOrder && twinOf(terms, withUnsent(await requestsOf(wallet, account), []));
   const parties = /** @type {[string, string][]} */ ([
     [t('from'), wallet.label(addressOf(payer))],
     [t('to'), wallet.label(payee)]
@@ -141,11 +145,8 @@ async function requestScreen(wallet, request, account) {
     const text = t('reminder', {...due, name: wallet.label(addressOf(payer)), about, url: page()});
     open({title: t('remind'), content: [message(text, t('remind'))]});
   };
-  const acceptLabel = cosigned.length
-    ? t('sign')
-    : isOrder
-      ? t('agree')
-      : t('payAmount', {amount: wallet.amount(amount)});
+  const acceptLabel = cosigned.length ? t('sign') : isNewOrder ? t('agree') : t('payAmount', due);
+  const stopNote = `${t('arrearsStay')} ${t(wallet.has('mandates') ? 'notCollected' : 'stillCollected')}`;
   const attached = filesPart(wallet, {shown: [request.id], attachable: [request.id]});
   return {
     title: t(payloads.KINDS[purpose.kind] === 'dues' ? 'kindDues' : isOrder ? 'order' : 'request'),
@@ -157,20 +158,22 @@ async function requestScreen(wallet, request, account) {
         ...parties,
         ...purposeRows(purpose),
         [isOrder ? t('howOften') : t('payBy'), scheduleText(schedule)],
-        [t('state'), !mustAnswer && stateText(wallet, request)],
+        [t('state'), !(isPayer && isUnanswered(request)) && stateText(wallet, request)],
         [t('statePaid'), isOrder && !mustAnswer && t('someOf', {count: paid, keys: periods})],
+        [t('paidByHand'), byHand > 0 && wallet.amount(byHand)],
         [t('nextDay'), isOrder && state === 'active' && day(schedules.dateOf(schedule, paid))],
         [t('signedBy'), cosigned.map(key => wallet.label(addressOf(fromHex(key)))).join(', ')]
       ]),
       twin && overlapNote(twin),
-      mustAnswer && isOrder && arrears > 0 && p(t('dueAtOnce', due), 'bad'),
+      isNewOrder && arrears > 0 && p(t('dueAtOnce', due), 'bad'),
       mustAnswer && creditNote(wallet, payer, isOrder ? arrears : amount),
-      mustAnswer && p(t(isOrder ? 'consentOnce' : 'irreversible'), 'quiet'),
+      isNewOrder && oldRulesNote(wallet),
+      mustAnswer && p(t(isNewOrder ? 'consentOnce' : 'irreversible'), 'quiet'),
       isPayer && !mustAnswer && arrears > 0 && p(t('collectedLater', due)),
       mustAnswer && !cosigned.includes(hex(wallet.key.publicKey)) && confirmation(acceptLabel, accept),
       (mustAnswer || (isPayer && !isOrder && state === 'active')) && ending('decline', t('decline')),
-      !isPayer && (arrears > 0 || isUnanswered(request)) && button(t('remind'), remind, 'main'),
-      isOrder && state === 'active' && ending('stop', t('stop'), t('arrearsStay')),
+      !isPayer && (arrears > 0 || isPayable(request)) && button(t('remind'), remind, 'main'),
+      isOrder && state === 'active' && ending('stop', t('stop'), stopNote),
       !isPayer && isAlive(request) && ending('withdraw', t('withdrawRequest'), arrears > 0 && t('waives', due)),
       ...attached.content
     ]
@@ -186,7 +189,7 @@ export async function requestsScreen(wallet, account, areOrders) {
   /** @param {import('../kindling/schema.js').Fields<'Request'>} terms */
   const only = terms => terms.schedule.months > 0 === areOrders;
   const [all] = await Promise.all([
-    listRequests(client, client.addressText(addressOf(account)), {only}),
+    listRequests(client, client.addressText(addressOf(account)), {only}).then(proven => proven.map(asTold)),
     wallet.loadMembers()
   ]);
   // The screen of a request says why its files are missing.

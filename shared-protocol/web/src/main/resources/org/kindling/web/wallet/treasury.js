@@ -1,9 +1,10 @@
 // The club's account: what it owes, bookings and dues.
 import {present} from '../kindling/codec.js';
-import {fromHex, hex, isUnanswered, listRequests, payloads, termsOf} from '../kindling/index.js';
+import {fromHex, hex, listRequests, parseLink, payloads, termsOf} from '../kindling/index.js';
+import {asTold, isPayable} from '../kindling/requests.js';
 import {bookingScreen} from './booking.js';
 import {button, fill, folded, h, open, p} from './dom.js';
-import {newDuesScreen} from './dues.js';
+import {duesPayers, newDuesScreen} from './dues.js';
 import {t} from './language.js';
 import {onDemand} from './modules.js';
 import {isAlive, requestLine, requestsScreen} from './requests.js';
@@ -90,18 +91,24 @@ export function treasuryScreen(wallet) {
 async function duesScreen(wallet) {
   const {key, address} = present(wallet.stored.books?.treasury);
   const treasury = fromHex(key);
-  const all = await listRequests(wallet.client, address, {
+  const proven = await listRequests(wallet.client, address, {
     only: ({purpose, schedule}) => payloads.KINDS[purpose.kind] === 'dues' && schedule.months > 0
   });
+  const all = proven.map(asTold);
   const payers = all.map(request => hex(termsOf(request).payer));
   const order = wallet.stored.members.map(member => member.key);
   // All that can still be paid, and otherwise the newest of each member.
   const shown = all
     .filter((request, i) => isAlive(request) || payers.indexOf(payers[i]) === i)
     .sort((a, b) => order.indexOf(payers[all.indexOf(a)]) - order.indexOf(payers[all.indexOf(b)]));
-  const late = shown.filter(request => request.arrears || isUnanswered(request) || request.state === 'declined');
+  const late = shown.filter(request => request.arrears || isPayable(request) || request.state === 'declined');
   const others = shown.filter(request => !late.includes(request));
   const arrears = wallet.amount(late.reduce((sum, request) => sum + request.arrears, 0));
+  const exempt = duesPayers(wallet).flatMap(member => (payers.includes(member.key) ? [] : [member.name]));
+  const invited = wallet.stored.invitations
+    .map(link => present(parseLink(link).invitation))
+    .filter(({name, uses}) => name && uses === 1 && !wallet.stored.members.some(member => member.name === name))
+    .map(({name}) => name);
   /** @param {typeof all} some */
   const list = some => h('ul', {class: 'list'}, ...some.map(request => requestLine(wallet, request, treasury)));
   const text = t('reminderToAll', {name: wallet.client.charter.rules.name, url: page()});
@@ -120,6 +127,8 @@ async function duesScreen(wallet) {
       late.length > 0 && list(late),
       late.length > 0 && button(t('remind'), remind, 'main'),
       others.length > 0 && folded(t('nothingDue', {count: others.length}), list(others)),
+      all.length > 0 && exempt.length > 0 && p(t('withoutDues', {names: exempt.join(', ')}), 'quiet'),
+      invited.length > 0 && p(t('onlyInvited', {names: invited.join(', ')}), 'quiet'),
       button(t('newDues'), () => open(newDuesScreen(wallet, treasury)), all.length ? '' : 'main')
     ]
   };

@@ -15,6 +15,7 @@ import org.kindling.cli.transaction.Dispatch;
 import org.kindling.cli.transaction.Sending;
 import org.kindling.cli.transaction.WalletParameter;
 import org.kindling.cli.wallet.send.CosignOption;
+import org.kindling.club.WriteOffPlan;
 import org.kindling.protocol.Fault;
 import org.kindling.protocol.Slug;
 import org.kindling.protocol.crypto.PublicKey;
@@ -38,6 +39,14 @@ final class Answering {
     @Mixin
     private Dispatch dispatch;
 
+    private boolean isForced;
+
+    /** @param forces whether it may write off a debt that is not certain */
+    void accept(boolean forces) {
+        isForced = forces;
+        answer(Payload.Answer.Action.ACCEPT);
+    }
+
     void answer(Payload.Answer.Action action) {
         answer(action, null);
     }
@@ -50,7 +59,9 @@ final class Answering {
         Actor actor = actor(request, action, club);
         dispatch.plan(actor, club, Payload.Answer.class, () -> {
             requirePossible(request, action);
-            club.requireCertain(answer);
+            if (!isForced || WriteOffPlan.isStanding(answer)) {
+                club.requireCertain(answer, "--force");
+            }
             return List.of(answer);
         });
         if (!dispatch.continuation().earlier().isEmpty() && !request.waits()) {
@@ -64,15 +75,7 @@ final class Answering {
             case STOP -> "stops ";
         };
         dispatch.printer().message("this " + deed + new RequestWords(club).of(answer.request()));
-        if (request.arrears() > 0 && request.months() > 0) {
-            dispatch.printer()
-                    .message(club.text(request.arrears())
-                            + switch (action) {
-                                case ACCEPT -> " are due already";
-                                case DECLINE, WITHDRAW -> " that are due will not be paid";
-                                case STOP -> " stay due";
-                            });
-        }
+        new RequestWords(club).effects(request, action).forEach(dispatch.printer()::message);
         if (action == Payload.Answer.Action.ACCEPT) {
             Sending.confirm("Go on?");
         }
@@ -84,7 +87,7 @@ final class Answering {
         if (action == Payload.Answer.Action.ACCEPT && actor.isShared()) {
             Set<PublicKey> votes = new TreeSet<>(request.cosigned().orElse(List.of()));
             votes.add(actor.key().publicKey());
-            dispatch.needsSigners(actor.signers().needed() - votes.size(), request.id());
+            dispatch.needsSigners(actor.signers().needed() - votes.size(), request.id(), isForced);
         }
         dispatch.finish();
     }
@@ -130,13 +133,13 @@ final class Answering {
     private static void requirePossible(RequestAnswer request, Payload.Answer.Action action) {
         boolean isActive = request.state() == RequestAnswer.State.ACTIVE;
         boolean isPossible = switch (action) {
-            case ACCEPT -> request.waits();
-            case DECLINE -> request.waits() || (isActive && request.months() == 0);
+            case ACCEPT -> request.isPayable();
+            case DECLINE -> request.isPayable() || (isActive && request.months() == 0);
             case WITHDRAW -> request.isAlive();
             case STOP -> isActive;
         };
         if (!isPossible) {
-            String remedy = request.waits()
+            String remedy = request.isPayable()
                     ? "; end it with 'kindling request decline' or 'withdraw'"
                     : isActive && request.months() > 0 ? "; 'kindling order stop' ends it" : "";
             throw new CommandFailed(

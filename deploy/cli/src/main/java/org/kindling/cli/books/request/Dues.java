@@ -6,7 +6,12 @@ import org.kindling.api.books.BookingKind;
 import org.kindling.api.books.RequestAnswer;
 import org.kindling.api.member.MemberAnswer;
 import org.kindling.api.member.People;
+import org.kindling.api.member.RoleName;
+import org.kindling.cli.member.Roster;
+import org.kindling.cli.option.PeerOption;
+import org.kindling.cli.support.Printer;
 import org.kindling.cli.transaction.Club;
+import org.kindling.club.DuesStanding;
 import org.kindling.protocol.crypto.PublicKey;
 
 /** The requests and orders of the kind dues, newest first. */
@@ -29,11 +34,34 @@ record Dues(Club club, List<RequestAnswer> all) {
         return of(payer).stream().mapToLong(RequestAnswer::arrears).sum();
     }
 
-    /** The present members that have a name or were asked, then all others that can still pay. */
+    /** Nothing for a former member. */
+    List<RequestAnswer> declined(PublicKey payer) {
+        return club.role(payer).isEmpty() ? List.of() : DuesStanding.declined(of(payer), System.currentTimeMillis());
+    }
+
+    /** The people who run a validator; lists of payees take them for machines. */
+    static Stream<PublicKey> validating(Club club) {
+        return club.members().stream()
+                .filter(member -> member.role() == RoleName.VALIDATOR && People.isPersonal(People.name(member)))
+                .map(MemberAnswer::key)
+                .filter(key -> !club.isTreasury(key));
+    }
+
+    /** Names those who cannot be asked yet. */
+    static void noteInvited(PeerOption peer, Printer printer) {
+        List<String> names = Roster.of(peer, printer).invitedNames();
+        if (!names.isEmpty()) {
+            printer.message("only invited, so without dues: " + String.join(", ", names)
+                    + "; repeat 'kindling dues set' once they have joined");
+        }
+    }
+
+    /** The present members that have a person's name or were asked, then all others that can still pay. */
     List<PublicKey> payers() {
         return Stream.concat(
-                        club.people().stream()
-                                .filter(member -> !People.name(member).isEmpty()
+                        club.members().stream()
+                                .filter(member -> member.role() != RoleName.NONE && !club.isTreasury(member.key()))
+                                .filter(member -> People.isPersonal(People.name(member))
                                         || !of(member.key()).isEmpty())
                                 .map(MemberAnswer::key),
                         all.stream()

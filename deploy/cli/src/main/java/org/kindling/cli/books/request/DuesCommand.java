@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
 import org.kindling.api.PeerRoutes;
 import org.kindling.api.books.RequestAnswer;
 import org.kindling.api.member.People;
+import org.kindling.cli.member.Roster;
 import org.kindling.cli.option.AccountArgument;
 import org.kindling.cli.option.LedgerText;
 import org.kindling.cli.option.PeerOption;
@@ -22,6 +23,7 @@ import org.kindling.cli.transaction.Club;
 import org.kindling.cli.transaction.Dispatch;
 import org.kindling.cli.transaction.WalletParameter;
 import org.kindling.club.DuesPlan;
+import org.kindling.club.DuesStanding;
 import org.kindling.protocol.Slug;
 import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.ledger.Request;
@@ -45,7 +47,7 @@ import picocli.CommandLine.Parameters;
 public final class DuesCommand {
     @Command(
             name = "list",
-            description = "List who has not agreed to dues or not paid them, and how much is due.",
+            description = "List each present or invited person as paid, late, declined or exempt, with what is due.",
             mixinStandardHelpOptions = true,
             footerHeading = "%nExample:%n",
             footer = "  kindling dues list --data me")
@@ -56,13 +58,15 @@ public final class DuesCommand {
         @Mixin
         private PeerOption peer;
 
-        private record Output(long arrears, List<Row> members) {}
+        /** @param invited the names of those who have not joined */
+        private record Output(long arrears, List<Row> members, List<String> invited) {}
 
         /**
          * @param net the balance less the debt
-         * @param dues those that can still be paid, or else the latest
+         * @param dues those that can still be paid or are declined, or else the latest
          */
-        private record Row(String address, String name, long arrears, long net, List<RequestAnswer> dues) {}
+        private record Row(
+                String address, String name, DuesStanding standing, long arrears, long net, List<RequestAnswer> dues) {}
 
         @Override
         public void run() {
@@ -73,13 +77,17 @@ public final class DuesCommand {
                     .sorted(Comparator.comparingLong(Row::arrears).reversed())
                     .toList();
             long arrears = rows.stream().mapToLong(Row::arrears).sum();
+            List<String> invited = Roster.of(peer, printer).invitedNames();
             if (printer.isJson()) {
-                printer.json(new Output(arrears, rows));
+                printer.json(new Output(arrears, rows, invited));
                 return;
             }
             printer.table(
-                    List.of("name", "state", "arrears", "balance", "dues", "id"),
-                    rows.stream().flatMap(row -> cells(row, club)).toList());
+                    List.of("name", "standing", "state", "arrears", "balance", "dues", "id"),
+                    Stream.concat(
+                                    rows.stream().flatMap(row -> cells(row, club)),
+                                    invited.stream().map(name -> withoutDues(name, "invited", "-")))
+                            .toList());
             long late = rows.stream().filter(row -> row.arrears() > 0).count();
             printer.line("");
             printer.line(
@@ -90,26 +98,36 @@ public final class DuesCommand {
 
         private static Row row(Dues dues, PublicKey payer) {
             Club club = dues.club();
-            List<RequestAnswer> alive =
-                    dues.of(payer).stream().filter(RequestAnswer::isAlive).toList();
+            List<RequestAnswer> alive = Stream.concat(
+                            dues.of(payer).stream().filter(RequestAnswer::isAlive), dues.declined(payer).stream())
+                    .toList();
             return new Row(
                     club.address(payer),
                     club.words().name(club.address(payer)),
+                    DuesStanding.of(dues.of(payer), System.currentTimeMillis()),
                     dues.arrears(payer),
                     club.member(payer).map(People::net).orElse(0L),
                     alive.isEmpty() ? dues.of(payer).stream().limit(1).toList() : alive);
         }
 
+        private static List<String> withoutDues(String name, String state, String balance) {
+            return List.of(name, Slug.of(DuesStanding.EXEMPT), state, "-", balance, "-", "-");
+        }
+
         private static Stream<List<String>> cells(Row row, Club club) {
             String name = club.name(row.address());
             if (row.dues().isEmpty()) {
-                return Stream.of(List.of(name, "not asked", "-", club.text(row.net()), "-", "-"));
+                return Stream.of(withoutDues(name, "not asked", club.text(row.net())));
             }
             return row.dues().stream().map(order -> {
                 Request terms = Club.terms(order);
                 return List.of(
                         name,
-                        state(order),
+                        Slug.of(row.standing()),
+                        state(order)
+                                + order.paidByHand()
+                                        .map(units -> ", " + club.text(units) + " by hand")
+                                        .orElse(""),
                         order.arrears() > 0 ? club.text(order.arrears()) : "-",
                         club.text(row.net()),
                         new RequestWords(club).amount(terms.amount(), terms.schedule())
@@ -121,7 +139,7 @@ public final class DuesCommand {
         private static String state(RequestAnswer order) {
             return switch (order.state()) {
                 case OPEN, OVERDUE -> order.months() > 0 ? "not agreed" : "not paid";
-                case ACTIVE -> order.arrears() > 0 ? "not paid" : "agreed";
+                case ACTIVE -> order.isPayable() ? "needs consent" : order.arrears() > 0 ? "not paid" : "agreed";
                 case STOPPED, PAID, DECLINED, WITHDRAWN, UNKNOWN -> Slug.of(order.state());
             };
         }
@@ -157,14 +175,19 @@ public final class DuesCommand {
             List<Reminder> all = (names.isEmpty()
                             ? dues.payers().stream()
                             : names.stream().map(club::key))
-                    .filter(payer ->
-                            dues.arrears(payer) > 0 || dues.of(payer).stream().anyMatch(RequestAnswer::waits))
+                    .filter(payer -> dues.arrears(payer) > 0
+                            || !dues.declined(payer).isEmpty()
+                            || (club.role(payer).isPresent()
+                                    && dues.of(payer).stream().anyMatch(RequestAnswer::isPayable)))
                     .map(payer -> new Reminder(
                             club.address(payer),
                             dues.arrears(payer),
                             text(dues, payer, link.isPresent())
                                     + link.map(url -> "\nYour wallet: " + url).orElse("")))
                     .toList();
+            if (names.isEmpty()) {
+                Dues.noteInvited(peer, printer);
+            }
             if (all.isEmpty()) {
                 printer.message("no reminder is needed"
                         + (names.isEmpty()
@@ -185,16 +208,27 @@ public final class DuesCommand {
             lines.add("Hello " + club.name(payer) + ", this is about your dues for "
                     + club.network().name() + "."
                     + (dues.arrears(payer) > 0 ? " " + club.text(dues.arrears(payer)) + " are due." : ""));
+            if (club.role(payer).isEmpty()) {
+                return lines.get(0) + "\nPlease settle them with the treasurer.";
+            }
+            for (RequestAnswer order : dues.declined(payer)) {
+                Request terms = Club.terms(order);
+                lines.add("You have declined " + new RequestWords(club).amount(terms.amount(), terms.schedule())
+                        + ". Please talk to the treasurer.");
+            }
             for (RequestAnswer order : dues.of(payer)) {
-                if (order.waits()) {
+                if (order.isPayable()) {
                     Request terms = Club.terms(order);
-                    lines.add("Please agree to " + new RequestWords(club).amount(terms.amount(), terms.schedule())
+                    lines.add("Please agree to "
+                            + (order.state() == RequestAnswer.State.STOPPED
+                                    ? "the arrears of " + club.text(order.arrears())
+                                    : new RequestWords(club).amount(terms.amount(), terms.schedule()))
                             + (hasWallets
                                     ? " in your wallet."
                                     : ": kindling request pay WALLET " + Dispatch.shortId(order.id())));
                 }
             }
-            if (dues.of(payer).stream().anyMatch(order -> !order.waits() && order.arrears() > 0)) {
+            if (dues.of(payer).stream().anyMatch(order -> !order.isPayable() && order.arrears() > club.funds(payer))) {
                 lines.add("Your account lacks the money. Please pay some in; the dues are then collected from it.");
             }
             return String.join("\n", lines);
@@ -257,7 +291,9 @@ public final class DuesCommand {
                                 + (order.arrears() == 0
                                         ? ""
                                         : "; " + club.text(order.arrears())
-                                                + (order.waits() ? " were never agreed to, and lapse" : " stay due")));
+                                                + (order.waits()
+                                                        ? " were never agreed to, and lapse"
+                                                        : new RequestWords(club).afterStop(order))));
             }
             if (running.isEmpty()) {
                 dispatch.printer()

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.kindling.api.member.People;
 import org.kindling.cli.option.AccountArgument;
 import org.kindling.cli.support.CommandFailed;
@@ -116,8 +117,13 @@ final class DuesSetCommand implements Runnable {
     private DuesPlan.Wish wish(Club club) {
         Amount units = club.positive(amount);
         boolean isNamed = !names.isEmpty();
-        List<PublicKey> payers =
-                isNamed ? names.stream().map(club::presentMember).toList() : club.everyone(dispatch.printer());
+        List<PublicKey> payers = isNamed
+                ? names.stream().map(club::presentMember).toList()
+                : Stream.concat(club.everyone(dispatch.printer()).stream(), Dues.validating(club))
+                        .toList();
+        if (!isNamed) {
+            Dues.noteInvited(dispatch.peer(), dispatch.printer());
+        }
         return new DuesPlan.Wish(
                 Address.of(club.treasury().key()),
                 payers.stream()

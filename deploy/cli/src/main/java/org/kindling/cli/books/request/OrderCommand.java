@@ -92,6 +92,11 @@ public final class OrderCommand {
             Request order = Sending.checked(() -> new Request(
                     actor.account(), payment.to(), payment.amount(), purpose.of(kind), schedule, Books.newSerial()));
             club.requireCertain(new Payload.Answer(order, Payload.Answer.Action.ACCEPT));
+            long due = order.times(schedule.dueAt(System.currentTimeMillis())).units();
+            new RequestWords(club).drainWarning(order, due).ifPresent(warning -> {
+                dispatch.printer().message(warning);
+                Sending.confirm("Go on?");
+            });
             return order;
         }
     }
@@ -114,7 +119,7 @@ public final class OrderCommand {
 
     @Command(
             name = "stop",
-            description = "End a standing order, as its payer or its payee. Arrears stay due.",
+            description = "End a standing order, as its payer or its payee. Arrears stay due as a request.",
             mixinStandardHelpOptions = true,
             footerHeading = "%nExample:%n",
             footer = "  kindling order stop ben.wallet 1f0c22ab --data me")

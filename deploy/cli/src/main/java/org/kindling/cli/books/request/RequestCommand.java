@@ -4,6 +4,7 @@ import org.kindling.cli.wallet.send.CosignOption;
 import org.kindling.protocol.ledger.Payload;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 
 /** {@code kindling request}: asks for money, and answers. */
 @Command(
@@ -75,14 +76,14 @@ public final class RequestCommand {
 
         @Override
         public void run() {
-            listing.print("requests", request -> request.months() == 0 || request.waits());
+            listing.print("requests", request -> request.months() == 0 || request.isPayable());
         }
     }
 
     @Command(
             name = "pay",
             description = {
-                "Pay a request, or consent to a standing order such as dues.",
+                "Pay a request or the arrears of a stopped order, or consent to a standing order such as dues.",
                 "For an account with several signers this is one signature; the last one that is needed pays."
             },
             mixinStandardHelpOptions = true,
@@ -92,9 +93,14 @@ public final class RequestCommand {
         @Mixin
         private Answering answering;
 
+        @Option(
+                names = "--force",
+                description = "Also sign a write-off of what can still come back from a tab or another ledger.")
+        private boolean isForced;
+
         @Override
         public void run() {
-            answering.answer(Payload.Answer.Action.ACCEPT);
+            answering.accept(isForced);
         }
     }
 

@@ -1,13 +1,17 @@
 package org.kindling.cli.books.request;
 
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.kindling.api.books.RequestAnswer;
 import org.kindling.cli.support.Printer;
 import org.kindling.cli.transaction.Club;
 import org.kindling.cli.transaction.Dispatch;
+import org.kindling.cli.transaction.KeyChangeWords;
 import org.kindling.cli.transaction.PurposeOption;
 import org.kindling.protocol.Slug;
 import org.kindling.protocol.ledger.Amount;
+import org.kindling.protocol.ledger.Payload;
 import org.kindling.protocol.ledger.Request;
 import org.kindling.protocol.ledger.Schedule;
 
@@ -36,6 +40,59 @@ record RequestWords(Club club) {
                 + club.name(request.payee().text(prefix)) + " (" + PurposeOption.words(request.purpose()) + ")";
     }
 
+    /** What an answer does to an order, beyond its terms. */
+    List<String> effects(RequestAnswer order, Payload.Answer.Action action) {
+        List<String> lines = new ArrayList<>();
+        order.paidByHand()
+                .ifPresent(units -> lines.add(club.text(units) + " were paid by hand"
+                        + (units % order.amount() == 0
+                                ? ", and are not collected again"
+                                : "; only whole periods count")));
+        if (order.months() == 0) {
+            return lines;
+        }
+        if (order.arrears() > 0) {
+            lines.add(club.text(order.arrears())
+                    + switch (action) {
+                        case ACCEPT ->
+                            " are due already"
+                                    + (order.state() == RequestAnswer.State.STOPPED
+                                            ? "; no further period begins"
+                                            : "");
+                        case DECLINE, WITHDRAW -> " that are due will not be paid";
+                        case STOP -> afterStop(order);
+                    });
+        }
+        if (action == Payload.Answer.Action.ACCEPT) {
+            drainWarning(Club.terms(order), order.arrears()).ifPresent(lines::add);
+        } else if (action == Payload.Answer.Action.STOP) {
+            lines.add(
+                    KeyChangeWords.hasMandates(club)
+                            ? "keep this peer running until the stop is in a block"
+                            : "warning: under version 3 of the rules, periods that begin before the stop is in a block are"
+                                    + " still collected, also from later deposits; 'kindling network upgrade' ends that");
+        }
+        return lines;
+    }
+
+    /** Follows the amount of the arrears. */
+    String afterStop(RequestAnswer order) {
+        return " stay due"
+                + (KeyChangeWords.hasMandates(club)
+                        ? " as a request, and are collected only after: kindling request pay WALLET "
+                                + Dispatch.shortId(order.id())
+                        : "");
+    }
+
+    /** For a consent to arrears that the payer can neither pay now nor take back. */
+    Optional<String> drainWarning(Request order, long arrears) {
+        return KeyChangeWords.hasMandates(club) || arrears <= club.funds(order.payer())
+                ? Optional.empty()
+                : Optional.of("warning: the account lacks the " + club.text(arrears)
+                        + " that are due at once. Under version 3 of the rules later deposits pay them, even after a"
+                        + " stop or with a new key; 'kindling network upgrade' ends that");
+    }
+
     void print(List<RequestAnswer> requests, String ifNone, Printer printer) {
         if (printer.isJson()) {
             printer.json(new Output(requests));
@@ -53,6 +110,7 @@ record RequestWords(Club club) {
         return List.of(
                 Dispatch.shortId(request.id()),
                 Slug.of(request.state())
+                        + (request.needsConsent().orElse(false) ? ", needs consent" : "")
                         + request.cosigned()
                                 .map(keys -> ", signed by " + club.signerNames(keys))
                                 .orElse(""),

@@ -23,10 +23,10 @@ export function isStandingWriteOff({answer}) {
 /** The part of a debt that remains if everything comes back. @param {Debtor} debtor */
 export function certainDebt({text, debt, tabs, ledgers}) {
   const running = ledgers.filter(({state}) => state !== 'ended');
-  // This ledger does not know the balances of a child.
-  if (running.some(({relation}) => relation === 'child')) return 0;
+  // This ledger does not know the balances of a child. What a later release names may be one, or be under way.
+  if (running.some(({relation}) => relation !== 'partner' && relation !== 'parent')) return 0;
   const unspent = tabs.filter(({payer}) => payer === text).map(({amount, paid}) => amount - paid);
-  const underWay = running.flatMap(({sent}) => sent.filter(({state}) => state === 'under-way'));
+  const underWay = running.flatMap(({sent}) => sent.filter(({state}) => state !== 'arrived' && state !== 'returned'));
   return [...unspent, ...underWay.map(({amount}) => amount)].reduce((rest, units) => Math.max(0, rest - units), debt);
 }
 

@@ -468,6 +468,18 @@ export default {
   dueAtOnce: '{amount} sind sofort fällig.',
   consentOnce: 'Du stimmst einmal zu. Dann erfolgt jede Zahlung von selbst, auch auf Kredit, bis du sie beendest.',
   collectedLater: '{amount} sind fällig. Sie werden gezahlt, sobald das Konto das Geld hat.',
+  agreeAgain: 'Braucht eine neue Zustimmung',
+  paidByHand: 'Von Hand gezahlt',
+  notCollected: 'Gezahlt wird es nur nach einer neuen Zustimmung.',
+  stillCollected:
+    'Bis der Verein seine Regeln erneuert, wird alles bis zum endgültigen Ende Fällige eingezogen, auch später noch.',
+  ordersWait:
+    'Diese Aufträge brauchen eine neue Zustimmung, wenn nicht genug bleibende Schlüssel unterschrieben haben: {names}.',
+  ordersGoOn: 'Bis der Verein seine Regeln erneuert, laufen diese Aufträge trotzdem weiter: {names}.',
+  tabStays: 'Der bisherige Schlüssel kann bei {name} noch bis zu {amount} anschreiben lassen.',
+  withoutDues: 'Befreit oder noch nicht gefragt: {names}',
+  onlyInvited: 'Eingeladen und noch nicht beigetreten: {names}',
+  codeOnce: 'Eine weitere Zahlung braucht einen neuen Code.',
   arrearsStay: 'Es wird nichts mehr fällig. Was schon fällig ist, bleibt es.',
   remind: 'Erinnerung teilen',
   reminder: 'Hallo {name}, {amount} sind noch offen ({about}). Bitte schau in deine Wallet: {url}',

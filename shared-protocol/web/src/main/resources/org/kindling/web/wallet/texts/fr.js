@@ -465,6 +465,17 @@ export default {
   consentOnce:
     'Vous acceptez une fois. Chaque paiement se fait ensuite seul, même à crédit, jusqu’à ce que vous l’arrêtiez.',
   collectedLater: '{amount} sont dus. Ils seront payés dès que le compte aura l’argent.',
+  agreeAgain: 'À accepter de nouveau',
+  paidByHand: 'Payé à la main',
+  notCollected: 'Ce n’est payé qu’après un nouvel accord.',
+  stillCollected:
+    'Tant que le club garde ses anciennes règles, tout ce qui est dû avant l’arrêt définitif est prélevé, même après.',
+  ordersWait: 'Ces ordres attendent un nouvel accord, sauf si assez de clés restantes les ont signés : {names}.',
+  ordersGoOn: 'Tant que le club garde ses anciennes règles, ces ordres continuent malgré tout : {names}.',
+  tabStays: 'La clé qui a ouvert l’ardoise chez {name} peut encore y payer jusqu’à {amount}.',
+  withoutDues: 'Exemptés, ou pas encore sollicités : {names}',
+  onlyInvited: 'Invités, pas encore inscrits : {names}',
+  codeOnce: 'Un autre paiement demande un nouveau code.',
   arrearsStay: 'Plus aucun paiement ne sera dû. Ce qui est déjà dû le reste.',
   remind: 'Partager un rappel',
   reminder: 'Bonjour {name}, {amount} restent à payer ({about}). Merci de consulter votre portefeuille : {url}',

@@ -66,10 +66,11 @@ public final class Mandates {
                 .orElseGet(() -> !state.isBarred(request.payer(), request.payer()));
     }
 
-    /** Whether the consent would hold if the payer had these signers. */
-    public static boolean holdsWith(StateView state, Request request, Signers signers) {
+    /** Whether the consent would hold if the payer had these signers, and some keys had lost their votes. */
+    public static boolean holdsWith(StateView state, Request request, Signers signers, List<PublicKey> former) {
         List<PublicKey> voters = signers.keys().stream()
-                .filter(key -> hasVoted(state, request, key) && !state.isBarred(key, request.payer()))
+                .filter(key ->
+                        !former.contains(key) && hasVoted(state, request, key) && !state.isBarred(key, request.payer()))
                 .toList();
         return suffices(state, request, signers, voters);
     }

@@ -180,6 +180,10 @@ final class WalletBooksIT {
         ben.tap("Pay back", "Pay back");
 
         anna.isFinal("Correction · Oars");
+        anna.hasBalance("25.00 EUR");
+        anna.openWaiting("Locker");
+        anna.inspect("books-arrears");
+        anna.tap("Pay 8.00 EUR");
         anna.hasBalance("17.00 EUR");
         anna.waiting("Locker").waitFor(GONE);
     }

@@ -83,6 +83,9 @@ final class BooksClientIT {
             network.peer(0).kill();
             network.peer(0).restart();
             confirm(books.book(treasury, client.address(anna), 50, Purpose.of(Purpose.Kind.DEPOSIT, "Cash")));
+            assertThat(books.request(asked.id()).needsConsent()).contains(true);
+            assertThat(net(anna)).isEqualTo(30);
+            confirm(books.answer(anna, asked.id(), Payload.Answer.Action.ACCEPT));
             assertThat(await(asked.id(), order -> order.paid() > 2).isAlive()).isFalse();
             assertThat(net(anna)).isEqualTo(20);
             assertThat(books.totals().treasury().orElseThrow().owedByMembers()).isZero();

@@ -27,6 +27,7 @@ import org.kindling.protocol.identity.Role;
 import org.kindling.protocol.ledger.Account;
 import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Amount;
+import org.kindling.protocol.ledger.Block;
 import org.kindling.protocol.ledger.BlockHeader;
 import org.kindling.protocol.ledger.Checkpoint;
 import org.kindling.protocol.ledger.Height;
@@ -42,6 +43,7 @@ public final class ChainPeer {
     public final ClubFixture club;
     public final List<Transaction> waiting = new ArrayList<>();
     public final Set<Trait> traits = EnumSet.noneOf(Trait.class);
+    public final List<PeerView.KnownPeer> known = new ArrayList<>();
     private Hash certifiedHead = Hash.ZERO;
     private Optional<ValidatorStep.Certified> finality = Optional.empty();
 
@@ -91,6 +93,12 @@ public final class ChainPeer {
             case "network" -> club.spec().id();
             case "head" -> new PeerView.Head(height, head.id(), head.stateRoot(), head.timeMillis(), BigInteger.ONE);
             case "account" -> state.account((Address) arguments[0]);
+            case "knownPeers" -> known;
+            case "headerAt" ->
+                club.chain().blocks().stream()
+                        .map(Block::header)
+                        .filter(header -> header.height().equals(arguments[0]))
+                        .findFirst();
             case "stateAfter" -> Optional.of(new Kept(state));
             case "prove" -> prove((List<?>) arguments[0]);
             case "waitingOf" ->

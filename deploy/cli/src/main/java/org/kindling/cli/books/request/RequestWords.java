@@ -69,8 +69,9 @@ record RequestWords(Club club) {
             lines.add(
                     KeyChangeWords.hasMandates(club)
                             ? "keep this peer running until the stop is in a block"
-                            : "warning: under version 3 of the rules, periods that begin before the stop is in a block are"
-                                    + " still collected, also from later deposits; 'kindling network upgrade' ends that");
+                            : "warning: under version 3 of the rules, periods that begin before the stop"
+                                    + " is in a block are still collected, also from later deposits;"
+                                    + " 'kindling network upgrade' ends that");
         }
         return lines;
     }

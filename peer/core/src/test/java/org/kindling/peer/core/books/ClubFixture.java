@@ -248,7 +248,11 @@ public final class ClubFixture {
     }
 
     public void upgrade() {
-        RuleChange.Content content = new RuleChange.Content(spec.id(), 0, THIRD, Height.GENESIS);
+        upgrade(THIRD);
+    }
+
+    public void upgrade(RuleSet rules) {
+        RuleChange.Content content = new RuleChange.Content(spec.id(), 0, rules, Height.GENESIS);
         slot++;
         chain.grow(
                 Optional.of(new RuleChange(

@@ -1,0 +1,88 @@
+package org.kindling.cli.books;
+
+import java.nio.file.Path;
+import java.time.LocalDate;
+import java.time.ZoneId;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.kindling.cli.TestNetwork;
+
+/** Dues that are declined, paid by hand or stopped, and orders whose key is replaced. */
+final class OrdersIT {
+    private final LocalDate first = LocalDate.now(ZoneId.systemDefault()).minusMonths(13);
+
+    /** Two of three years have begun. */
+    private final String years = " --every year --first " + first + " --last " + first.plusYears(2);
+
+    @TempDir
+    private Path directory;
+
+    @Test
+    void onlyWhatThePresentKeysOweAndPermitIsCollected() throws Exception {
+        try (TestNetwork club = Clubs.found(directory, "")) {
+            Clubs.admit(club);
+            List<String> dues = Clubs.requests(club, "dues set ~/club/founder.wallet 10" + years);
+            duesKnowEveryPerson(club, dues);
+            arrearsWaitForTheNewKey(club, dues.get(2));
+            aForcedWriteOffIsSignedAsAdvised(club);
+        }
+    }
+
+    private void duesKnowEveryPerson(TestNetwork club, List<String> dues) throws Exception {
+        club.play("""
+                admin@me$ invite create --name Otto --force
+                me$ request decline ~/ben.wallet %s
+                me$ treasury deposit ~/club/founder.wallet --to Anna=50 --to Ben=20 --wait available:1
+                me$ wallet send ~/anna.wallet --to treasury=10 --kind dues --wait available:1
+                me$ request pay ~/anna.wallet %s
+                err: 10.00 EUR were paid by hand … 10.00 EUR are due already
+                """, dues.get(1), dues.get(0));
+        Clubs.awaitBalance(club, "Anna", "30.00 EUR");
+        club.play("""
+                me$ dues list
+                out: Cleo … late … Anna … paid … 10.00 EUR by hand … Ben … declined … Otto … exempt … invited
+                me$ dues remind
+                out: Hello Ben … You have declined … Hello Cleo
+                no out: Anna
+                err: only invited … Otto
+                me$ wallet send ~/ben.wallet --to treasury=20 --kind dues --wait available:1
+                me$ dues remind Ben
+                err: no reminder is needed
+                """);
+    }
+
+    private void arrearsWaitForTheNewKey(TestNetwork club, String order) throws Exception {
+        club.play("""
+                me$ request pay ~/cleo.wallet %s --wait available:1
+                $ wallet new ~/new.wallet
+                me$ wallet set-keys ~/cleo.wallet --signer ~/new.wallet --wait available:1
+                me$ treasury deposit ~/club/founder.wallet --to Cleo=25 --wait final
+                me$ request list Cleo
+                out: active, needs consent … 20.00 EUR
+                me$ order stop ~/new.wallet %s --wait final
+                err: 20.00 EUR stay due as a request … kindling request pay WALLET
+                me$ wallet balance Cleo
+                out: 25.00 EUR
+                me$ request pay ~/new.wallet %s
+                """, order, order, order);
+        Clubs.awaitBalance(club, "Cleo", "5.00 EUR");
+    }
+
+    private void aForcedWriteOffIsSignedAsAdvised(TestNetwork club) throws Exception {
+        club.play("""
+                admin@me$ credit set 5 --wait available:1
+                me$ tab open ~/ben.wallet --with Anna=5 --until %s
+                me$ treasury signers ~/club/founder.wallet Anna Ben --needed 2 --wait available:1
+                """, first.plusMonths(14));
+        String advice = club.me()
+                .run("treasury write-off ~/anna.wallet Ben --force --wait available:1")
+                .ok()
+                .err()
+                .replaceFirst("(?s).*kindling request pay WALLET (\\V+).*", "$1");
+
+        club.me().run("request pay ~/ben.wallet " + advice).ok();
+
+        Clubs.awaitBalance(club, "Ben", "0.00 EUR");
+    }
+}

@@ -1,0 +1,74 @@
+package org.kindling.peer.club.claims.step;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.kindling.peer.core.books.ClubFixture.ANNA;
+import static org.kindling.peer.core.books.ClubFixture.FOUNDER;
+import static org.kindling.peer.core.books.ClubFixture.THIRD;
+import static org.kindling.peer.core.books.ClubFixture.dues;
+import static org.kindling.peer.core.books.ClubFixture.transfer;
+
+import java.time.Duration;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.kindling.peer.boundary.PeerView;
+import org.kindling.peer.club.ChainPeer;
+import org.kindling.peer.core.books.ClubFixture;
+import org.kindling.peer.core.books.RequestRegister;
+import org.kindling.protocol.identity.Endpoint;
+import org.kindling.protocol.identity.NodeId;
+import org.kindling.protocol.ledger.Payload;
+import org.kindling.protocol.ledger.Payload.Answer.Action;
+import org.kindling.protocol.ledger.Request;
+import org.kindling.protocol.ledger.RuleSet;
+
+/** The validators were off from the first of twelve periods into the second. */
+final class LateStopsTest {
+    private static final Request DUES = dues(ANNA);
+
+    private final ClubFixture club = new ClubFixture(new RuleSet(4, THIRD.idleMillis()), 1);
+    private final ChainPeer peer = new ChainPeer(club);
+    private final long beforeMillis = peer.now();
+
+    LateStopsTest() {
+        club.must(FOUNDER, transfer(ANNA, 1_000));
+        club.answer(ANNA, DUES, Action.ACCEPT);
+        club.skip(Duration.ofDays(40));
+        club.grow();
+    }
+
+    private int collectedAfter(Duration time) {
+        RequestRegister register = new RequestRegister();
+        club.chain().blocks().forEach(register::add);
+        return new StandingOrders(() -> false)
+                .due(peer.view(), register.entries(), peer.now() + time.toMillis()).stream()
+                        .mapToInt(claim -> ((Payload.Collect) claim.body().payload()).periods())
+                        .sum();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"none, PT0S, 2", "linked, PT0S, 1", "linked, PT15S, 2", "away, P2D, 1", "away, P3D, 2"})
+    void theNewPeriodWaitsForOtherPeersAtMostThreeDays(String other, Duration time, int periods) {
+        peer.traits.add(other.equals("linked") ? ChainPeer.Trait.PLAIN : ChainPeer.Trait.UNLINKED);
+        if (other.equals("away")) {
+            peer.known.add(new PeerView.KnownPeer(
+                    Optional.of(NodeId.of(ANNA.publicKey())),
+                    new Endpoint("192.0.2.1", 1),
+                    false,
+                    false,
+                    beforeMillis,
+                    0,
+                    Optional.empty()));
+        }
+
+        assertThat(collectedAfter(time)).isEqualTo(periods);
+    }
+
+    @Test
+    void nothingIsCollectedWhileAStopWaits() {
+        peer.waiting.add(club.signed(ANNA, 0, new Payload.Answer(DUES, Action.STOP)));
+
+        assertThat(collectedAfter(Duration.ofDays(4))).isZero();
+    }
+}

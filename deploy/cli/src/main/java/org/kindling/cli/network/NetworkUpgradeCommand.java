@@ -23,6 +23,8 @@ import org.kindling.cli.support.Count;
 import org.kindling.cli.support.ExitCode;
 import org.kindling.cli.support.Memberships;
 import org.kindling.cli.support.Printer;
+import org.kindling.cli.transaction.Club;
+import org.kindling.cli.transaction.KeyChangeWords;
 import org.kindling.protocol.crypto.KeyPair;
 import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.internal.Feature;
@@ -235,6 +237,9 @@ final class NetworkUpgradeCommand implements Runnable {
                 + RuleWords.of(content.rules()) + "'"
                 + (content.from().isGenesis() ? "" : ", once block " + content.from() + " is final"));
         int version = content.rules().version();
+        if (Feature.MANDATES.isIn(version)) {
+            Club.ifAny(peer).map(KeyChangeWords::ofUpgrade).orElse(List.of()).forEach(printer::message);
+        }
         if (version < RuleSet.LATEST_VERSION) {
             printer.message("for the latest rules: kindling network upgrade --rules " + RuleSet.LATEST_VERSION);
         }

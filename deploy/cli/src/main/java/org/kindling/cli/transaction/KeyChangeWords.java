@@ -5,12 +5,10 @@ import java.util.List;
 import org.kindling.api.books.RequestAnswer;
 import org.kindling.club.KeyChangePlan;
 import org.kindling.peer.core.chain.entry.Mandates;
+import org.kindling.peer.core.chain.entry.Preview;
 import org.kindling.peer.core.chain.entry.StateView;
 import org.kindling.protocol.crypto.PublicKey;
-import org.kindling.protocol.internal.EntryKind;
 import org.kindling.protocol.internal.Feature;
-import org.kindling.protocol.ledger.Account;
-import org.kindling.protocol.ledger.Amount;
 import org.kindling.protocol.ledger.Signers;
 
 /** What a command says about orders, votes and tabs before it changes keys. */
@@ -33,12 +31,10 @@ public final class KeyChangeWords {
 
     /** Before an upgrade to version 4: what is collected now, and not afterwards. */
     public static List<String> ofUpgrade(Club club) {
-        if (!club.totals().available() || hasMandates(club)) {
+        if (hasMandates(club) || club.state().orders() == 0) {
             return List.of();
         }
-        Account version = new Account(Amount.ZERO, Feature.MANDATES.firstVersion());
-        StateView upgraded = address ->
-                address.equals(EntryKind.VERSION.at()) ? version : club.state().account(address);
+        StateView upgraded = Preview.under(Feature.MANDATES.firstVersion(), club.state());
         return club.requests(/* isOnlyAlive= */ true).stream()
                 .filter(request -> !request.waits() && Mandates.needsConsent(upgraded, Club.terms(request)))
                 .map(request -> suspension(club, request))
@@ -51,7 +47,8 @@ public final class KeyChangeWords {
     }
 
     private static KeyChangePlan.Consents consents(Club club) {
-        return (request, signers, former) -> Mandates.holdsWith(club.state(), request, signers, former);
+        StateView state = new Preview(club.state());
+        return (request, signers, former) -> Mandates.holdsWith(state, request, signers, former);
     }
 
     private static List<String> words(Club club, KeyChangePlan.Effects effects) {

@@ -1,5 +1,7 @@
 package org.kindling.cli.books;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.nio.file.Path;
 import java.time.LocalDate;
 import java.time.ZoneId;
@@ -26,6 +28,30 @@ final class OrdersIT {
             duesKnowEveryPerson(club, dues);
             arrearsWaitForTheNewKey(club, dues.get(2));
             aForcedWriteOffIsSignedAsAdvised(club);
+        }
+    }
+
+    @Test
+    void versionThreeWarnsAndAnUpgradeFreesTheAccount() throws Exception {
+        try (TestNetwork club = Clubs.found(directory, "--rules 3")) {
+            Clubs.admit(club);
+            String said = club.me()
+                    .run("order new ~/anna.wallet --to Ben=10 --wait available:1" + years)
+                    .ok()
+                    .err();
+            String order = said.replaceFirst("(?s).*order (\\w+) pays.*", "$1");
+
+            assertThat(said).contains("warning: the account lacks the 20.00 EUR");
+            club.play("""
+                    me$ order stop ~/anna.wallet %s --wait available:1
+                    err: warning: under version 3
+                    admin@me$ network upgrade --until-active
+                    err: by Anna to Ben is no longer collected
+                    me$ treasury deposit ~/club/founder.wallet --to Anna=50 --wait final
+                    me$ request decline ~/anna.wallet %s --wait available:1
+                    me$ wallet balance Anna
+                    out: 50.00 EUR
+                    """, order, order);
         }
     }
 

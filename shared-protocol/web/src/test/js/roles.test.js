@@ -1,7 +1,7 @@
 // A client that has seen an administrator removed, and the exclusions that it is offered afterwards.
 import assert from 'node:assert/strict';
 import {test} from 'node:test';
-import {Client, encode, hex, listMembers} from 'kindling-client';
+import {Client, addressOf, encode, hex, keysOf, listMembers} from 'kindling-client';
 import {entries} from '../../main/resources/org/kindling/web/kindling/addresses.js';
 import {tagged} from '../../main/resources/org/kindling/web/kindling/bytes.js';
 import {changeDigest} from '../../main/resources/org/kindling/web/kindling/messages.js';
@@ -83,4 +83,30 @@ test('a list that reuses members proves only administrators and what is reported
   assert.deepEqual(await provenWith('names'), [0, 3, 4]);
   assert.deepEqual(await provenWith('unchanged'), [0, 1, 2, 3, 4]);
   assert.equal((await provenWith(undefined)).length, keys.length);
+});
+
+test('a place follows proven changes of keys, and not the word of a peer', async context => {
+  const network = new Network(context);
+  const {ledger} = network;
+  const [first, second, third] = [10, 11, 12].map(each => key(each).publicKey);
+  const store = (kind, owner, bytes) =>
+    [bytes.length.toString(16), ...hex(bytes).match(/.{1,12}/g)].forEach((word, i) =>
+      ledger.entries.set(hex(kind(addressOf(owner), i)), parseInt(word, 16))
+    );
+  const setKey = (account, signer) => {
+    ledger.entries.set(hex(entries.keyChanges(addressOf(account))), 1);
+    store(entries.signers, account, Uint8Array.of(1, ...signer));
+  };
+  ledger.version = 4;
+  setKey(FOUNDER.publicKey, second);
+  store(entries.holder, second, first);
+  setKey(first, third);
+  network.produce();
+  const signersIfClaimed = async claimed => {
+    network.faultOf = url => url.pathname.includes('accounts') && Response.json({keys: {signers: [hex(claimed)]}});
+    return (await keysOf(network.client(), FOUNDER.publicKey)).signers.keys.map(hex);
+  };
+
+  assert.deepEqual(await signersIfClaimed(third), [hex(third)]);
+  assert.deepEqual(await signersIfClaimed(STRANGER.publicKey), [hex(second)]);
 });

@@ -32,6 +32,7 @@ test('every entry has the address of its kind, and is read there', () => {
     signers: ['signers', addressOf(KEY), 0],
     nextSigners: ['next-signers', addressOf(KEY), 0],
     noticeDue: ['notice', KEY],
+    holder: ['holder', addressOf(KEY), 0],
     clock: ['clock'],
     paused: ['paused'],
     pausedBefore: ['paused-before', addressOf(KEY)],

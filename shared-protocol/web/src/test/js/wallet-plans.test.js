@@ -101,8 +101,9 @@ for (const kind of Object.keys(CASES).filter(each => each !== 'about')) {
     test(`${kind}: ${name}`, context => {
       const plan = PLANS[kind](view, wish);
 
+      const heir = view.accounts?.find(({name}) => name === wish.successor)?.signers?.[0] ?? wish.successor;
       const steps = [
-        plan.promotion && `role ${wish.successor} ${plan.promotion}`,
+        plan.promotion && `role ${heir} ${plan.promotion}`,
         ...plan.payloads.map(payloadText),
         plan.demotion && `role ${wish.member} ${plan.demotion}`
       ].filter(Boolean);

@@ -52,6 +52,7 @@ final class WalletBooksIT {
 
         adoptWithTwoSigners();
         twoPaymentsWaitForTheSecondSignature();
+        oneSignerStopsARecovery();
         aMemberPaysOnCreditWithPrivateDebts();
         aStandingOrderHasArrearsAndIsStopped();
         duesAreNotAskedTwice();
@@ -120,8 +121,15 @@ final class WalletBooksIT {
         clara.tap("Treasury", "Members");
         clara.open("Ben");
         clara.tap("Remove");
-        clara.sees("the treasury cannot pay");
+        clara.sees("The treasury needs this signer");
         clara.page.reload();
+    }
+
+    private void oneSignerStopsARecovery() {
+        club.me().admin("member recover treasury --signer Anna --wait final").ok();
+        ben.page.reload();
+        ben.tap("I did not ask for that: stop it");
+        ben.button("I did not ask for that: stop it").waitFor(GONE);
     }
 
     private void aMemberPaysOnCreditWithPrivateDebts() throws IOException {
@@ -131,6 +139,12 @@ final class WalletBooksIT {
         clara.field("Credit limit").fill("10");
         clara.tap("Save", "Treasury", "Private debts", "Turn on");
         clara.isFinal("Private debts: On");
+        ben.tap("Treasury", "Members");
+        ben.open("Anna");
+        ben.tap("Credit limit");
+        ben.sees("also needs 2 of the treasury’s signers");
+        ben.tap("Approve");
+        ben.isFinal("Credit limit");
         List<String> refused = new ArrayList<>();
         anna.page.reload();
         anna.sees("You can go down to −10.00 EUR");

@@ -15,7 +15,7 @@ import org.kindling.protocol.membership.MemberRole;
  * The steps that are left until a successor has the place of one signer of the treasury, in their order. Roles are no
  * payloads yet, because administrators must approve them.
  *
- * @param promotion the new role of the successor
+ * @param promotion the new role of the successor's present key
  * @param change of the treasury's signers, with all objections
  * @param demotion the new role of the leaving key
  */
@@ -32,7 +32,7 @@ public record HandoverPlan(Optional<MemberRole> promotion, Plan<Finding> change,
         TOO_FEW_SIGNERS,
         /** A future signer is no member's present key, so the successor may hold two. */
         FOREIGN_SIGNER,
-        /** The successor gets no role: that belongs to its first key, which it may have replaced after a theft. */
+        /** The successor gets no role: its present key is that of another member. */
         KEY_REPLACED,
         /** The leaving key is still needed as an administrator. */
         STAYS_ADMIN,
@@ -97,7 +97,8 @@ public record HandoverPlan(Optional<MemberRole> promotion, Plan<Finding> change,
                 warn.accept(Reason.FOREIGN_SIGNER, key);
             }
         }
-        boolean isPromoted = next.equals(successor) && !club.has(next, MemberRole.ADMIN);
+        boolean isPromoted =
+                (next.equals(successor) || !club.memberKeys().contains(next)) && !club.has(next, MemberRole.ADMIN);
         boolean takesOver = isPromoted || club.has(next, MemberRole.ADMIN);
         if (!takesOver) {
             warn.accept(Reason.KEY_REPLACED, next);

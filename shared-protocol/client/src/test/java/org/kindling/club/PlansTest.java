@@ -137,7 +137,10 @@ final class PlansTest {
 
             List<String> steps = new ArrayList<>(payloads(plan.change(), club));
             assertThat(plan.signers().stream()).hasSameSizeAs(steps);
-            plan.promotion().ifPresent(role -> steps.add(0, "role " + successor + " " + Slug.of(role)));
+            plan.promotion()
+                    .ifPresent(role -> steps.add(
+                            0,
+                            "role " + name(club.signers(key(successor)).keys().get(0)) + " " + Slug.of(role)));
             plan.demotion().ifPresent(role -> steps.add("role " + leaving + " " + Slug.of(role)));
             assertThat(steps).isEqualTo(each.payloads());
             assertThat(objections(plan.change(), found -> Slug.of(found.reason()) + " " + name(found.key())))

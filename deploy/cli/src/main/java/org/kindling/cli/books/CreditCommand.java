@@ -12,12 +12,15 @@ import org.kindling.cli.member.invitation.Exposure;
 import org.kindling.cli.option.AccountArgument;
 import org.kindling.cli.option.PeerOption;
 import org.kindling.cli.support.CommandFailed;
+import org.kindling.cli.support.Count;
 import org.kindling.cli.support.ExitCode;
 import org.kindling.cli.support.Printer;
 import org.kindling.cli.transaction.Actor;
 import org.kindling.cli.transaction.Club;
 import org.kindling.cli.transaction.Dispatch;
 import org.kindling.cli.transaction.Votes;
+import org.kindling.peer.core.chain.entry.Preview;
+import org.kindling.peer.core.chain.payload.TreasuryGuard;
 import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.ledger.Payload;
 import org.kindling.protocol.ledger.Setting;
@@ -44,7 +47,7 @@ public final class CreditCommand {
             name = "set",
             description = {
                 "Set the limit down to which balances may be negative.",
-                "A limit below a debt only stops further payments. It needs as many administrators as a new validator."
+                "A limit below a debt only stops further payments. It needs as many administrators as a new validator. Where that is one and the treasury needs several signatures, a higher limit also needs those signers; each names its wallet as --admin-key."
             },
             mixinStandardHelpOptions = true,
             footerHeading = "%nExamples:%n",
@@ -87,13 +90,25 @@ public final class CreditCommand {
             }
             List<PublicKey> keys =
                     members.stream().map(club::presentMember).distinct().toList();
+            club.unguarded(club.signers(club.treasury().key())).ifPresent(dispatch.printer()::message);
+            Optional<TreasuryGuard> guard =
+                    TreasuryGuard.of(new Preview(club.state())).filter(any -> club.adminsNeeded() == 1);
             Votes votes = new Votes(
                     dispatch,
                     club,
                     admins.stream()
                             .map(file -> Actor.ofKey(file, passphrase.readAny(file)))
-                            .toList());
+                            .toList(),
+                    guard.map(TreasuryGuard::able).orElse(List.of()));
             if (keys.isEmpty()) {
+                guard.ifPresent(any -> dispatch.printer()
+                        .message("the club has "
+                                + Count.of(
+                                        club.memberKeys().stream()
+                                                .filter(key -> club.role(key).isPresent() && !club.isTreasury(key))
+                                                .count(),
+                                        "member")
+                                + " with its machines; each can borrow"));
                 long places = Roster.of(dispatch.peer(), dispatch.printer()).openPlaces();
                 Exposure.ofOpen(places, limit.orElse(0), club::text).ifPresent(dispatch.printer()::message);
                 votes.cast(
@@ -163,7 +178,9 @@ public final class CreditCommand {
         private static Optional<String> proposed(SettingAnswer setting, Club club) {
             return setting.proposal()
                     .map(open -> open.value().map(club::text).orElse(DEFAULT) + " has "
-                            + open.voters().size() + " of " + setting.needed() + " votes");
+                            + (open.voters().size() < setting.needed()
+                                    ? open.voters().size() + " of " + setting.needed() + " votes"
+                                    : "only the votes of " + club.names(open.voters())));
         }
     }
 }

@@ -14,7 +14,10 @@ import org.kindling.cli.support.KeysText;
 import org.kindling.cli.support.Printer;
 import org.kindling.cli.transaction.Charging;
 import org.kindling.cli.transaction.Club;
+import org.kindling.peer.core.chain.entry.PresentKeys;
+import org.kindling.peer.core.chain.entry.Preview;
 import org.kindling.protocol.crypto.PublicKey;
+import org.kindling.protocol.internal.Feature;
 import org.kindling.protocol.ledger.Signers;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -57,6 +60,17 @@ public final class TreasuryCommand implements Runnable {
             List<PublicKey> replaced,
             List<PartnerAnswer> ledgers) {}
 
+    /** The removed member from which a place has come to this key; otherwise the key. */
+    private static PublicKey barring(Club club, PublicKey key) {
+        return PresentKeys.places(new Preview(club.state()), club.treasury().key()).stream()
+                .filter(place -> place.key().equals(key))
+                .flatMap(place -> place.passed().stream())
+                .filter(member ->
+                        club.member(member).isPresent() && club.role(member).isEmpty())
+                .findFirst()
+                .orElse(key);
+    }
+
     @Override
     public void run() {
         Club club = Club.of(peer, "a treasury");
@@ -66,13 +80,18 @@ public final class TreasuryCommand implements Runnable {
         List<PublicKey> replaced =
                 signers.keys().stream().filter(club::isReplaced).toList();
         if (!replaced.isEmpty()) {
-            printer.message("warning: the replaced key of " + club.names(replaced) + " still signs for the treasury,"
-                    + " and the new one does not; a present signer changes that with: " + club.renewalOfSigners());
+            printer.message("warning: the replaced key of " + club.names(replaced)
+                    + (Feature.PRESENT_KEYS.isIn(club.network().versionOfRules())
+                            ? " no longer signs for the treasury, and no key has its place"
+                            : " still signs for the treasury, and the new one does not")
+                    + "; a present signer changes that with: " + club.renewalOfSigners());
         }
         signers.keys().stream()
-                .filter(key -> club.isBarred(key, treasury.key()))
+                .filter(key ->
+                        club.isBarred(key, treasury.key()) && !club.state().isReplaced(key))
                 .forEach(key -> printer.message("warning: " + club.names(List.of(key)) + " cannot sign, because that"
-                        + " key belongs to a removed member; to admit it: kindling member promote " + key.hex()
+                        + " key belongs to a removed member; to admit it: kindling member promote "
+                        + barring(club, key).hex()
                         + " --role member --admin-key FILE"));
         if (printer.isJson()) {
             printer.json(new Output(

@@ -12,6 +12,7 @@ import org.kindling.cli.support.ExitCode;
 import org.kindling.cli.support.Printer;
 import org.kindling.cli.transaction.Club;
 import org.kindling.cli.transaction.Dispatch;
+import org.kindling.cli.transaction.KeyChangeWords;
 import org.kindling.cli.transaction.WalletParameter;
 import org.kindling.cli.wallet.send.CosignOption;
 import org.kindling.club.HandoverPlan;
@@ -104,6 +105,9 @@ final class TreasuryHandoverCommand implements Runnable {
         plan.demotion()
                 .ifPresent(role -> printer.message(
                         "to do: this wallet stops being an administrator, which ends its unused invitations"));
+        plan.signers()
+                .ifPresent(signers -> KeyChangeWords.lines(club, club.treasury().key(), signers)
+                        .forEach(printer::message));
         plan.change().objections().forEach(found -> printer.message(words(found, club, name)));
     }
 
@@ -126,7 +130,7 @@ final class TreasuryHandoverCommand implements Runnable {
                         + " signs too, and is no member's present key; if " + name + " has it, that is two signatures"
                         + " in one hand: choose the signers with 'kindling treasury signers' first";
             case KEY_REPLACED ->
-                name + " has replaced its first key, so it gets no role here; to appoint its present key:"
+                name + " signs with the key of another member, which gets no role here; to appoint it:"
                         + " kindling member promote " + found.key().hex() + " --role admin --admin-key FILE";
             case STAYS_ADMIN ->
                 "this wallet stays an administrator until another one is appointed; then repeat this command";
@@ -144,7 +148,10 @@ final class TreasuryHandoverCommand implements Runnable {
     private boolean carryOut(Club club, HandoverPlan plan, PublicKey successor) {
         PublicKey own = wallet.key().publicKey();
         if (plan.promotion().isPresent()
-                && !assign(club, successor, plan.promotion().get())) {
+                && !assign(
+                        club,
+                        club.signers(successor).keys().get(0),
+                        plan.promotion().get())) {
             return false;
         }
         if (plan.signers().isPresent()) {

@@ -11,6 +11,7 @@ import org.kindling.cli.support.ExitCode;
 import org.kindling.cli.transaction.Actor;
 import org.kindling.cli.transaction.Club;
 import org.kindling.cli.transaction.Dispatch;
+import org.kindling.cli.transaction.KeyChangeWords;
 import org.kindling.cli.transaction.SignersOption;
 import org.kindling.cli.transaction.WalletParameter;
 import org.kindling.cli.wallet.send.CosignOption;
@@ -83,6 +84,18 @@ final class TreasurySignersCommand implements Runnable {
                             + " signers, which takes "
                             + Durations.approximate(
                                     Duration.ofMillis(club.treasury().recoveryMillis())));
+        }
+        KeyChangeWords.lines(club, club.treasury().key(), chosen).forEach(dispatch.printer()::message);
+        if (chosen.needed() > 1) {
+            dispatch.printer()
+                    .message(
+                            club.unguarded(chosen)
+                                    .orElse(
+                                            "one key then no longer grants credit, also not to a new member; see 'kindling help credit set'"));
+        }
+        PublicKey own = wallet.key().publicKey();
+        if (!chosen.keys().contains(own) && club.isAdmin(own)) {
+            dispatch.printer().message("this wallet stays an administrator");
         }
         if (!dispatch.goesOn(isDryRun, "Change the signers?")
                 || cosign.send(treasury, HandoverPlan.changeTo(club, chosen), club, dispatch)) {

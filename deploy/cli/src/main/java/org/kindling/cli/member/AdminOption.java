@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -21,6 +22,7 @@ import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.ExitCode;
 import org.kindling.cli.support.Memberships;
 import org.kindling.cli.support.Mixins;
+import org.kindling.cli.support.Printer;
 import org.kindling.cli.support.ShellWord;
 import org.kindling.cli.transaction.Actor;
 import org.kindling.cli.transaction.Club;
@@ -30,6 +32,9 @@ import org.kindling.cli.transaction.journal.Continuation;
 import org.kindling.client.PeerClient;
 import org.kindling.client.wallet.Wallet;
 import org.kindling.files.SpecFile;
+import org.kindling.peer.core.chain.entry.Preview;
+import org.kindling.peer.core.chain.entry.StateView;
+import org.kindling.peer.core.chain.payload.TreasuryGuard;
 import org.kindling.protocol.Fault;
 import org.kindling.protocol.MalformedException;
 import org.kindling.protocol.crypto.KeyPair;
@@ -42,6 +47,7 @@ import org.kindling.protocol.ledger.Height;
 import org.kindling.protocol.ledger.LedgerReader;
 import org.kindling.protocol.ledger.NetworkSpec;
 import org.kindling.protocol.ledger.Recovery;
+import org.kindling.protocol.ledger.Setting;
 import org.kindling.protocol.membership.Grant;
 import org.kindling.protocol.membership.Invitation;
 import org.kindling.protocol.membership.MemberName;
@@ -66,6 +72,7 @@ public final class AdminOption {
 
     private final List<KeyPair> keys = new ArrayList<>();
     private @Nullable Sender sender;
+    private boolean hasWarned;
     private Function<Path, KeyPair> reader = file -> passphrase.readAny(file);
 
     /** For a command that has other options for the keys. */
@@ -100,7 +107,9 @@ public final class AdminOption {
                 if (!isAdmin(key.publicKey(), peer) && !hasResigned(key.publicKey(), peer)) {
                     throw new CommandFailed(
                             ExitCode.REFUSED,
-                            "the key in '" + file + "' is no administrator of this network; nothing was changed");
+                            "the key in '" + file + "' is "
+                                    + (Club.stateOf(peer).isReplaced(key.publicKey()) ? "replaced, and so " : "")
+                                    + "no administrator of this network; nothing was changed");
                 }
                 keys.add(key);
             }
@@ -117,7 +126,8 @@ public final class AdminOption {
     }
 
     private static boolean isAdmin(PublicKey key, PeerOption peer) {
-        return peer.answer(PeerRoutes.MEMBER.at(key.hex())).value().role().includes(MemberRole.ADMIN);
+        return peer.answer(PeerRoutes.MEMBER.at(key.hex())).value().role().includes(MemberRole.ADMIN)
+                && !Club.stateOf(peer).isReplaced(key);
     }
 
     static NetworkAnswer requireMembers(PeerOption peer) {
@@ -163,6 +173,7 @@ public final class AdminOption {
 
     /** The same for a given content, such as that of an earlier invitation. */
     public Capsule invitation(NetworkSpec spec, KeyPair key, Grant.Content content, PeerOption peer) {
+        warnOfCredit(peer);
         CapsuleAnswer answer = peer.read(PeerRoutes.CAPSULE);
         return capsule(answer)
                 .with(new Invitation(
@@ -170,6 +181,26 @@ public final class AdminOption {
                         key.seed(),
                         new Grant(content, approvals(List.of(), peer, content::sign)),
                         answer.renewedSecret().map(CapsuleAnswer.Secret::secret)));
+    }
+
+    /** Says once if the members that the keys here admit will lack the default credit. */
+    void warnOfCredit(PeerOption peer) {
+        StateView state = new Preview(Club.stateOf(peer));
+        List<PublicKey> approvers = keys(peer).stream().map(KeyPair::publicKey).toList();
+        if (!hasWarned
+                && TreasuryGuard.of(state)
+                        .filter(guard -> !guard.isBackedBy(
+                                approvers,
+                                requireMembers(peer).membership().orElseThrow().adminsNeeded()))
+                        .isPresent()
+                && (state.setting(Setting.CREDIT_LIMIT, Optional.empty()).orElse(0) > 0
+                        || state.proposal(Setting.CREDIT_LIMIT, Optional.empty())
+                                .isPresent())) {
+            new Printer(peer.command())
+                    .message(
+                            "the treasury needs several signatures, so a new member has no credit until: kindling credit set default NAME --admin-key FILE");
+        }
+        hasWarned = true;
     }
 
     public static Grant.Content content(NetworkSpec spec, PublicKey invitation, Terms terms, StatusAnswer status) {

@@ -12,6 +12,7 @@ import org.kindling.cli.support.ShellWord;
 import org.kindling.cli.transaction.Actor;
 import org.kindling.cli.transaction.Club;
 import org.kindling.cli.transaction.Dispatch;
+import org.kindling.cli.transaction.KeyChangeWords;
 import org.kindling.cli.transaction.Sending;
 import org.kindling.club.Plan;
 import org.kindling.club.RemovalPlan;
@@ -37,6 +38,7 @@ record Departure(Club club, PublicKey member, boolean isWrittenOff, boolean isFo
             club.tabs(Address.of(member)).forEach(tab -> printer.message(words(tab)));
             WriteOffPlan.abroad(club, Address.of(member)).forEach(units -> printer.message(words(units)));
         }
+        KeyChangeWords.ofRemoval(club, member).forEach(printer::message);
         for (RemovalPlan.Finding found : plan().objections()) {
             if (found.refuses()) {
                 throw Club.debtUncertain(

@@ -25,6 +25,8 @@ import org.kindling.cli.transaction.ValidatorChange;
 import org.kindling.cli.transaction.journal.Continuation;
 import org.kindling.client.PeerClient;
 import org.kindling.peer.boundary.Forecast.Objection;
+import org.kindling.peer.core.chain.entry.Preview;
+import org.kindling.peer.core.chain.payload.TreasuryGuard;
 import org.kindling.protocol.Fault;
 import org.kindling.protocol.MailedText;
 import org.kindling.protocol.MalformedException;
@@ -34,6 +36,7 @@ import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.crypto.SignatureRule;
 import org.kindling.protocol.identity.NodeId;
 import org.kindling.protocol.internal.Payloads;
+import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Payload;
 import org.kindling.protocol.ledger.Recovery;
 import org.kindling.protocol.ledger.Transaction;
@@ -141,7 +144,7 @@ public final class MemberDecision {
                 .flatMap(step -> Payloads.decision(step).stream())
                 .map(change -> change.content().member())
                 .findFirst()
-                .orElseGet(() -> names.resolve(member));
+                .orElseGet(() -> concerned(names.resolve(member), role));
         if (role.isPresent() && roster.invitation(key).isPresent()) {
             throw new CommandFailed(
                             ExitCode.REFUSED,
@@ -151,6 +154,7 @@ public final class MemberDecision {
         }
         if (role.isPresent() && roster.role(key).isEmpty()) {
             names.confirmUnused(roster.name(key), key, 1, isForced || isDryRun, printer);
+            admin.warnOfCredit(peer);
         }
         Optional<Departure> departure = role.isEmpty() && (roster.role(key).isPresent() || continuation.continues())
                 ? (isWrittenOff ? Optional.of(Club.of(peer, "a write-off")) : Club.ifAny(peer))
@@ -182,6 +186,40 @@ public final class MemberDecision {
         } finally {
             finish(roster, outcome);
         }
+    }
+
+    /** The key whose role changes: a member that has replaced its first key administers with its present one. */
+    private PublicKey concerned(PublicKey member, Optional<MemberRole> role) {
+        if (peer.query(client -> client.account(Address.of(member))).keys().isEmpty()) {
+            return member;
+        }
+        Club club = Club.underAnyRules(peer);
+        Optional<PublicKey> later =
+                club.laterKey(member).filter(any -> club.role(member).isPresent());
+        boolean administers = later.filter(club::isAdmin).isPresent();
+        if (role.isEmpty() && later.flatMap(club::role).isPresent()) {
+            String words = "the present key of " + club.name(member)
+                    + " has a role of its own, which stays until: kindling member revoke "
+                    + later.get().hex() + admin.asTyped(peer);
+            if (administers && !isForced) {
+                throw new CommandFailed(
+                                ExitCode.REFUSED,
+                                words + "\nnothing was signed; run that first (--force overrides this)")
+                        .because(Fault.KEY_REPLACED.slug());
+            }
+            printer.message("warning: " + words);
+        }
+        boolean isOfLater = role.equals(Optional.of(MemberRole.ADMIN))
+                ? !club.has(member, MemberRole.VALIDATOR)
+                : administers && role.equals(Optional.of(MemberRole.MEMBER)) && role.equals(club.role(member));
+        if (isOfLater && later.isPresent()) {
+            printer.message(club.name(member) + " has replaced its first key, so this concerns its present one");
+            return later.get();
+        }
+        if (role.filter(next -> next != MemberRole.MEMBER).isPresent() && club.isReplaced(member)) {
+            printer.message("warning: this concerns the first key of " + club.name(member) + ", which is replaced");
+        }
+        return member;
     }
 
     /** Rationale for the order: the debt can grow until the removal is in a block. */
@@ -284,8 +322,15 @@ public final class MemberDecision {
         }
         MemberChange change = new MemberChange(content, admin.approvals(earlier, peer, content::sign));
         Optional<String> decision = Optional.of(text(change));
+        boolean barsSigner = content.role().isEmpty()
+                && roster.needed(/* isCritical= */ true) > 1
+                && TreasuryGuard.of(new Preview(Club.stateOf(peer)))
+                        .filter(guard -> guard.needs(content.member()))
+                        .isPresent();
         int missing = AdminOption.missing(
-                roster, prediction.isCritical(), change.approvals().size());
+                roster,
+                prediction.isCritical() || barsSigner,
+                change.approvals().size());
         if (missing > 0) {
             printer.message("nothing was changed yet: " + Count.of(missing, "more administrator")
                     + " must approve this with: kindling member approve TEXT --admin-key FILE --data DIR");

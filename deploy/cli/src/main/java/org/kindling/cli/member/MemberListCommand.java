@@ -18,8 +18,11 @@ import org.kindling.cli.support.Durations;
 import org.kindling.cli.support.Printer;
 import org.kindling.cli.support.ShellWord;
 import org.kindling.cli.transaction.Club;
+import org.kindling.peer.core.chain.entry.Preview;
+import org.kindling.peer.core.chain.entry.StateView;
 import org.kindling.protocol.Slug;
 import org.kindling.protocol.crypto.PublicKey;
+import org.kindling.protocol.ledger.RuleSet;
 import org.kindling.protocol.membership.MemberName;
 import org.kindling.protocol.membership.MemberRole;
 import picocli.CommandLine.Command;
@@ -108,12 +111,24 @@ final class MemberListCommand implements Runnable {
                                 + peer.directory()
                                         .map(data -> " --data " + ShellWord.of(data))
                                         .orElse("")));
+        warnOfReplacedKeys(roster, found);
         for (Roster.Waiting decision : roster.waiting()) {
             printer.message("waits for a block: " + roster.label(decision.member())
                     + decision.role()
                             .map(role -> " becomes " + Effects.noun(role))
                             .orElse(" is removed"));
         }
+    }
+
+    private void warnOfReplacedKeys(Roster roster, List<MemberAnswer> members) {
+        StateView state = Preview.under(RuleSet.LATEST_VERSION, Club.stateOf(peer));
+        members.stream()
+                .filter(member -> member.role() != RoleName.NONE && member.role() != RoleName.MEMBER)
+                .map(MemberAnswer::key)
+                .filter(state::isReplaced)
+                .forEach(key -> printer.message("warning: the role of " + roster.label(key)
+                        + " is that of a replaced key; end it with: kindling member promote " + roster.shortKey(key)
+                        + " --role member --admin-key FILE"));
     }
 
     private static List<String> row(Roster roster, MemberAnswer member) {

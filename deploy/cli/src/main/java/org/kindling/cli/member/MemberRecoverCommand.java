@@ -21,10 +21,14 @@ import org.kindling.cli.transaction.Dispatch;
 import org.kindling.cli.transaction.Sender;
 import org.kindling.cli.transaction.Sending;
 import org.kindling.cli.transaction.SignersOption;
+import org.kindling.cli.transaction.Succession;
+import org.kindling.peer.core.chain.entry.Preview;
+import org.kindling.peer.core.chain.payload.TreasuryGuard;
 import org.kindling.protocol.Fault;
 import org.kindling.protocol.MailedText;
 import org.kindling.protocol.MalformedException;
 import org.kindling.protocol.crypto.Hash;
+import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.crypto.SignatureRule;
 import org.kindling.protocol.internal.Feature;
 import org.kindling.protocol.ledger.PayloadV2;
@@ -122,14 +126,18 @@ final class MemberRecoverCommand implements Runnable {
 
     private KeyRecovery.Content content(NetworkAnswer network, String address, Signers next) {
         AccountAnswer account = dispatch.peer().query(client -> client.account(address));
-        Optional<BooksAnswer.Treasury> treasury = Club.ifAny(dispatch.peer())
-                .flatMap(club -> club.totals().treasury())
-                .filter(known -> known.address().equals(address));
-        long delayMillis = treasury.map(BooksAnswer.Treasury::recoveryMillis)
-                .or(() -> account.keys().map(keys -> keys.present().recoveryMillis()))
-                .filter(millis -> millis > 0)
+        Club club = Club.underAnyRules(dispatch.peer());
+        Optional<BooksAnswer.Treasury> treasury =
+                club.totals().treasury().filter(known -> known.address().equals(address));
+        PublicKey first = treasury.map(BooksAnswer.Treasury::key)
+                .or(() -> account.keys()
+                        .filter(keys -> keys.present().recoveryMillis() > 0)
+                        .map(AccountAnswer.Keys::firstKey))
                 .orElseThrow(() ->
                         refusal(Fault.RECOVERY_NOT_CHOSEN, "the owner of " + address + " has not allowed a recovery"));
+        long delayMillis = TreasuryGuard.recoveryMillis(new Preview(club.state()), first);
+        Succession succession = new Succession(club, first, next, /* isRecovery= */ true);
+        succession.requireSafe();
         dispatch.printer()
                 .message("this gives " + address
                         + (treasury.isPresent() ? ", the treasury" : ", with " + Count.of(account.net(), "unit"))
@@ -142,11 +150,12 @@ final class MemberRecoverCommand implements Runnable {
                         + (account.keys().flatMap(AccountAnswer.Keys::recovery).isPresent()
                                 ? "; it replaces the recovery that is under way, so the delay begins anew"
                                 : ""));
+        succession.lines().forEach(dispatch.printer()::message);
+        succession.roles().forEach(dispatch.printer()::message);
+        treasury.flatMap(any -> club.unguarded(club.signers(first))).ifPresent(dispatch.printer()::message);
         return new KeyRecovery.Content(
                 network.id(),
-                account.keys()
-                        .map(AccountAnswer.Keys::firstKey)
-                        .orElseGet(() -> treasury.orElseThrow().key()),
+                first,
                 account.keys().map(AccountAnswer.Keys::sequence).orElse(0L),
                 next);
     }

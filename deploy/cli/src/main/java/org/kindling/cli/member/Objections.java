@@ -68,6 +68,9 @@ record Objections(Roster roster, Prediction prediction, String options) {
                 label() + " is already " + Effects.noun(prediction.role().orElseThrow());
             case ALREADY_WAITING -> "the same change of " + label() + " is already on its way into the ledger";
             case RULES_TOO_OLD -> "a key can have both roles only from version 2 of the rules on";
+            case KEY_REPLACED -> label() + " names a key that is replaced, or is being recovered";
+            case SIGNER_NEEDED ->
+                "the treasury needs the signature of " + label() + ", to pay or to object to a recovery";
             case ADMINS_TOO_FEW -> "fewer administrators would remain than must approve a change";
             case CARRIES_VALIDATOR ->
                 "the peer of " + label() + " carries " + validator(carried())
@@ -90,6 +93,8 @@ record Objections(Roster roster, Prediction prediction, String options) {
             case ALREADY_REMOVED ->
                 new Effects(roster, prediction).openInvitation().orElse("");
             case RULES_TOO_OLD -> Fault.RULES_TOO_OLD.remedy();
+            case KEY_REPLACED -> "appoint a key that 'kindling wallet keys' shows for the member";
+            case SIGNER_NEEDED -> Fault.SIGNER_NEEDED.remedy();
             case ADMINS_TOO_FEW -> "first appoint another one:" + promote("MEMBER", MemberRole.ADMIN);
             case CARRIES_VALIDATOR ->
                 (prediction.validators().size() == 1 ? appointAnother() + "\nthen" : "first")

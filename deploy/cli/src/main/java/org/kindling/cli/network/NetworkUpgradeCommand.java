@@ -25,6 +25,7 @@ import org.kindling.cli.support.Memberships;
 import org.kindling.cli.support.Printer;
 import org.kindling.cli.transaction.Club;
 import org.kindling.cli.transaction.KeyChangeWords;
+import org.kindling.cli.transaction.Succession;
 import org.kindling.protocol.crypto.KeyPair;
 import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.internal.Feature;
@@ -247,6 +248,9 @@ final class NetworkUpgradeCommand implements Runnable {
             printer.message("once it applies, begin the club's books: kindling treasury adopt WALLET, with the wallet"
                     + " that holds the club's units");
         }
+        if (hasMembers && Feature.PRESENT_KEYS.isIn(version) && !Feature.PRESENT_KEYS.isIn(before.version())) {
+            Succession.ofUpgrade(Club.underAnyRules(peer)).forEach(printer::message);
+        }
         if (content.rules().version() > before.version()) {
             printer.message("from then on, peers of earlier releases get no blocks until they are updated"
                     + (before.earlierPeers().isEmpty()
@@ -269,6 +273,10 @@ final class NetworkUpgradeCommand implements Runnable {
     }
 
     private RulesAnswer approve(RuleChange.Content content, List<KeyPair> keys) {
+        if (!admins.isEmpty() && !isWithdrawing) {
+            keys.forEach(key -> Succession.requireLasting(
+                    peer, key.publicKey(), content.rules().version()));
+        }
         long serial = System.currentTimeMillis();
         Map<PublicKey, RuleChange.Approval> approvals = new TreeMap<>();
         keys.forEach(key -> approvals.put(key.publicKey(), content.approve(key, serial)));

@@ -9,6 +9,9 @@ import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.ExitCode;
 import org.kindling.client.wallet.Wallet;
 import org.kindling.protocol.crypto.PublicKey;
+import org.kindling.protocol.internal.Feature;
+import org.kindling.protocol.ledger.Signers;
+import org.kindling.protocol.membership.MemberRole;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
@@ -61,12 +64,26 @@ public final class ActorOption {
             return club.firstKey(club.words().address(account))
                     .orElseGet(() -> club.words().accounts().key(account));
         }
-        List<PublicKey> others = club.member(own).isPresent() ? List.of() : club.signedBy(own);
+        List<PublicKey> others = club.member(own).isPresent() ? heldBy(club, own) : club.signedBy(own);
         if (others.size() > 1) {
             throw new CommandFailed(
                     ExitCode.USAGE,
                     "this wallet signs for " + club.names(others) + "; name one of them with --account");
         }
         return others.isEmpty() ? own : others.get(0);
+    }
+
+    /** The accounts of a later key that is a member only for the role of an administrator, and has no money itself. */
+    private static List<PublicKey> heldBy(Club club, PublicKey key) {
+        boolean isOnlyRole = Feature.PRESENT_KEYS.isIn(club.network().versionOfRules())
+                && club.isNameless(key)
+                && club.has(key, MemberRole.ADMIN)
+                && club.account(key).net() == 0;
+        return isOnlyRole
+                ? club.memberKeys().stream()
+                        .filter(other ->
+                                !other.equals(key) && club.signers(other).equals(Signers.of(key)))
+                        .toList()
+                : List.of();
     }
 }

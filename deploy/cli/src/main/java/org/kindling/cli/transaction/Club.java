@@ -37,6 +37,7 @@ import org.kindling.client.internal.Retries;
 import org.kindling.client.internal.books.PeerBooks;
 import org.kindling.club.ClubView;
 import org.kindling.club.WriteOffPlan;
+import org.kindling.peer.core.chain.entry.Preview;
 import org.kindling.peer.core.chain.entry.StateView;
 import org.kindling.peer.core.chain.entry.StoredHolders;
 import org.kindling.protocol.Fault;
@@ -187,7 +188,26 @@ public final class Club extends PeerBooks implements ClubView {
     }
 
     public boolean isAdmin(PublicKey key) {
-        return has(key, MemberRole.ADMIN);
+        return has(key, MemberRole.ADMIN) && !state().isReplaced(key);
+    }
+
+    /** Whether a key is no member, or one that was promoted and has no name: such a key may be a member's later one. */
+    public boolean isNameless(PublicKey key) {
+        return member(key).stream().allMatch(member -> People.name(member).isEmpty() && member.changes() > 0);
+    }
+
+    /** The one nameless key to which a member has moved its account. */
+    public Optional<PublicKey> laterKey(PublicKey member) {
+        List<PublicKey> keys = signers(member).keys();
+        return Optional.of(keys.get(0))
+                .filter(key -> keys.size() == 1 && !key.equals(member) && !isTreasury(member) && isNameless(key));
+    }
+
+    /** A warning if these signers of the treasury are several, and the rules do not guard them. */
+    public Optional<String> unguarded(Signers signers) {
+        return Optional.of(
+                        "warning: under version 3 of the rules, administrators can grant credit without the signers of the treasury, and remove a signer who would object to its recovery; 'kindling network upgrade' ends that")
+                .filter(any -> signers.needed() > 1 && !Feature.GUARDED_TREASURY.isIn(network.versionOfRules()));
     }
 
     @Override
@@ -308,15 +328,20 @@ public final class Club extends PeerBooks implements ClubView {
 
     /** The state after the newest block, which also knows what happened before a fork. */
     public StateView state() {
+        return stateOf(peer);
+    }
+
+    /** The same, where nothing else of the club is needed. */
+    public static StateView stateOf(PeerOption peer) {
         return address -> {
-            AccountAnswer account = account(address);
+            AccountAnswer account = peer.query(client -> client.account(address));
             return new Account(Amount.of(account.balance()), account.nonce());
         };
     }
 
     @Override
     public boolean isBarred(PublicKey signer, PublicKey account) {
-        return state().isBarred(signer, account);
+        return new Preview(state()).isBarred(signer, account);
     }
 
     @Override
@@ -459,7 +484,7 @@ public final class Club extends PeerBooks implements ClubView {
         return Stream.concat(
                         member(key).stream(),
                         members().stream()
-                                .filter(other -> member(key).isEmpty()
+                                .filter(other -> isNameless(key)
                                         && !isTreasury(other.key())
                                         && signers(other.key()).equals(Signers.of(key))))
                 .map(People::name)
@@ -484,17 +509,6 @@ public final class Club extends PeerBooks implements ClubView {
     /** Such as {@code 2 of Anna, Ben, Carla}. */
     public String describe(Signers signers) {
         return (signers.keys().size() > 1 ? signers.needed() + " of " : "") + signerNames(signers.keys());
-    }
-
-    /** A warning if an account gives up a key that signs for the treasury. */
-    public Optional<String> leftInTreasury(String address, Signers before, Signers after) {
-        return totals.treasury()
-                .filter(treasury -> !treasury.address().equals(address))
-                .filter(treasury -> signers(treasury.key()).keys().stream()
-                        .anyMatch(key ->
-                                before.keys().contains(key) && !after.keys().contains(key)))
-                .map(treasury -> "warning: the old key still signs for the treasury, and the new one does not; keep"
-                        + " the old wallet until a present signer has run, after this change: " + renewalOfSigners());
     }
 
     /** The command that gives the treasury the present keys of the members who sign for it. */

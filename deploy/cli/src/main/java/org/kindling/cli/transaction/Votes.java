@@ -1,5 +1,6 @@
 package org.kindling.cli.transaction;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -9,6 +10,8 @@ import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.Count;
 import org.kindling.cli.support.ExitCode;
 import org.kindling.cli.support.Memberships;
+import org.kindling.peer.core.chain.entry.Preview;
+import org.kindling.peer.core.chain.payload.TreasuryGuard;
 import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.ledger.Payload;
 import org.kindling.protocol.ledger.Setting;
@@ -25,11 +28,16 @@ public final class Votes {
 
     /** Fails if one of them is no administrator. */
     public Votes(Dispatch dispatch, Club club, List<Actor> voters) {
+        this(dispatch, club, voters, List.of());
+    }
+
+    /** @param signers of the treasury, which may vote for a higher limit without that role */
+    public Votes(Dispatch dispatch, Club club, List<Actor> voters, List<PublicKey> signers) {
         this.dispatch = dispatch;
         this.club = club;
         this.voters = voters;
         for (Actor voter : voters) {
-            if (!counts(voter.account())) {
+            if (!counts(voter.account()) && !signers.contains(voter.account())) {
                 throw new CommandFailed(
                         ExitCode.REFUSED,
                         "the key in '" + voter.file() + "' is no administrator of this network; nothing was changed");
@@ -67,11 +75,27 @@ public final class Votes {
                     ExitCode.REFUSED, "this network has no administrators and no arbiters who could vote");
         }
         Optional<Long> value = vote.value().stream().boxed().findFirst();
-        if ((before.needed() > 1 || isMade(vote))
+        boolean hasSigner = !voters.stream().map(Actor::account).allMatch(this::counts);
+        if ((before.needed() > 1 || hasSigner || isMade(vote))
                 && before.value().equals(value)
                 && before.proposal().isEmpty()) {
             dispatch.printer().message("decided before, so nothing was signed: " + effect);
             return 0;
+        }
+        Optional<TreasuryGuard> guard = TreasuryGuard.over(new Preview(club.state()), before.needed(), vote);
+        if (guard.isPresent()) {
+            return castGuarded(
+                    vote,
+                    effect,
+                    guard.get(),
+                    before.proposal()
+                            .filter(open -> open.value().equals(value))
+                            .map(SettingAnswer.Proposal::voters)
+                            .orElse(List.of()));
+        }
+        if (hasSigner && voters.stream().map(Actor::account).noneMatch(this::counts)) {
+            throw new CommandFailed(
+                    ExitCode.REFUSED, "this raises no limit, so only an administrator decides it; nothing was changed");
         }
         Set<PublicKey> given = new TreeSet<>();
         before.proposal()
@@ -81,7 +105,7 @@ public final class Votes {
             dispatch.printer().message("this replaces a proposal for which too few have voted");
         }
         for (Actor voter : voters) {
-            if (given.size() < before.needed() && given.add(voter.account())) {
+            if (given.size() < before.needed() && counts(voter.account()) && given.add(voter.account())) {
                 dispatch.send(voter, vote, club);
             }
         }
@@ -99,5 +123,40 @@ public final class Votes {
                                                         : "more arbiter")
                                         + (missing == 1 ? " runs" : " run") + " the same command");
         return missing;
+    }
+
+    /** A higher limit needs an administrator, and as many signers as a payment of the treasury. */
+    private int castGuarded(Payload.Configure vote, String effect, TreasuryGuard guard, List<PublicKey> earlier) {
+        Set<PublicKey> given = new TreeSet<>(earlier);
+        if (missing(guard, given) == 0) {
+            // After a change of keys or roles, a further vote completes those that are enough now.
+            dispatch.send(voters.get(0), vote, club);
+        }
+        for (Actor voter : voters) {
+            if (missing(guard, given) > 0 && given.add(voter.account())) {
+                dispatch.send(voter, vote, club);
+            }
+        }
+        List<String> lacking = new ArrayList<>();
+        if (given.stream().noneMatch(this::counts)) {
+            lacking.add("an administrator");
+        }
+        if (guard.missing(given) > 0) {
+            lacking.add(Count.of(guard.missing(given), "more signer") + " of the treasury");
+        }
+        int missing = missing(guard, given);
+        dispatch.lacks(missing);
+        dispatch.printer()
+                .message(
+                        missing == 0
+                                ? "decided: " + effect
+                                : "proposed: " + effect + "; nothing changes until " + String.join(" and ", lacking)
+                                        + (missing == 1 ? " runs" : " run")
+                                        + " the same command, with the own wallet as --admin-key");
+        return missing;
+    }
+
+    private int missing(TreasuryGuard guard, Set<PublicKey> given) {
+        return guard.missing(given) + (given.stream().anyMatch(this::counts) ? 0 : 1);
     }
 }

@@ -21,7 +21,7 @@ final class OnceIT {
 
     @Test
     void aClubBooksEachThingOnceAndSoDoesItsFork() throws Exception {
-        try (TestNetwork club = Clubs.found(directory, "")) {
+        try (TestNetwork club = Clubs.found(directory, "--rules 3")) {
             Clubs.admit(club);
             aMemberLeavesInDebt(club);
             duesAreReplacedAndLeaveNoGap(club);
@@ -136,6 +136,8 @@ final class OnceIT {
                 """.formatted(YEAR));
         Clubs.awaitBalance(club, "fork", "Dora", "-1.50 EUR");
         club.play("""
+                fork$ credit set default Dora --admin-key ~/next/founder.wallet --admin-key ~/anna.wallet \
+                --admin-key ~/ben.wallet --wait available:1
                 fork$ credit list
                 out: Dora … -1.50 EUR … 5.00 EUR
                 """);

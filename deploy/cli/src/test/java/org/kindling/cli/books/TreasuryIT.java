@@ -32,7 +32,7 @@ final class TreasuryIT {
                     exit: 4
                     err: needs version 3
                     admin@me$ network upgrade --quota 1MiB --dry-run
-                    err: to 'version 2 … network upgrade --rules 3
+                    err: to 'version 2 … network upgrade --rules 4
                     admin@me$ network upgrade --until-active
                     err: treasury adopt
                     admin@me$ credit set 5

@@ -94,7 +94,11 @@ public record Forecast(
         /** The peer of the new validator is not ready to vote. */
         NOT_SYNCED(true),
         /** The peer with this node key runs with another validator key, and would never vote with this one. */
-        CARRIES_ANOTHER_KEY(true);
+        CARRIES_ANOTHER_KEY(true),
+        /** The account of this key has other keys, or gets them by a recovery; appoint a present one. */
+        KEY_REPLACED(false),
+        /** The treasury needs this signer to pay, or to object to a recovery; change its signers first. */
+        SIGNER_NEEDED(false);
 
         private final boolean canBeForced;
 

@@ -31,6 +31,8 @@ export const entries = {
   nextSigners: (address, word) => tagged('account-keys', [20], address, [word]).slice(0, SIZE),
   /** @param {Uint8Array} key */
   noticeDue: key => tagged('membership', [24], key).slice(0, SIZE),
+  /** @type {(address: Uint8Array, word: number) => Uint8Array} */
+  holder: (address, word) => tagged('membership', [28], address, [word]).slice(0, SIZE),
   clock: () => tagged('rules', [22]).slice(0, SIZE),
   paused: () => tagged('rules', [24]).slice(0, SIZE),
   /** @param {Uint8Array} entry */

@@ -3,6 +3,7 @@ import {addressOf, entries} from './addresses.js';
 import {fromHex, hex} from './bytes.js';
 import {decode} from './codec.js';
 import {check} from './errors.js';
+import {isRefusal} from './peers.js';
 import {partnershipId, pledgeAddress} from './pledges.js';
 import {ACCOUNTS_MAX} from './proofs.js';
 import {accountIn, hasFeature, stateOf, wordsOf} from './state.js';
@@ -43,6 +44,7 @@ export {movements} from './movements.js';
  */
 
 const KEY_BYTES = 32;
+const PLACE_STEPS_MAX = 4;
 
 /** A treasury is named once. @type {WeakMap<Client, Uint8Array>} */
 const treasuries = new WeakMap();
@@ -145,6 +147,48 @@ export const fundsOf = ({units, limit = 0}) => Math.max(0, units + limit);
  * @type {(client: Client, key: Uint8Array) => Promise<Fields<'AccountKeys'>>}
  */
 export async function keysOf(client, key) {
+  const stored = await storedKeysOf(client, key);
+  const named = stored.signers.keys.map(hex);
+  if (named.join() === hex(key) || !hasFeature(await client.version(), 'present-keys')) return stored;
+  const claimed = await claimedSigners(client, key);
+  const keys = await Promise.all(named.map(each => heirOf(client, each, claimed)));
+  if (new Set(keys).size < keys.length) return stored;
+  return {...stored, signers: {...stored.signers, keys: keys.sort().map(fromHex)}};
+}
+
+/**
+ * Who signs for an account by the word of a peer, in hex.
+ * @type {(client: Client, key: Uint8Array) => Promise<string[]>}
+ */
+export const claimedSigners = async (client, key) =>
+  (await client.ask(peer => peer.json(`/v1/accounts/${client.addressText(addressOf(key))}`))).keys?.signers ?? [];
+
+/**
+ * The claimed signer to which proven changes of keys lead from a stored one; otherwise that one. So a peer can hide
+ * that a place has moved, but cannot give it to a key of its choice.
+ * @type {(client: Client, named: string, claimed: string[]) => Promise<string>}
+ */
+async function heirOf(client, named, claimed) {
+  let key = named;
+  for (let step = 0; step < PLACE_STEPS_MAX && !claimed.includes(key); step++) {
+    /** @param {number} word */
+    const at = word => entries.holder(addressOf(fromHex(key)), word);
+    // Under private debts, a peer whose state is later than the proven one may refuse these entries.
+    const proven = await client.prove(wordsOf(at, KEY_BYTES)).catch(error => {
+      if (!isRefusal(error)) throw error;
+    });
+    if (!proven) return named;
+    const owners = [stateOf(proven).bytes(at), fromHex(key)].filter(owner => owner.length);
+    const all = await Promise.all(owners.map(owner => storedKeysOf(client, owner)));
+    const next = all.map(({signers}) => signers.keys.map(hex)).find(keys => !keys.includes(key));
+    if (next?.length !== 1) return named;
+    [key] = next;
+  }
+  return claimed.includes(key) ? key : named;
+}
+
+/** As they were named. @type {(client: Client, key: Uint8Array) => Promise<Fields<'AccountKeys'>>} */
+async function storedKeysOf(client, key) {
   const address = addressOf(key);
   const sets = [entries.signers, entries.nextSigners].map(kind => (/** @type {number} */ word) => kind(address, word));
   const proven = await client.prove([

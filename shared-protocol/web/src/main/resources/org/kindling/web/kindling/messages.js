@@ -19,6 +19,8 @@ export const useDigest = (content, member) => tagged('membership', [2], member, 
 
 /** @param {Fields<'MemberChangeContent'>} content */
 export const changeDigest = content => tagged('membership', [3], encode('MemberChangeContent', content));
+/** @param {Fields<'KeyRecoveryContent'>} content */
+export const keyRecoveryDigest = content => tagged('account-keys', [1], encode('KeyRecoveryContent', content));
 
 /** @type {(approvals: Fields<'Approval'>[], added: Fields<'Approval'>) => Fields<'Approval'>[]} */
 const including = (approvals, added) =>

@@ -13,6 +13,8 @@ export const FIRST_VERSIONS = {
   renaming: 2,
   books: 3,
   pauses: 3,
+  'present-keys': 4,
+  'guarded-treasury': 4,
   mandates: 4,
   pledges: 3
 };

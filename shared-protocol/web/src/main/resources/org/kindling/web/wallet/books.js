@@ -1,4 +1,5 @@
 // What the wallet keeps of the club's books: the totals, who signs for the treasury, and what waits for an answer.
+import {claimedSigners} from '../kindling/books.js';
 import {addressOf, fromHex, hex, keysOf, listRequests, readBooks, standingOf} from '../kindling/index.js';
 import {transactionOf} from '../kindling/outbox.js';
 import {isRefusal} from '../kindling/peers.js';
@@ -23,7 +24,9 @@ async function controlOf({client, stored}, treasury) {
   const standing = await standingOf(client, treasury);
   const known = stored.books?.control;
   if (known?.standing.keyChanges === standing.keyChanges && known.standing.isRecovering === standing.isRecovering) {
-    return {...known, standing};
+    // A signer that replaces its own key changes nothing in the treasury's account.
+    const isSame = !standing.keyChanges || (await claimedSigners(client, treasury)).join() === known.signers.join();
+    if (isSame) return {...known, standing};
   }
   const {keys, needed} = (await keysOf(client, treasury)).signers;
   return {standing, signers: keys.map(hex), needed};

@@ -7,6 +7,7 @@ import {
   decisionText,
   fromHex,
   hex,
+  keysOf,
   listRequests,
   standingOf,
   termsOf,
@@ -54,7 +55,10 @@ export async function decision(wallet, wanted, earlier = []) {
   demand(!refusal, t('nothingSigned', {reason: sentenceOf(String(refusal))}));
   const content = {network, member, role, sequence: forecast.sequence};
   const approvals = await withApprovalAsync(earlier, wallet.key, changeDigest(content));
-  const isCritical = role > ROLES.member || ROLE_NAMES.indexOf(forecast.before) > ROLES.member;
+  const isCritical =
+    role > ROLES.member ||
+    ROLE_NAMES.indexOf(forecast.before) > ROLES.member ||
+    (!role && wallet.isGuarded && present(membership).needed > 1 && isLocked(await readClub(wallet), hex(member)));
   const missing = (isCritical ? present(membership).needed : 1) - approvals.length;
   return {change: {content, approvals}, missing, forecast};
 }
@@ -74,10 +78,24 @@ async function owed({client}, member) {
   };
 }
 
+/** @type {(club: Club, member: string) => boolean} */
+const isLocked = (club, member) => removalPlan(club, member).objections.some(({reason}) => reason === 'locks-treasury');
+
+/**
+ * A member that has replaced its first key administers with its present one.
+ * @type {(wallet: Wallet, member: Uint8Array, role: number) => Promise<import('./dom.js').Screen>}
+ */
+export async function memberDecisionScreen(wallet, member, role) {
+  const [key, ...more] = wallet.isTreasury(member) ? [member] : (await keysOf(wallet.client, member)).signers.keys;
+  const listed = wallet.stored.members.find(each => each.key === hex(key));
+  const isLater = !more.length && hex(key) !== hex(member) && !listed?.name && !listed?.isMachine;
+  demand(role || !isLater || listed?.role !== ROLES.admin, t('laterKeyStays'));
+  return decisionScreen(wallet, {member: isLater && role === ROLES.admin ? key : member, role});
+}
+
 /** @type {(club: Club, member: string) => string | false} */
 function signerWarning(club, member) {
-  const isLocked = removalPlan(club, member).objections.some(({reason}) => reason === 'locks-treasury');
-  return isLocked ? t('locksTreasury') : signsWithLaterKey(club, member) && t('stillSigns');
+  return isLocked(club, member) ? t('locksTreasury') : signsWithLaterKey(club, member) && t('stillSigns');
 }
 
 /**

@@ -1,5 +1,6 @@
 // Recovery by the administrators, and signing for another account.
-import {ROLES, addressOf, entries, fromHex, hex, keysOf, recipient} from '../kindling/index.js';
+import {ROLES, addressOf, entries, fromHex, hex, keysOf, recipient, standingOf} from '../kindling/index.js';
+import {keyRecoveryDigest} from '../kindling/messages.js';
 import {stateOf} from '../kindling/state.js';
 import {decisionScreen} from './decisions.js';
 import {VERBATIM, button, choice, confirmation, facts, field, form, h, open, p} from './dom.js';
@@ -31,13 +32,25 @@ async function setRecovery(wallet, millis) {
   await signAndPassOn(wallet, {body: {...body, signers}});
 }
 
+/** @type {(wallet: Wallet, account: Uint8Array) => Promise<void>} */
+async function objectForTreasury(wallet, account) {
+  const {client, key} = wallet;
+  const {keyChanges: sequence} = await standingOf(client, account);
+  const keys = await keysOf(client, account);
+  if (!wallet.isGuarded) return sendOrPassOn(wallet, {setKeys: keys}, account);
+  // One signer is enough: it approves a recovery to the present signers.
+  const content = {network: client.charter.network, account, sequence, signers: keys.signers};
+  const approvals = [await key.approveAsync(keyRecoveryDigest(content))];
+  return wallet.send({recoverKeys: {content, approvals}}, key.publicKey);
+}
+
 /**
  * The periods in which this wallet can object. A pause prolongs them, so each time is the earliest one.
  * @param {Wallet} wallet
  */
 export function objections(wallet) {
   const {proven, books} = wallet.stored;
-  const {treasury, client, key} = wallet;
+  const {treasury, key} = wallet;
   /** @type {(text: import('./language.js').TextName, due: number, label: string, stop: () => unknown) => Node[]} */
   const warning = (text, due, label, stop) => [
     h('p', {class: 'bad', role: 'alert'}, t(text, {time: when(Math.max(due, Date.now()))})),
@@ -45,11 +58,14 @@ export function objections(wallet) {
   ];
   const found = [];
   if (proven && (proven.isRecovering ?? proven.recoveryDue > Date.now())) {
-    const stop = async () => setRecovery(wallet, await recoveryMillis(wallet));
+    const stop = async () =>
+      wallet.isGuarded && wallet.isTreasury(wallet.account)
+        ? objectForTreasury(wallet, wallet.account)
+        : setRecovery(wallet, await recoveryMillis(wallet));
     found.push(...warning('recoveryRuns', proven.recoveryDue, t('stopRecovery'), stop));
   }
   if (treasury && wallet.signsForTreasury && !wallet.isOwn(treasury) && books?.control?.standing.isRecovering) {
-    const stop = async () => sendOrPassOn(wallet, {setKeys: await keysOf(client, treasury)}, treasury);
+    const stop = () => objectForTreasury(wallet, treasury);
     found.push(...warning('treasuryRecovery', books.control.standing.recoveryDue, t('stopRecovery'), stop));
   }
   if (proven?.noticeDue) {

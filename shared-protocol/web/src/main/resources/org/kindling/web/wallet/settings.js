@@ -22,12 +22,13 @@ export async function vote(wallet, setting, value, member) {
  */
 async function votes(wallet, setting, member) {
   const needed = wallet.client.charter.rules.membership?.needed ?? 1;
-  if (needed === 1) return [];
+  const signers = setting === 'credit-limit' && wallet.needsSignersForCredit && wallet.stored.books?.control?.needed;
+  if (needed === 1 && !signers) return [];
   /** @type {{proposal?: {value?: number, voters: string[]}}} */
   const {proposal} = await wallet.client.ask(peer =>
     peer.json(`/v1/settings/${setting}${member ? `?member=${hex(member)}` : ''}`)
   );
-  const how = p(t('votesNeeded', {count: needed}), 'quiet');
+  const how = p(signers ? t('signersVoteToo', {count: signers}) : t('votesNeeded', {count: needed}), 'quiet');
   if (!proposal) return [how];
   return [
     how,

@@ -4,6 +4,7 @@ import {ACCOUNTS_MAX, addressOf, entries, fromHex, hex, keysOf} from '../kindlin
 import {stateOf} from '../kindling/state.js';
 import {choice, field, form, open, p} from './dom.js';
 import {actingFor, membersPart, nameOf, namesOf, people, reviewScreen} from './fields.js';
+import {keyChangeNotes} from './key-change.js';
 import {t} from './language.js';
 import {ROLE_NAMES, changeOfSigners, holderOf, treasuryIn} from './plans/club.js';
 import {demand} from './refusals.js';
@@ -81,6 +82,10 @@ export async function signersScreen(wallet) {
               signers.filter(key => !chosen.some(member => member.key === key))
             )
           ]
+        ],
+        notes: [
+          ...(await keyChangeNotes(wallet, account)),
+          wanted > 1 && !wallet.has('guarded-treasury') && p(t('unguarded'), 'bad')
         ],
         label: t('save'),
         action: () => sendOrPassOn(wallet, payload, account)

@@ -4,6 +4,7 @@ import {ROLES, fromHex, hex} from '../kindling/index.js';
 import {decision, decisionScreen} from './decisions.js';
 import {button, fill, form, h, open, p, restart} from './dom.js';
 import {memberPart, namesOf, people, reviewScreen} from './fields.js';
+import {keyChangeNotes} from './key-change.js';
 import {t} from './language.js';
 import {goHome} from './navigation.js';
 import {ROLE_NAMES, accountOf, holderOf} from './plans/club.js';
@@ -47,6 +48,7 @@ async function handOverReview(wallet, successor) {
     ],
     notes: [
       p(t('handOverWarning'), 'bad'),
+      ...(await keyChangeNotes(wallet, account)),
       plan.objections.some(({reason}) => reason === 'foreign-signer') && p(t('foreignSigner'), 'bad'),
       plan.promotion && !isPromoted && p(t('promoteLater')),
       isPromoted && needed > 1 && p(t('promotedAtOnce', {name}))

@@ -18,7 +18,7 @@ import {
 } from '../kindling/index.js';
 import {expiryOf, isPast, stateOf} from '../kindling/state.js';
 import {bookingScreen} from './booking.js';
-import {decisionScreen} from './decisions.js';
+import {decisionScreen, memberDecisionScreen} from './decisions.js';
 import {ROLE_WORDS} from './deeds.js';
 import {button, choice, facts, field, fill, folded, form, h, open, p} from './dom.js';
 import {t, when} from './language.js';
@@ -148,7 +148,7 @@ function memberScreen(wallet, member) {
     goHome();
   };
   /** @param {number} next */
-  const decide = async next => open(await decisionScreen(wallet, {member: fromHex(key), role: next}));
+  const decide = async next => open(await memberDecisionScreen(wallet, fromHex(key), next));
   return {
     title: wallet.label(wallet.client.parseAddress(address)),
     content: [
@@ -160,7 +160,9 @@ function memberScreen(wallet, member) {
       ]),
       canBook && button(t('kindDeposit'), () => open(bookingScreen(wallet, 'deposit', member))),
       canBook && Boolean(debt) && button(t('kindWriteOff'), () => open(bookingScreen(wallet, 'write-off', member))),
-      decides && hasCredit && button(t('creditLimit'), async () => open(await limitScreen(wallet, member))),
+      wallet.votesOnCredit &&
+        hasCredit &&
+        button(t('creditLimit'), async () => open(await limitScreen(wallet, member))),
       decides && wallet.has('renaming') && form(t('rename'), rename, field(t('name'), input)),
       decides && role === ROLES.member && button(t('makeAdmin'), () => decide(ROLES.admin)),
       decides && button(t('remove'), () => decide(ROLES.none))
@@ -189,7 +191,10 @@ function inviteScreen(wallet) {
   };
   return {
     title: t('invite'),
-    content: [form(t('createInvitation'), create, field(t('name'), name), field(t('admits'), uses))]
+    content: [
+      wallet.isGuarded && Boolean(wallet.stored.books?.defaultLimit) && p(t('noCreditYet'), 'quiet'),
+      form(t('createInvitation'), create, field(t('name'), name), field(t('admits'), uses))
+    ]
   };
 }
 

@@ -57,9 +57,9 @@ export function treasuryScreen(wallet) {
   let shown = '';
   const onChange = () => {
     fill(card, totalsLines(wallet));
-    const {signsForTreasury: signs, isAdmin} = wallet;
-    if (shown === `${signs} ${isAdmin}`) return;
-    shown = `${signs} ${isAdmin}`;
+    const {signsForTreasury: signs, isAdmin, votesOnCredit} = wallet;
+    if (shown === `${signs} ${isAdmin} ${votesOnCredit}`) return;
+    shown = `${signs} ${isAdmin} ${votesOnCredit}`;
     fill(
       choices,
       signs
@@ -78,7 +78,7 @@ export function treasuryScreen(wallet) {
       signs && to(t('requests'), () => requestsScreen(wallet, treasury, false)),
       signs && to(t('kindCorrection'), () => bookingScreen(wallet, 'correction')),
       h('h2', {}, t('settings')),
-      isAdmin && to(t('creditLimit'), () => limitScreen(wallet)),
+      votesOnCredit && to(t('creditLimit'), () => limitScreen(wallet)),
       isAdmin && isPrivate && to(t('privateDebts'), () => privacyScreen(wallet)),
       signs && to(t('signatures'), async () => (await signersModule()).signersScreen(wallet)),
       signs && to(t('handOver'), async () => (await successionModule()).handOverScreen(wallet))

@@ -149,6 +149,20 @@ export class Wallet {
     return Boolean(this.stored.books?.control?.signers.includes(hex(this.key.publicKey)));
   }
 
+  /** Whether the treasury needs several signatures, and the rules keep one key from going around them. */
+  get isGuarded() {
+    return this.has('guarded-treasury') && (this.stored.books?.control?.needed ?? 1) > 1;
+  }
+
+  /** Whether a higher credit limit also needs the signers of the treasury. */
+  get needsSignersForCredit() {
+    return this.isGuarded && this.client.charter.rules.membership?.needed === 1;
+  }
+
+  get votesOnCredit() {
+    return this.isAdmin || (this.signsForTreasury && this.needsSignersForCredit);
+  }
+
   /** How many had to sign for an account when that was last proven. @param {Uint8Array} key */
   signersNeeded(key) {
     const {books, needed} = this.stored;

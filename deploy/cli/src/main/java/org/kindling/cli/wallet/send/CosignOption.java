@@ -43,6 +43,11 @@ public final class CosignOption implements IgnoredOption.Source {
                         "nothing was left for another signer; it does not keep a transaction from being submitted"));
     }
 
+    /** Whether the user expects a file for the next signer. */
+    boolean isSaved() {
+        return file != null;
+    }
+
     /** Submits it if this wallet is enough; otherwise prints the result of the command, and returns false. */
     public boolean send(Actor actor, Payload payload, Club club, Dispatch dispatch) {
         if (actor.isShared()) {

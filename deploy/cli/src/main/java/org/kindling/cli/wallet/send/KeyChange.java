@@ -1,5 +1,7 @@
 package org.kindling.cli.wallet.send;
 
+import java.util.List;
+import java.util.Optional;
 import org.kindling.api.chain.NetworkAnswer;
 import org.kindling.api.ledger.AccountAnswer;
 import org.kindling.cli.option.PeerOption;
@@ -10,15 +12,22 @@ import org.kindling.cli.transaction.Club;
 import org.kindling.cli.transaction.Dispatch;
 import org.kindling.cli.transaction.Sender;
 import org.kindling.cli.transaction.Sending;
+import org.kindling.cli.transaction.Succession;
 import org.kindling.cli.transaction.journal.Continuation;
 import org.kindling.client.PeerClient;
 import org.kindling.client.Receipt;
 import org.kindling.client.wallet.Wallet;
+import org.kindling.peer.core.chain.entry.Preview;
+import org.kindling.peer.core.chain.payload.TreasuryGuard;
 import org.kindling.protocol.crypto.KeyPair;
+import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.internal.Feature;
+import org.kindling.protocol.internal.Payloads;
 import org.kindling.protocol.ledger.AccountKeys;
+import org.kindling.protocol.ledger.Payload;
 import org.kindling.protocol.ledger.PayloadV2;
 import org.kindling.protocol.ledger.Signers;
+import org.kindling.protocol.membership.KeyRecovery;
 import picocli.CommandLine.Mixin;
 
 /** Signs a change of the keys of an account; submits it, or passes it on where several must sign. */
@@ -42,6 +51,29 @@ final class KeyChange {
         return dispatch.peer().query(query);
     }
 
+    /** States the effect, and returns what this key first sends by itself: its objection, or the move of its role. */
+    private List<Payload> prepare(Club club, PublicKey account, AccountKeys chosen) {
+        KeyPair key = actor.wallet().key();
+        Optional<TreasuryGuard> guard =
+                club.isTreasury(account) ? TreasuryGuard.of(new Preview(club.state())) : Optional.empty();
+        if (guard.isPresent() && guard.get().treasury().keys().equals(chosen)) {
+            KeyRecovery.Content content = new KeyRecovery.Content(
+                    club.network().id(), account, guard.get().treasury().sequence(), chosen.signers());
+            KeyRecovery objection = new KeyRecovery(content, List.of(content.sign(key)));
+            return guard.get().isObjection(objection) ? List.of(new PayloadV2.RecoverKeys(objection)) : List.of();
+        }
+        Succession succession = new Succession(club, account, chosen.signers(), /* isRecovery= */ false);
+        succession.requireSafe();
+        succession.lines().forEach(dispatch.printer()::message);
+        List<Payload> decisions = succession.decisions(key);
+        (decisions.isEmpty()
+                        ? succession.roles()
+                        : List.of(
+                                "the new key becomes an administrator in place of the old one, whose unused invitations end"))
+                .forEach(dispatch.printer()::message);
+        return decisions;
+    }
+
     void run(Choice choice) {
         Printer printer = dispatch.printer();
         KeyPair key = actor.wallet().key();
@@ -54,9 +86,15 @@ final class KeyChange {
         AccountKeys present = answer.keys()
                 .map(keys -> keys.present().keys())
                 .orElseGet(() -> new AccountKeys(Signers.of(key.publicKey()), 0));
+        List<Payload> made = continuation.earlier().stream()
+                .map(step -> step.body().payload())
+                .filter(step -> Payloads.decision(step).isEmpty())
+                .toList();
         if (isMade
+                && !made.isEmpty()
                 && (answer.keys().flatMap(AccountAnswer.Keys::recovery).isPresent()
-                        || !continuation.earlier().get(0).body().payload().equals(new PayloadV2.SetKeys(present)))) {
+                        || made.get(0) instanceof PayloadV2.SetKeys earlier
+                                && !earlier.keys().equals(present))) {
             continuation.beginAnew("since then the keys have changed again, or a recovery has begun");
         }
         PayloadV2.SetKeys payload = continuation.plan(
@@ -64,15 +102,38 @@ final class KeyChange {
         AccountKeys chosen = payload.keys();
         dispatch.requireReachable();
         ReceiptReport.warnWithoutLinks(dispatch.peer(), dispatch.printer());
-        Club.ifAny(dispatch.peer())
-                .flatMap(club -> club.leftInTreasury(answer.address(), present.signers(), chosen.signers()))
-                .ifPresent(printer::message);
+        Club club = Club.underAnyRules(dispatch.peer());
+        PublicKey account = answer.keys().map(AccountAnswer.Keys::firstKey).orElse(key.publicKey());
+        List<Payload> first = continuation.plans(
+                () -> club.address(account).equals(answer.address()) ? prepare(club, account, chosen) : List.of());
+        for (Payload step : first) {
+            Receipt receipt =
+                    dispatch.sender(actor.wallet().file(), Wallet.of(key)).send(step);
+            if (Payloads.decision(step).isEmpty()) {
+                printer.message("this ends the recovery; one signer of the treasury is enough for that");
+                if (!cosign.isSaved()) {
+                    new ReceiptReport(receipt).finish(dispatch);
+                    return;
+                }
+                dispatch.await(receipt.id());
+            }
+        }
+        if (!first.isEmpty() && club.memberKeys().stream().filter(club::isAdmin).count() == 1) {
+            // The last administrator keeps its key until the next one is in a block.
+            club.awaitBlock(key.publicKey());
+        }
+        submit(signer, payload, answer);
+    }
+
+    private void submit(Wallet signer, PayloadV2.SetKeys payload, AccountAnswer answer) {
+        Printer printer = dispatch.printer();
+        AccountKeys chosen = payload.keys();
         Sender sender = dispatch.sender(actor.wallet().file(), signer);
         if (!cosign.passesOn(sender, payload, printer)) {
             Receipt receipt = sender.send(payload);
             printer.message(
                     "from the next block on, " + answer.address() + " belongs to " + KeysText.of(chosen.signers()));
-            if (!chosen.signers().equals(Signers.of(key.publicKey()))) {
+            if (!chosen.signers().equals(Signers.of(actor.wallet().key().publicKey()))) {
                 printer.message("they pay from it with: kindling wallet send WALLET --account " + answer.address()
                         + " --to ADDRESS=25");
             }

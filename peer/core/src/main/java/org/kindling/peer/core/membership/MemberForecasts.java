@@ -10,6 +10,10 @@ import java.util.stream.Stream;
 import org.kindling.peer.boundary.Forecast;
 import org.kindling.peer.boundary.Presence;
 import org.kindling.peer.core.chain.Chain;
+import org.kindling.peer.core.chain.entry.PresentKeys;
+import org.kindling.peer.core.chain.entry.Preview;
+import org.kindling.peer.core.chain.entry.StateView;
+import org.kindling.peer.core.chain.payload.TreasuryGuard;
 import org.kindling.peer.core.mempool.Mempool;
 import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.internal.Feature;
@@ -17,6 +21,8 @@ import org.kindling.protocol.internal.MemberEntry;
 import org.kindling.protocol.internal.Payloads;
 import org.kindling.protocol.ledger.Electorate;
 import org.kindling.protocol.ledger.NetworkSpec;
+import org.kindling.protocol.ledger.RuleSet;
+import org.kindling.protocol.ledger.Signers;
 import org.kindling.protocol.ledger.Transaction;
 import org.kindling.protocol.membership.MemberChange;
 import org.kindling.protocol.membership.MemberRole;
@@ -127,7 +133,24 @@ public final class MemberForecasts {
         }
         boolean isTooFew =
                 before.is(MemberRole.ADMIN) && after.admins < spec.membership().adminsNeeded();
-        return isTooFew ? Optional.of(Forecast.Objection.ADMINS_TOO_FEW) : Optional.empty();
+        return isTooFew ? Optional.of(Forecast.Objection.ADMINS_TOO_FEW) : keyObjection(key, before, after.status(key));
+    }
+
+    /** Earlier rules would accept a replaced key as an administrator, which no club wants. */
+    private Optional<Forecast.Objection> keyObjection(PublicKey key, MemberEntry before, MemberEntry after) {
+        StateView state = chain.stateNow();
+        if (after.role().isPresent() && Signers.KEPT.keys().contains(key)
+                || after.is(MemberRole.ADMIN)
+                        && !before.is(MemberRole.ADMIN)
+                        && !PresentKeys.lasts(Preview.under(RuleSet.LATEST_VERSION, state), key)
+                || after.is(MemberRole.VALIDATOR)
+                        && !before.is(MemberRole.VALIDATOR)
+                        && !PresentKeys.lasts(state, key)) {
+            return Optional.of(Forecast.Objection.KEY_REPLACED);
+        }
+        return TreasuryGuard.of(state)
+                .filter(guard -> after.role().isEmpty() && spec.membership().adminsNeeded() == 1 && guard.needs(key))
+                .map(guard -> Forecast.Objection.SIGNER_NEEDED);
     }
 
     /** To appoint a validator that runs, or to remove one that does not, never lowers the share of those that run. */

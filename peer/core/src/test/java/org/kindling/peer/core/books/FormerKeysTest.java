@@ -21,13 +21,18 @@ import static org.kindling.peer.core.books.KeyActs.role;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.kindling.peer.core.chain.entry.ChildAccount;
 import org.kindling.peer.core.chain.entry.PresentKeys;
 import org.kindling.peer.core.chain.entry.Preview;
 import org.kindling.peer.core.chain.entry.StateView;
 import org.kindling.peer.core.chain.state.RuleChangeRules;
+import org.kindling.peer.core.chain.trie.StateTrie;
 import org.kindling.protocol.Fault;
 import org.kindling.protocol.crypto.Hash;
+import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Amount;
 import org.kindling.protocol.ledger.Height;
 import org.kindling.protocol.ledger.Payload;
@@ -38,7 +43,9 @@ import org.kindling.protocol.ledger.Request;
 import org.kindling.protocol.ledger.RuleChange;
 import org.kindling.protocol.ledger.Schedule;
 import org.kindling.protocol.ledger.Setting;
+import org.kindling.protocol.ledger.Signers;
 import org.kindling.protocol.membership.MemberRole;
+import org.kindling.protocol.proof.AccountPath;
 
 /** A replaced key has no role and no place. */
 final class FormerKeysTest {
@@ -195,6 +202,25 @@ final class FormerKeysTest {
 
         assertThat(club.sendFor(CLEO, keys(1, ANNA), ANNA)).contains(Fault.SIGNER_REMOVED);
         assertThat(club.sendFor(CLEO, keys(1, ANNA, BEN), ANNA)).isEmpty();
+    }
+
+    @Test
+    void anExitIsSignedByThePresentKeysOnceTheParentKnowsThem() {
+        club.must(CLEO, keys(1, ANNA));
+        club.must(ANNA, keys(1, PHONE));
+        StateTrie child = club.state();
+        List<Address> entries = ChildAccount.entries(child, CLEO.publicKey());
+        Function<Address, Optional<AccountPath>> paths = address -> Optional.of(address)
+                .filter(entries::contains)
+                .map(entry -> child.proof(entry).pathOf(entry));
+
+        Stream<Signers> signers = Stream.of(THIRD, FOURTH)
+                .map(rules -> ChildAccount.proven(
+                                paths, child.root(), CLEO.publicKey(), Preview.under(rules.version(), child))
+                        .flatMap(ChildAccount::keys)
+                        .orElseThrow());
+
+        assertThat(signers).containsExactly(Signers.of(ANNA.publicKey()), Signers.of(PHONE.publicKey()));
     }
 
     @Test

@@ -1505,7 +1505,7 @@ components:
         needed: {type: integer, minimum: 1, description: "how many of them must run, so that blocks become final"}
         absent: {type: array, items: {$ref: "#/components/schemas/Member"}, description: "present and future validators that do not run, as far as this peer can tell"}
         finalityStalled: {type: boolean, description: "whether too few of the present validators run, so that no change of validators takes effect"}
-        objection: {type: string, pattern: "^[a-z-]+$", description: "why it should not be signed: ledger-behind, unknown-key, already-removed, same-role, already-waiting, admins-too-few, carries-validator, last-validator, too-few-running, not-linked, not-synced, carries-another-key"}
+        objection: {type: string, pattern: "^[a-z-]+$", description: "why it should not be signed: ledger-behind, unknown-key, already-removed, same-role, already-waiting, admins-too-few, carries-validator, last-validator, too-few-running, not-linked, not-synced, carries-another-key, key-replaced, signer-needed"}
         canBeForced: {type: boolean, description: "with an objection: whether the ledger would accept the decision nevertheless"}
         awaited: {type: boolean, description: "present if it appoints a validator that counts only once its peer runs"}
         needsNotice: {type: boolean, description: "present if other administrators can only give this one notice now"}

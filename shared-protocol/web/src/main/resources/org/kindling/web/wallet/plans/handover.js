@@ -40,8 +40,8 @@ function withRoles(club, leaving, successor, newSigners) {
   const has = (key, role) => [role, 'validator-admin'].includes(accountOf(club, key)?.role ?? 'none');
   const [next] = successor.signers;
   const known = [club.treasury, ...club.accounts.filter(each => each.isPerson).flatMap(each => each.signers)];
-  // A role belongs to the first key, which may have been replaced because it was stolen.
-  const isPromoted = next === successor.key && !has(next, 'admin');
+  // The role goes to the present key, unless that is another member's.
+  const isPromoted = (next === successor.key || !accountOf(club, next)) && !has(next, 'admin');
   const takesOver = isPromoted || has(next, 'admin');
   const others = club.accounts.map(({key}) => key).filter(key => key !== leaving && has(key, 'admin'));
   const isNeeded = !takesOver || others.length + Number(isPromoted) < club.adminsNeeded;

@@ -55,7 +55,8 @@ public final class PresentKeys {
                 .findFirst();
     }
 
-    private static Stream<PublicKey> owners(StateView state, PublicKey key) {
+    /** The accounts that can replace a key: its holder's, and then its own. */
+    public static Stream<PublicKey> owners(StateView state, PublicKey key) {
         return Stream.concat(StoredHolders.read(state, key).stream(), Stream.of(key));
     }
 

@@ -55,10 +55,14 @@ public record TreasuryGuard(StateView state, KeyStatus treasury) {
             StateView state, NetworkSpec spec, List<Recovery.Approval> approvals) {
         List<PublicKey> keys =
                 approvals.stream().map(Recovery.Approval::operator).toList();
-        int admins = spec.membership().adminsNeeded();
         return of(state)
-                .filter(guard -> guard.missing(keys) > 0
-                        && (admins == 1 || keys.stream().filter(state::isAdmin).count() < admins));
+                .filter(guard -> !guard.isBackedBy(keys, spec.membership().adminsNeeded()));
+    }
+
+    /** Whether these are enough signers, or enough administrators where several must agree. */
+    public boolean isBackedBy(List<PublicKey> keys, int adminsNeeded) {
+        return missing(keys) == 0
+                || adminsNeeded > 1 && keys.stream().filter(state::isAdmin).count() >= adminsNeeded;
     }
 
     /** Takes the credit from a key that one administrator has just admitted; a vote can grant it. */

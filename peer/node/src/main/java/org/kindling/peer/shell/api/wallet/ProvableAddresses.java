@@ -4,9 +4,11 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.kindling.peer.core.chain.entry.PresentKeys;
 import org.kindling.peer.core.chain.entry.StateView;
 import org.kindling.peer.core.chain.entry.StoredBooks;
 import org.kindling.peer.core.chain.entry.StoredBytes;
+import org.kindling.peer.core.chain.entry.StoredHolders;
 import org.kindling.peer.core.chain.entry.StoredPartner;
 import org.kindling.peer.core.chain.entry.StoredTabs;
 import org.kindling.peer.core.chain.register.PledgeRegister;
@@ -53,16 +55,34 @@ record ProvableAddresses(StateView state) {
                                 account,
                                 EntryKind.LIMIT.at(firstKey),
                                 EntryKind.ALSO_VALIDATOR.at(firstKey),
-                                EntryKind.PAUSED_BEFORE.at(EntryKind.RECOVERY_DUE.at(account, 0), 0)),
-                        Stream.of(
-                                        EntryKind.DEBT,
-                                        EntryKind.KEY_CHANGES,
-                                        EntryKind.RECOVERY_DELAY,
-                                        EntryKind.RECOVERY_DUE)
+                                EntryKind.DEBT.at(account, 0)),
+                        StoredBytes.addresses(state, word -> EntryKind.LISTING.at(account, word)),
+                        ofKeys(account),
+                        ofMovedPlaces(firstKey))
+                .flatMap(some -> some);
+    }
+
+    private Stream<Address> ofKeys(Address account) {
+        return Stream.of(
+                        Stream.of(EntryKind.PAUSED_BEFORE.at(EntryKind.RECOVERY_DUE.at(account, 0), 0)),
+                        Stream.of(EntryKind.KEY_CHANGES, EntryKind.RECOVERY_DELAY, EntryKind.RECOVERY_DUE)
                                 .map(kind -> kind.at(account, 0)),
-                        Stream.of(EntryKind.SIGNERS, EntryKind.NEXT_SIGNERS, EntryKind.FIRST_KEY, EntryKind.LISTING)
+                        Stream.of(EntryKind.SIGNERS, EntryKind.NEXT_SIGNERS, EntryKind.FIRST_KEY)
                                 .flatMap(kind -> StoredBytes.addresses(state, word -> kind.at(account, word))))
                 .flatMap(some -> some);
+    }
+
+    /** What leads from the replaced signers of an account to the present ones. */
+    private Stream<Address> ofMovedPlaces(PublicKey firstKey) {
+        return Stream.concat(
+                        Stream.of(firstKey),
+                        PresentKeys.places(state, firstKey).stream().flatMap(place -> place.passed().stream()))
+                .flatMap(account -> state.storedKeys(Address.of(account)).stream())
+                .flatMap(stored -> stored.keys().signers().keys().stream())
+                .filter(state::isReplaced)
+                .flatMap(key -> Stream.concat(
+                        StoredHolders.entries(key),
+                        PresentKeys.owners(state, key).map(Address::of).flatMap(this::ofKeys)));
     }
 
     /** Those of these marks that the account has used. */

@@ -1,0 +1,215 @@
+package org.kindling.cli.transaction;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.kindling.cli.option.PeerOption;
+import org.kindling.cli.support.CommandFailed;
+import org.kindling.cli.support.ExitCode;
+import org.kindling.club.WriteOffPlan;
+import org.kindling.peer.core.chain.entry.PresentKeys;
+import org.kindling.peer.core.chain.entry.Preview;
+import org.kindling.peer.core.chain.entry.StateView;
+import org.kindling.peer.core.chain.entry.StoredHolders;
+import org.kindling.protocol.Fault;
+import org.kindling.protocol.crypto.KeyPair;
+import org.kindling.protocol.crypto.PublicKey;
+import org.kindling.protocol.internal.Feature;
+import org.kindling.protocol.ledger.AccountKeys;
+import org.kindling.protocol.ledger.Address;
+import org.kindling.protocol.ledger.Payload;
+import org.kindling.protocol.ledger.Signers;
+import org.kindling.protocol.membership.MemberChange;
+import org.kindling.protocol.membership.MemberRole;
+
+/** What new signers of an account do to the roles and places of its old keys, by the ledger's own rules. */
+public final class Succession {
+    private final Club club;
+    private final PublicKey account;
+    private final Signers next;
+    private final StateView before;
+    private final Preview after;
+    private final List<PublicKey> leaving;
+
+    /** @param isRecovery whether the old keys do not sign the change */
+    public Succession(Club club, PublicKey account, Signers next, boolean isRecovery) {
+        this.club = club;
+        this.account = account;
+        this.next = next;
+        this.before = new Preview(club.state());
+        this.after = new Preview(before);
+        List<PublicKey> present = club.signers(account).keys();
+        this.leaving =
+                present.stream().filter(key -> !next.keys().contains(key)).toList();
+        if (!leaving.isEmpty()) {
+            if (!isRecovery && present.size() == 1 && !present.contains(account)) {
+                StoredHolders.note(after, account, present.get(0));
+            }
+            after.setKeys(account, new AccountKeys(next, 0));
+        }
+    }
+
+    /** What to say before the change, apart from {@link #roles}. */
+    public List<String> lines() {
+        List<String> lines = new ArrayList<>(KeyChangeWords.lines(club, account, next));
+        for (PublicKey key : leaving) {
+            if (after.isReplaced(key) || isOwn(key)) {
+                club.signedBy(key).stream()
+                        .filter(other -> !other.equals(account) && !other.equals(key))
+                        .forEach(other -> lines.add(place(key, other)));
+            }
+        }
+        if (!leaving.isEmpty() && club.totals().available()) {
+            WriteOffPlan.abroad(club, Address.of(account)).stream()
+                    .filter(abroad -> abroad.underWay().isEmpty())
+                    .forEach(child -> lines.add(
+                            "warning: an account in '" + child.ledger() + "' keeps its keys; change them there too"));
+        }
+        return lines;
+    }
+
+    /** Whether a key is not the first one of another person. */
+    private boolean isOwn(PublicKey key) {
+        return key.equals(account) || club.isNameless(key);
+    }
+
+    private String place(PublicKey key, PublicKey other) {
+        String name = club.isTreasury(other) ? "the treasury" : club.name(other);
+        String remedy = club.isTreasury(other)
+                ? club.renewalOfSigners()
+                : "kindling wallet set-keys WALLET --account " + club.address(other) + " --signer KEY";
+        if (PresentKeys.places(after, other).stream()
+                .noneMatch(place -> place.key().equals(key))) {
+            return "the new key also signs for " + name + " in place of the old one";
+        }
+        return PresentKeys.unable(after, other).contains(key)
+                ? "warning: neither the old key nor a new one then signs for " + name
+                        + ", because a place passes only to a single key that has none there; its signers name one with: "
+                        + remedy
+                : "warning: the old key still signs for " + name
+                        + ", and the new one does not; keep the old wallet until a present signer has run, after this change: "
+                        + remedy;
+    }
+
+    /** Fails for a change after which another account could no longer pay, or a validator had a replaced key. */
+    public void requireSafe() {
+        for (PublicKey key : leaving.stream().filter(after::isReplaced).toList()) {
+            if (club.has(key, MemberRole.VALIDATOR) && !before.isAwaited(key)) {
+                throw new CommandFailed(
+                                ExitCode.REFUSED,
+                                "the old key is a validator; nothing was signed; first end that role: "
+                                        + promotion(
+                                                key,
+                                                club.has(key, MemberRole.ADMIN) ? MemberRole.ADMIN : MemberRole.MEMBER))
+                        .because(Fault.KEY_VALIDATES.slug());
+            }
+            for (PublicKey other : club.signedBy(key)) {
+                Signers signers = club.signers(other);
+                int spare = signers.keys().size() - signers.needed();
+                if (!other.equals(account)
+                        && PresentKeys.unable(after, other).size() > spare
+                        && PresentKeys.unable(before, other).size() <= spare) {
+                    throw new CommandFailed(
+                                    ExitCode.REFUSED,
+                                    club.name(other)
+                                            + " needs the signature of the old key, whose place passes only to a single key that has none there; nothing was signed; name one new key, or first change the signers of that account")
+                            .because(Fault.SIGNER_NEEDED.slug());
+                }
+            }
+        }
+    }
+
+    /**
+     * The decisions with which an administrator passes its role to its one new key, to be sent before the change; none if
+     * it cannot do that alone.
+     */
+    public List<Payload> decisions(KeyPair signer) {
+        PublicKey old = signer.publicKey();
+        PublicKey heir = next.keys().get(0);
+        boolean isTreasury = club.isTreasury(account);
+        boolean passes = leaving.contains(old)
+                && before.has(Feature.PRESENT_KEYS)
+                && before.isAdmin(old)
+                && (after.isReplaced(old)
+                        || isTreasury && isOwn(old) && club.holder(old).isEmpty())
+                && club.adminsNeeded() == 1
+                && club.signers(account).needed() == 1
+                && next.keys().size() == 1
+                && !before.member(heir).isKnown()
+                && club.signedBy(heir).stream().allMatch(account::equals);
+        if (!passes) {
+            return List.of();
+        }
+        Payload promotion = decision(signer, heir, MemberRole.ADMIN);
+        // A later key is linked to its member only while it has the role.
+        return old.equals(account) || isTreasury
+                ? List.of(
+                        promotion,
+                        decision(
+                                signer,
+                                old,
+                                club.has(old, MemberRole.VALIDATOR) ? MemberRole.VALIDATOR : MemberRole.MEMBER))
+                : List.of(promotion);
+    }
+
+    private Payload decision(KeyPair admin, PublicKey key, MemberRole role) {
+        MemberChange.Content content = new MemberChange.Content(
+                club.network().id(), key, Optional.of(role), before.member(key).sequence());
+        return new Payload.ChangeMember(new MemberChange(content, List.of(content.sign(admin))));
+    }
+
+    /** The roles that administrators must move, where no {@link #decisions} do. */
+    public List<String> roles() {
+        return leaving.stream()
+                .filter(key -> after.isReplaced(key) || isOwn(key))
+                .flatMap(key -> role(club, key, after, next).stream())
+                .toList();
+    }
+
+    private static Optional<String> role(Club club, PublicKey old, StateView after, Signers next) {
+        return club.role(old)
+                .filter(role -> role != MemberRole.MEMBER)
+                .map(role -> "warning: the old key " + old.hex().substring(0, 8)
+                        + (after.isReplaced(old) && role == MemberRole.ADMIN ? " can then no longer use" : " keeps")
+                        + " the role " + role.word() + "; administrators move it with:\n  "
+                        + promotion(next.keys().get(0), role) + "\n  " + promotion(old, MemberRole.MEMBER));
+    }
+
+    private static String promotion(PublicKey key, MemberRole role) {
+        return "kindling member promote " + key.hex() + " --role " + role.word() + " --admin-key FILE";
+    }
+
+    /** What an upgrade to version 4 does to keys that were replaced before. */
+    public static List<String> ofUpgrade(Club club) {
+        StateView after = Preview.under(Feature.PRESENT_KEYS.firstVersion(), club.state());
+        List<String> lines = new ArrayList<>();
+        for (PublicKey key : after.hasKeyChanges() ? club.memberKeys() : List.<PublicKey>of()) {
+            if (after.isReplaced(key)) {
+                role(club, key, after, club.signers(club.holder(key).orElse(key)))
+                        .ifPresent(lines::add);
+            }
+            for (PresentKeys.Place place : PresentKeys.places(after, key)) {
+                if (!place.passed().isEmpty()) {
+                    lines.add("the replaced key of " + club.name(place.passed().get(0)) + " then no longer signs for "
+                            + club.name(key)
+                            + (place.isVacant()
+                                    ? ", and no key has its place; change those signers first"
+                                    : "; the present one does"));
+                }
+            }
+        }
+        return lines;
+    }
+
+    /** Fails for an administrator whose approval of this version of the rules would not count. */
+    public static void requireLasting(PeerOption peer, PublicKey admin, int version) {
+        if (Feature.PRESENT_KEYS.isIn(version)
+                && !PresentKeys.lasts(Preview.under(version, Club.stateOf(peer)), admin)) {
+            throw new CommandFailed(
+                            ExitCode.REFUSED,
+                            "the key " + admin.hex().substring(0, 8)
+                                    + " is replaced or is being recovered, and decides nothing under the new rules; nothing was signed; approve with another administrator, or first appoint the present key: kindling member promote NEW.wallet --role admin --admin-key FILE")
+                    .because(Fault.KEY_REPLACED.slug());
+        }
+    }
+}

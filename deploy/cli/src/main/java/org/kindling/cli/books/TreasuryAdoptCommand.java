@@ -17,6 +17,7 @@ import org.kindling.cli.support.Memberships;
 import org.kindling.cli.transaction.Actor;
 import org.kindling.cli.transaction.Club;
 import org.kindling.cli.transaction.Dispatch;
+import org.kindling.cli.transaction.EarlierNames;
 import org.kindling.cli.transaction.Votes;
 import org.kindling.cli.wallet.send.CosignOption;
 import org.kindling.protocol.Fault;
@@ -136,6 +137,8 @@ final class TreasuryAdoptCommand implements Runnable {
         if (voters.isEmpty() && earlier.isEmpty()) {
             throw new CommandFailed(ExitCode.USAGE, "an administrator must vote first; add --admin-key FILE");
         }
+        EarlierNames.enter(
+                dispatch.peer(), () -> voters.stream().map(Actor::key).toList(), dispatch.printer());
         Payload.Configure vote = Payload.Configure.treasury(key);
         int missing = new Votes(dispatch, club, voters)
                 .cast(vote, "the administrators adopt " + club.name(key) + " as the treasury");

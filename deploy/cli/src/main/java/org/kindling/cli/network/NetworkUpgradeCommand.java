@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -24,6 +25,7 @@ import org.kindling.cli.support.ExitCode;
 import org.kindling.cli.support.Memberships;
 import org.kindling.cli.support.Printer;
 import org.kindling.cli.transaction.Club;
+import org.kindling.cli.transaction.EarlierNames;
 import org.kindling.cli.transaction.KeyChangeWords;
 import org.kindling.cli.transaction.Succession;
 import org.kindling.protocol.crypto.KeyPair;
@@ -142,19 +144,36 @@ final class NetworkUpgradeCommand implements Runnable {
             describe(content, before, Memberships.hasMembers(network));
         }
         if (!isChange && !isWithdrawing) {
-            printer.message("the network has these rules already; nothing was signed");
+            boolean hasSigned = !isDryRun
+                    && enterNames(
+                            network,
+                            () -> admins.stream().map(passphrase::readAny).toList());
+            printer.message("the network has these rules already" + (hasSigned ? "" : "; nothing was signed"));
             print(before);
         } else if (isDryRun) {
             printer.message("nothing was signed, because of --dry-run");
             print(before);
         } else {
-            RulesAnswer after = approve(
-                    content,
-                    status.finality().state() == FinalitySummary.State.OFF
-                            ? List.of(passphrase.readAny(peer.requireDirectory(
-                                    "a miner approves with the node key in the data directory of its peer")))
-                            : keys(Memberships.hasMembers(network)));
+            List<KeyPair> keys = status.finality().state() == FinalitySummary.State.OFF
+                    ? List.of(passphrase.readAny(peer.requireDirectory(
+                            "a miner approves with the node key in the data directory of its peer")))
+                    : keys(Memberships.hasMembers(network));
+            RulesAnswer after = approve(content, keys);
+            if (content.rules().version() > before.version()) {
+                enterNames(network, () -> keys);
+            }
             print(isAwaited ? awaited(content) : after);
+        }
+    }
+
+    /** Before version 3 there is no list; {@code treasury adopt} fills it after the upgrade. */
+    private boolean enterNames(NetworkAnswer network, Supplier<List<KeyPair>> keys) {
+        try {
+            return Feature.NAMES.isIn(network.versionOfRules()) && EarlierNames.enter(peer, keys, printer);
+        } catch (CommandFailed e) {
+            printer.message("warning: other ledgers may not find members from before version 3: " + e.getMessage()
+                    + "; repeat this command later");
+            return false;
         }
     }
 
@@ -249,6 +268,13 @@ final class NetworkUpgradeCommand implements Runnable {
                     + " that holds the club's units");
         }
         if (hasMembers && Feature.PRESENT_KEYS.isIn(version) && !Feature.PRESENT_KEYS.isIn(before.version())) {
+            printer.message("""
+                    tell the members what version 4 changes:
+                      a replaced key loses its roles, its places as a signer and the orders that it gave
+                      a stop ends all collection; arrears stay as a request
+                      a payment that cannot be made fails, and those behind it go on
+                      where the treasury needs several signatures, so does more credit
+                      the treasury can reverse its later deposits, and close the account of a former member""");
             Succession.ofUpgrade(Club.underAnyRules(peer)).forEach(printer::message);
         }
         if (content.rules().version() > before.version()) {

@@ -297,7 +297,7 @@ final class ChildCreateCommand implements Runnable {
 
     /** Carries letters until each ledger has seen the side of the other. */
     private void connect(Side parent, Side child, Hash id) {
-        if (LedgerLists.hasEnded(parent.other(id)) || LedgerLists.hasEnded(child.other(id))) {
+        if (parent.other(id).hasEnded() || child.other(id).hasEnded()) {
             throw new CommandFailed(
                             ExitCode.REFUSED,
                             "the child in '" + out + "' has ended; found a new one with another --out DIR")

@@ -130,7 +130,7 @@ final class ChildExitCommand implements Runnable {
         }
 
         ExitPlan.Copy copy() {
-            return new ExitPlan.Copy(isFork(), LedgerLists.hasEnded(child.other(id)), this::gone);
+            return new ExitPlan.Copy(isFork(), child.other(id).hasEnded(), this::gone);
         }
 
         private Instant gone() {
@@ -174,7 +174,7 @@ final class ChildExitCommand implements Runnable {
             ExitPlan.begin(family.copy(), before, Instant.now()).ifPresent(runs -> refuse(before.name(), runs));
             payee.ifPresent(
                     address -> choose(family, keys, address.text(club.words().prefix()), club));
-            if (!LedgerLists.hasEnded(before)) {
+            if (!before.hasEnded()) {
                 end(before, keys, club);
             }
             exchange(parent, child, before.id());

@@ -14,6 +14,7 @@ import org.kindling.club.Plan;
 import org.kindling.club.exit.ExitPlan;
 import org.kindling.protocol.Fault;
 import org.kindling.protocol.Slug;
+import org.kindling.protocol.internal.Feature;
 import org.kindling.protocol.ledger.Pledge;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -39,7 +40,7 @@ final class Ending {
                     "'" + other.name() + "' is a " + Slug.of(other.relation()) + "; nothing was signed; use 'kindling "
                             + (isOfPartner ? "child" : "partner") + " end'");
         }
-        if (LedgerLists.hasEnded(other)) {
+        if (other.hasEnded()) {
             LedgerLists.describe(other, club.words().unit()).forEach(given.printer()::message);
             given.printer().message("it was ended before; nothing was signed");
         } else {
@@ -61,7 +62,7 @@ final class Ending {
         }
         dispatch.printer()
                 .message(LedgerWords.debt(other, club.words().unit()) + "; under way: " + club.text(other.underWay()));
-        dispatch.printer().message(effect(other));
+        dispatch.printer().message(effect(other, club));
         if (dispatch.goesOn(isDryRun, "This cannot be undone. End it?")) {
             plan.payloads().forEach(end -> dispatch.send(member, end, club));
         }
@@ -74,14 +75,18 @@ final class Ending {
                         .orElse("");
     }
 
-    private static String effect(PartnerAnswer other) {
+    private static String effect(PartnerAnswer other, Club club) {
         String notice = Durations.approximate(Duration.ofMillis(other.noticeMillis()));
         if (other.relation() == PartnerAnswer.Relation.PARTNER) {
             return "after the end nothing more is sent or received. What has not arrived comes back once the other club answers, or else after "
                     + notice + "."
                     + (other.owed() == 0
                             ? ""
-                            : " The debt stays, and can no longer be booked with 'kindling partner settle'.");
+                            : " The debt stays, and each club books its payment with 'kindling partner settle'"
+                                    + (Feature.BANK_TRANSFERS.isIn(
+                                                    club.network().versionOfRules())
+                                            ? "."
+                                            : ", which then needs 'kindling network upgrade'."));
         }
         return "the end freezes the child. The parent pays its balances once it has the child's last state: at once if the child runs, or else "
                 + notice

@@ -27,10 +27,6 @@ import picocli.CommandLine.Parameters;
 final class LedgerLists {
     private LedgerLists() {}
 
-    static boolean hasEnded(PartnerAnswer other) {
-        return other.state() != PartnerAnswer.State.WAITING && other.state() != PartnerAnswer.State.OPEN;
-    }
-
     static String time(Instant time) {
         return time.truncatedTo(ChronoUnit.SECONDS).toString();
     }
@@ -43,6 +39,11 @@ final class LedgerLists {
         lines.add("  under way  " + unit.text(other.underWay()));
         if (other.relation() == PartnerAnswer.Relation.PARTNER && other.state() == PartnerAnswer.State.OPEN) {
             lines.add("  can send   " + unit.text(other.sendable()) + "; the limit is " + unit.text(other.limit()));
+        }
+        if (other.banked() > 0 && !other.hasEnded()) {
+            lines.add("  by bank    " + unit.text(other.banked())
+                    + " came beyond the limit; pay that back, then: kindling partner settle " + other.name()
+                    + " WALLET --paid");
         }
         if (other.state() != PartnerAnswer.State.ENDED) {
             lines.add(
@@ -80,7 +81,10 @@ final class LedgerLists {
             case DECIDED ->
                 Optional.of(
                         isChild ? "balances are paid; to see who is left: " + exit : "what has not arrived comes back");
-            case ENDED -> Optional.of("the clubs settle this by bank").filter(any -> isPartner && other.owed() != 0);
+            case ENDED ->
+                Optional.of("the clubs settle this by bank; then: kindling partner settle "
+                                + other.id().hex() + " WALLET" + (other.owed() > 0 ? " --paid" : ""))
+                        .filter(any -> isPartner && other.owed() != 0);
             case UNKNOWN -> Optional.empty();
         };
     }

@@ -165,7 +165,7 @@ final class PartnerAddCommand implements Runnable {
     }
 
     private static void requireSame(PartnerAnswer earlier, String name) {
-        if (LedgerLists.hasEnded(earlier)) {
+        if (earlier.hasEnded()) {
             throw refusal(
                     Fault.PLEDGE_CLOSED.slug(),
                     "the partnership of this text has ended",

@@ -130,7 +130,7 @@ final class PartnerCarryCommand implements Runnable {
         Letter answer = own.take(theirs, Duration.ofSeconds(timeoutSeconds));
         if (new Side.News(theirs, own.state().partner(theirs.pledge())).hasPayments()) {
             printer.message("warning: payments in this letter have not arrived, because "
-                    + (LedgerLists.hasEnded(own.other(other.id()))
+                    + (own.other(other.id()).hasEnded()
                             ? "the partnership has ended"
                             : "it is too old" + dated(theirs)
                                     + "; ask for a new one, and if that has a wrong date, have the clock of '"

@@ -36,6 +36,7 @@ import org.kindling.cli.support.Count;
 import org.kindling.cli.support.CutPeers;
 import org.kindling.cli.support.Steps;
 import org.kindling.client.PeerClient;
+import org.kindling.client.http.ProblemException;
 import org.kindling.protocol.Slug;
 import org.kindling.protocol.internal.Feature;
 import org.kindling.protocol.ledger.Partnership;
@@ -269,9 +270,7 @@ final class PeerCheck {
         }
         Instant now = Instant.now();
         List<Complaint> complaints = new ArrayList<>();
-        for (PartnerAnswer other : client.find(PeerRoutes.PARTNERS.at())
-                .map(PartnersAnswer::partners)
-                .orElse(List.of())) {
+        for (PartnerAnswer other : otherLedgers(client)) {
             if (other.underWay() > 0 && (other.problem().isPresent() || isLate(other, client, now))) {
                 complaints.add(
                         new Complaint(
@@ -284,6 +283,20 @@ final class PeerCheck {
             silence(other, now).ifPresent(complaints::add);
         }
         return complaints;
+    }
+
+    /** None in a fork that still lacks what it inherits; other checks say why it does. */
+    private static List<PartnerAnswer> otherLedgers(PeerClient client) throws IOException {
+        try {
+            return client.find(PeerRoutes.PARTNERS.at())
+                    .map(PartnersAnswer::partners)
+                    .orElse(List.of());
+        } catch (ProblemException refused) {
+            if (refused.code().equals("ledger-behind")) {
+                return List.of();
+            }
+            throw refused;
+        }
     }
 
     private static boolean isLate(PartnerAnswer other, PeerClient client, Instant now) throws IOException {

@@ -30,6 +30,7 @@ import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.file.FileRecord;
 import org.kindling.protocol.internal.Payloads;
 import org.kindling.protocol.ledger.Address;
+import org.kindling.protocol.ledger.BankTransfer;
 import org.kindling.protocol.ledger.Payload;
 import org.kindling.protocol.ledger.PledgeAct;
 import org.kindling.protocol.ledger.Request;
@@ -214,9 +215,16 @@ public final class TransactionWords {
     private void inscription(PayloadSummary.Inscription stored) {
         Bytes content = Bytes.fromHex(stored.recordHex());
         Optional<FileRecord> record = FileRecord.decode(content);
+        Optional<BankTransfer> transfer = BankTransfer.decode(content);
         if (record.isPresent()) {
             clauses.add(FileWords.summary(record.get()));
             lines.addAll(FileWords.lines(record.get()));
+        } else if (transfer.isPresent()) {
+            deed(
+                    "books",
+                    amount(transfer.get().units()) + " by bank "
+                            + (transfer.get().isReceived() ? "from" : "to") + " the partner "
+                            + transfer.get().pledge().id().hex() + ", if the treasury sends it");
         } else {
             deed("stores", Count.of(content.size(), "byte"));
             detail("SHA-256", Hash.sha256(content.toArray()).hex());

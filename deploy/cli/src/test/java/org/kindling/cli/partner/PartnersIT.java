@@ -64,9 +64,9 @@ class PartnersIT {
                     me$ wallet history Ben
                     out: +12.00 … Anna@chess … Boat
                     me$ wallet send ~/ben.wallet --to Anna@chess=5 --until-arrived
-                    me$ partner settle chess ~/rowing/founder.wallet 41
+                    me$ partner settle chess ~/rowing/founder.wallet 46
                     exit: 4
-                    err: at most 40.00 EUR
+                    err: at most 45.00 EUR
                     me$ partner settle chess ~/rowing/founder.wallet
                     err: has paid 40.00 EUR
                     me$ partner settle chess ~/rowing/founder.wallet
@@ -77,6 +77,58 @@ class PartnersIT {
             Ledgers.await(chess.me(), "partner list", "owe each other nothing");
             Ledgers.await(rowing.me(), "partner list", "owe each other nothing");
             assertAVerifyingClientPaysByName(chess, rowing);
+        }
+    }
+
+    @Test
+    @Tag("processes")
+    void aBankTransferIsBookedAfterLaterPaymentsBeyondTheLimitAndAfterTheEnd() throws Exception {
+        try (TestNetwork chess = Ledgers.club(directory, "chess", LISTENING, "Anna");
+                TestNetwork rowing = Ledgers.club(directory, "rowing", LISTENING, "Ben")) {
+            introduce(chess, rowing, "--limit 50");
+
+            chess.play("me$ wallet send ~/anna.wallet --to Ben@rowing=20 --until-arrived");
+            rowing.play(
+                    """
+                    me$ wallet pay-back ~/ben.wallet %s
+                    exit: 4
+                    err: another ledger … wallet send
+                    me$ wallet send ~/ben.wallet --to Anna@chess=3 --until-arrived
+                    me$ partner settle chess ~/rowing/founder.wallet 20
+                    err: the club then owes it 3.00 EUR
+                    me$ partner settle chess ~/rowing/founder.wallet 20
+                    exit: 4
+                    err: --force
+                    me$ wallet send ~/ben.wallet --to Anna@chess=40 --until-arrived
+                    me$ partner settle chess ~/rowing/founder.wallet 10 --force --wait final
+                    err: the limit has no room
+                    me$ partner list
+                    out: the club owes chess 53.00 EUR … 10.00 EUR came beyond the limit
+                    me$ partner settle chess ~/rowing/founder.wallet 53 --paid
+                    exit: 4
+                    err: except for 10.00 EUR
+                    me$ partner settle chess ~/rowing/founder.wallet --paid
+                    err: was paid 10.00 EUR
+                    me$ partner end chess ~/rowing/founder.wallet --wait final
+                    me$ partner settle chess ~/rowing/founder.wallet --paid --wait final
+                    err: was paid 43.00 EUR
+                    """,
+                    rowing.me()
+                            .run("statement Ben --json")
+                            .json()
+                            .at("/rows/1/id")
+                            .asText());
+            Ledgers.await(chess.me(), "partner list", "partner, ended");
+            chess.play("""
+                    me$ partner settle %s ~/chess/founder.wallet
+                    err: has paid 43.00 EUR
+                    me$ partner settle rowing ~/chess/founder.wallet 43
+                    exit: 4
+                    err: nothing is left to settle
+                    """, chess.me().read("/v1/partners/rowing").path("id").asText());
+
+            Ledgers.await(chess.me(), "partner list", "owe each other nothing");
+            Ledgers.await(rowing.me(), "partner list", "owe each other nothing");
         }
     }
 

@@ -53,6 +53,16 @@ public record PartnerAnswer(
         Instant made,
         String termsHex) {
 
+    /** The part of {@link #owed} that comes from bank transfers which only this ledger has booked. */
+    public long banked() {
+        return relation == Relation.PARTNER ? owed - (sent - underWay - returned - received) : 0;
+    }
+
+    /** Whether nothing can be sent any more. */
+    public boolean hasEnded() {
+        return state != State.WAITING && state != State.OPEN;
+    }
+
     public enum Relation {
         PARTNER,
         PARENT,

@@ -26,11 +26,13 @@ import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.crypto.SignatureRule;
 import org.kindling.protocol.identity.WalletUrl;
 import org.kindling.protocol.internal.EntryKind;
+import org.kindling.protocol.internal.Feature;
 import org.kindling.protocol.internal.MemberEntry;
 import org.kindling.protocol.internal.Wait;
 import org.kindling.protocol.ledger.Account;
 import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Amount;
+import org.kindling.protocol.ledger.BankTransfer;
 import org.kindling.protocol.ledger.Payload;
 import org.kindling.protocol.ledger.Pledge;
 import org.kindling.protocol.ledger.PledgeAct;
@@ -248,6 +250,22 @@ public final class Partners {
     /** For the treasury of a club that is owed: books that the other club has paid so much by bank. */
     public Payload.Pledging settle(String name, long units, String reference) throws IOException {
         return pay(Address.of(treasury()), payee(get(name), People.TREASURY), units, reference);
+    }
+
+    /**
+     * For the treasury: books a bank transfer in this ledger alone, where the end or the limit does not allow {@link
+     * #settle}.
+     *
+     * @param isReceived false if this club has paid
+     * @throws IOException before version 4 of the rules, under which it would have no effect
+     */
+    public Payload.Inscription bankTransfer(String name, boolean isReceived, long units) throws IOException {
+        PartnerAnswer other = get(name);
+        Check.argument(other.relation() == PartnerAnswer.Relation.PARTNER, "'%s' is no partner", name);
+        if (!Feature.BANK_TRANSFERS.isIn(peer.read(PeerRoutes.NETWORK.at()).versionOfRules())) {
+            throw new IOException("this needs version 4 of the rules; an administrator runs: kindling network upgrade");
+        }
+        return new BankTransfer(new Pledge(other.id()), isReceived, units).payload();
     }
 
     /** Payments to a ledger, newest first. */

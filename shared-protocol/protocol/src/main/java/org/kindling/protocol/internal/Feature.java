@@ -69,9 +69,7 @@ public enum Feature {
     /** The signers of the treasury can keep a member's account. */
     KEPT_ACCOUNTS(4),
     /** A partner's bank transfer can be booked at any time. */
-    BANK_TRANSFERS(4),
-    /** The members from before an upgrade enter the list of names. */
-    EARLIER_NAMES(4);
+    BANK_TRANSFERS(4);
 
     private final int firstVersion;
 

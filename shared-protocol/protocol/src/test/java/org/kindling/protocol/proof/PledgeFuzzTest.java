@@ -10,6 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.kindling.protocol.Bytes;
 import org.kindling.protocol.MalformedException;
 import org.kindling.protocol.crypto.SignatureRule;
+import org.kindling.protocol.ledger.BankTransfer;
 import org.kindling.protocol.ledger.Cheque;
 import org.kindling.protocol.ledger.Pledge;
 import org.kindling.protocol.ledger.PledgeAct;
@@ -71,6 +72,26 @@ class PledgeFuzzTest {
                             .flatMap(Evidence::finality)
                             .map(Evidence::anchor))
                     .contains(FOLLOW.to());
+        }
+    }
+
+    @FuzzTest(maxDuration = "60s")
+    void bankTransfer(byte[] bytes) {
+        BankTransfer.decode(Bytes.of(bytes))
+                .ifPresent(read -> assertThat(read.payload().content()).isEqualTo(Bytes.of(bytes)));
+    }
+
+    @Test
+    void aBankTransferHasItsSpecifiedBytesAndChangedOnesAreReadOrRefused() {
+        BankTransfer paid = new BankTransfer(FOLLOW.pledge(), /* isReceived= */ false, 12_000);
+        Bytes content = paid.payload().content();
+
+        assertThat(content.hex())
+                .isEqualTo("6b696e646c696e672f62616e6b" + FOLLOW.pledge().id().hex() + "ffffffffffffd120");
+        assertThat(BankTransfer.decode(content)).contains(paid);
+        Random random = new Random(3);
+        for (int run = 0; run < 1_000; run++) {
+            bankTransfer(changed(content.toArray(), random));
         }
     }
 

@@ -57,7 +57,8 @@ async function proved(client, listed) {
   const address = pledgeAddress(id);
   const [entry, due] = [entries.partner(address), entries.pledgeDue(address)];
   const named = entries.partnerName(address, tagged('pledge', [6], utf8(listed.name)));
-  const totals = [0, 1, 2, 3].map(word => entries.partnerTotals(address, word));
+  const words = hasFeature(await client.version(), 'bankTransfers') ? [0, 1, 2, 3, 4, 5] : [0, 1, 2, 3];
+  const totals = words.map(word => entries.partnerTotals(address, word));
   const times = [due, entries.pausedBefore(due), entries.paused(), entries.clock()];
   const proven = await client.prove([entry, named, ...totals, ...times], [], {evenIfOld: relation === 'parent'});
   const state = stateOf(proven);
@@ -65,7 +66,7 @@ async function proved(client, listed) {
   const stored = STAGES[stage];
   if (!stored) return [];
   check(accountIn(proven, named).nonce, 'forged', 'The peer gives another ledger a false name.');
-  const [sent, confirmed, returned, exited] = totals.map(each => accountIn(proven, each).nonce);
+  const [sent, confirmed, returned, exited, bankIn = 0, bankOut = 0] = totals.map(each => accountIn(proven, each).nonce);
   const noticeEndsMillis = state.prolonged(due);
   return [
     {
@@ -75,7 +76,7 @@ async function proved(client, listed) {
       state: stored === 'ending' && noticeEndsMillis && state.clock() >= noticeEndsMillis ? 'decided' : stored,
       fingerprint: sides[Number(isFirst)],
       limit: terms.limit,
-      owed: confirmed - received - exited,
+      owed: confirmed - received - exited + bankIn - bankOut,
       underWay: sent - confirmed - returned,
       sendable: stored === 'open' ? (relation === 'parent' ? 0 : terms.limit) + received - sent : 0,
       noticeEndsMillis,

@@ -70,6 +70,13 @@ public final class WalletPayBackCommand implements Runnable {
                 .filter(payment -> payment.to().equals(club.address(actor.account())))
                 .mapToLong(PayloadSummary.Payment::amount)
                 .sum();
+        if (units == 0 && paid.payload() instanceof PayloadSummary.Pledging) {
+            throw new CommandFailed(
+                    ExitCode.REFUSED,
+                    "this is a transaction of a tab or another ledger, which takes no correction; nothing was signed;"
+                            + " 'kindling wallet history' names the payer, and this returns the money: kindling wallet send"
+                            + " WALLET --to PAYER=AMOUNT");
+        }
         if (units == 0) {
             throw new CommandFailed(
                     ExitCode.REFUSED,

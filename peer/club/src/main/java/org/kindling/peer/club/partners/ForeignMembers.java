@@ -142,6 +142,8 @@ final class ForeignMembers {
     }
 
     private static IllegalArgumentException notListed() {
-        return new IllegalArgumentException("its last final block does not list the member under this name");
+        return new IllegalArgumentException(
+                "its last final block does not list the member under this name; for a member"
+                        + " from before version 3, an administrator of that club runs 'kindling network upgrade'");
     }
 }

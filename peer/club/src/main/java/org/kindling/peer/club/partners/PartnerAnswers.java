@@ -43,7 +43,7 @@ public final class PartnerAnswers {
                 open.treasury().text(other.rules().addressPrefix()),
                 partner.pledge().address().text(prefix),
                 stored.limit(),
-                stored.owed(),
+                stored.owed() + stored.banked(),
                 stored.underWay(),
                 stored.sendable(),
                 stored.held(),

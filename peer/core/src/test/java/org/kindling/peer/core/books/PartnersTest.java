@@ -19,7 +19,9 @@ import org.kindling.protocol.Fault;
 import org.kindling.protocol.Unit;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.ledger.Amount;
+import org.kindling.protocol.ledger.BankTransfer;
 import org.kindling.protocol.ledger.Partnership;
+import org.kindling.protocol.ledger.Payload;
 import org.kindling.protocol.ledger.PledgeAct;
 import org.kindling.protocol.ledger.Remittance;
 import org.kindling.protocol.proof.Charter;
@@ -79,6 +81,27 @@ final class PartnersTest {
 
         assertThat(chess.stored().owed()).isZero();
         assertThat(chess.pay(BEN, CLEO, LinkedClub.LIMIT)).isEmpty();
+    }
+
+    @Test
+    void onlyTheTreasuryBooksABankTransferInAnyStageAndAForkKeepsIt() {
+        Payload received = new BankTransfer(chess.pledge(), /* isReceived= */ true, 30).payload();
+        long sendable = chess.stored().sendable();
+
+        assertThat(chess.club.send(EVE, received)).isEmpty();
+        assertThat(chess.club.send(FOUNDER, received)).isEmpty();
+        assertThat(chess.stored().banked()).isEqualTo(30);
+        assertThat(chess.stored().sendable()).isEqualTo(sendable);
+        assertThat(chess.end(EVE)).isEmpty();
+        chess.exchange(rowing);
+        assertThat(chess.club.send(FOUNDER, new BankTransfer(chess.pledge(), /* isReceived= */ false, 42).payload()))
+                .isEmpty();
+
+        assertThat(chess.club.shown(FOUNDER)).isEqualTo(UNITS - 2_000);
+        assertThat(new LinkedClub(chess.club.fork().fork(), chess.pledge())
+                        .stored()
+                        .banked())
+                .isEqualTo(-12);
     }
 
     @Test

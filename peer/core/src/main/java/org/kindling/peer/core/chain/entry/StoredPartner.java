@@ -10,6 +10,7 @@ import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.internal.EntryKind;
 import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Amount;
+import org.kindling.protocol.ledger.BankTransfer;
 import org.kindling.protocol.ledger.Partnership;
 import org.kindling.protocol.ledger.Pledge;
 import org.kindling.protocol.ledger.PledgeAct;
@@ -29,9 +30,11 @@ public record StoredPartner(StateView state, Pledge pledge) {
     private static final int CONFIRMED = 1;
     private static final int RETURNED = 2;
     private static final int EXITED = 3;
+    private static final int BANK_RECEIVED = 4;
+    private static final int BANK_PAID = 5;
     private static final int TRUSTED = 0;
     private static final int SEEN = 1;
-    private static final int WORDS = 4;
+    private static final int WORDS = 6;
 
     private Address at(EntryKind kind, int word) {
         return kind.at(pledge.address(), word);
@@ -126,6 +129,11 @@ public record StoredPartner(StateView state, Pledge pledge) {
     /** What this ledger owes the other; negative if it is owed. */
     public long owed() {
         return confirmed() - received() - exited();
+    }
+
+    /** What the {@link BankTransfer}s add to {@link #owed}; no rule reads it. */
+    public long banked() {
+        return number(EntryKind.PARTNER_TOTALS, BANK_RECEIVED) - number(EntryKind.PARTNER_TOTALS, BANK_PAID);
     }
 
     /** What the pledge can pay for the other ledger. Rationale: what is under way may have to come back. */
@@ -288,6 +296,12 @@ public record StoredPartner(StateView state, Pledge pledge) {
         public void receive(Remittance.Batch batch) {
             set(EntryKind.PARTNER, 0, new Partnership.Status(now().status().stage(), batch.after()).stored());
             set(EntryKind.INBOX, batch.digest());
+        }
+
+        public void book(BankTransfer transfer) {
+            long sum = now().banked() + (transfer.isReceived() ? transfer.units() : -transfer.units());
+            set(EntryKind.PARTNER_TOTALS, BANK_RECEIVED, Math.min(Pledge.TOTAL_MAX, Math.max(0, sum)));
+            set(EntryKind.PARTNER_TOTALS, BANK_PAID, Math.min(Pledge.TOTAL_MAX, Math.max(0, -sum)));
         }
 
         public void giveBack(long units) {

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import org.kindling.peer.core.chain.entry.StateEditor;
 import org.kindling.peer.core.chain.entry.StateView;
+import org.kindling.peer.core.chain.entry.StoredPartner;
 import org.kindling.peer.core.chain.payload.Offices;
 import org.kindling.peer.core.chain.payload.PayloadRule;
 import org.kindling.peer.core.chain.payload.RuleContext;
@@ -11,10 +12,12 @@ import org.kindling.peer.core.chain.payload.StakeChanges;
 import org.kindling.protocol.Fault;
 import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.internal.Feature;
+import org.kindling.protocol.ledger.BankTransfer;
+import org.kindling.protocol.ledger.Partnership;
 import org.kindling.protocol.ledger.Payload;
 import org.kindling.protocol.ledger.Signers;
 
-/** Any bytes may be stored. */
+/** Any bytes may be stored. Only a {@link BankTransfer} of the treasury changes the state. */
 public record InscriptionRule(Payload.Inscription payload) implements PayloadRule {
     @Override
     public Feature feature() {
@@ -33,6 +36,13 @@ public record InscriptionRule(Payload.Inscription payload) implements PayloadRul
 
     @Override
     public void apply(StateEditor state, StakeChanges stakes, RuleContext context) {
-        // The block holds the content.
+        BankTransfer.decode(payload.content())
+                .filter(any -> state.has(Feature.BANK_TRANSFERS) && state.isTreasury(context.sender()))
+                .filter(transfer -> isPartner(state.partner(transfer.pledge())))
+                .ifPresent(transfer -> state.editPartner(transfer.pledge()).book(transfer));
+    }
+
+    private static boolean isPartner(StoredPartner other) {
+        return other.status().stage() != Partnership.Stage.UNKNOWN && other.role() == Partnership.Role.PARTNER;
     }
 }

@@ -57,6 +57,16 @@ test('the terms, the name and the totals of a partnership are proven', async con
   assert.deepEqual(await listPartners(client), []);
 });
 
+test('the debt includes the bank transfers that only this ledger has booked', async context => {
+  const {club, id} = partnered(context);
+  club.ledger.version = 4;
+  club.ledger.entries.set(hex(entries.partnerTotals(pledges.pledgeAddress(id), 5)), 120);
+  club.produce();
+
+  const [{owed, sendable}] = await listPartners(club.client(ANNA));
+  assert.deepEqual([owed, sendable], [30, 750]);
+});
+
 test('a payment goes to the member that the other ledger has under that name', async context => {
   const {club, client, other, id, showMember} = partnered(context);
   enlist(club.ledger, ANNA, 'Anna');

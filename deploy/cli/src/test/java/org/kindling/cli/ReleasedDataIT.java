@@ -4,15 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.stream.Stream;
-import java.util.zip.ZipEntry;
-import java.util.zip.ZipInputStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -51,20 +48,7 @@ final class ReleasedDataIT {
     private Path directory;
 
     private void unpack(String release) throws IOException {
-        try (InputStream resource = ReleasedDataIT.class.getResourceAsStream("release-" + release + ".zip");
-                ZipInputStream zip = new ZipInputStream(resource)) {
-            for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
-                Path target = directory.resolve(entry.getName());
-                if (entry.isDirectory()) {
-                    Files.createDirectories(target);
-                } else {
-                    Files.createDirectories(target.getParent());
-                    Files.copy(zip, target);
-                    assertThat(target.toFile().setReadable(false, false)).isTrue();
-                    assertThat(target.toFile().setReadable(true, true)).isTrue();
-                }
-            }
-        }
+        ReleasedFiles.unpack(release, directory);
     }
 
     @ParameterizedTest

@@ -110,6 +110,17 @@ final class CommandsAfterSnapshotIT {
                 assertThat(list.exitCode()).isEqualTo(ExitCode.NOT_READY.code());
             }
             assertThat(run("wallet", "history", wallet).exitCode()).isEqualTo(ExitCode.NOT_READY.code());
+
+            Patience.until(
+                    "the snapshot is stored", () -> Files.exists(directory.resolve("newcomer/snapshots/base.block")));
+            server.kill();
+            newcomer.kill();
+            try (RunningPeer again = start(facilities, PeerOptions.in(directory.resolve("newcomer")))) {
+                assertThat(history(again).hasGap()).isTrue();
+                assertThat(run("wallet", "balance", wallet).out()).startsWith("700");
+                assertThat(again.client().read("/v1/status").path("repairs").toString())
+                        .doesNotContain("are gone");
+            }
         } finally {
             Await.result(facilities.close(), "the workers did not stop");
         }

@@ -57,7 +57,7 @@ async function proved(client, listed) {
   const address = pledgeAddress(id);
   const [entry, due] = [entries.partner(address), entries.pledgeDue(address)];
   const named = entries.partnerName(address, tagged('pledge', [6], utf8(listed.name)));
-  const words = hasFeature(await client.version(), 'bankTransfers') ? [0, 1, 2, 3, 4, 5] : [0, 1, 2, 3];
+  const words = hasFeature(await client.version(), 'bank-transfers') ? [0, 1, 2, 3, 4, 5] : [0, 1, 2, 3];
   const totals = words.map(word => entries.partnerTotals(address, word));
   const times = [due, entries.pausedBefore(due), entries.paused(), entries.clock()];
   const proven = await client.prove([entry, named, ...totals, ...times], [], {evenIfOld: relation === 'parent'});

@@ -12,6 +12,7 @@ export const FIRST_VERSIONS = {
   'key-changes': 2,
   renaming: 2,
   books: 3,
+  'bank-transfers': 4,
   pauses: 3,
   'present-keys': 4,
   'guarded-treasury': 4,

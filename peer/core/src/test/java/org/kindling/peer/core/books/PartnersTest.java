@@ -24,6 +24,7 @@ import org.kindling.protocol.ledger.Partnership;
 import org.kindling.protocol.ledger.Payload;
 import org.kindling.protocol.ledger.PledgeAct;
 import org.kindling.protocol.ledger.Remittance;
+import org.kindling.protocol.ledger.RuleSet;
 import org.kindling.protocol.proof.Charter;
 import org.kindling.protocol.proof.Evidence;
 import org.kindling.protocol.proof.Introduction;
@@ -88,6 +89,10 @@ final class PartnersTest {
         Payload received = new BankTransfer(chess.pledge(), /* isReceived= */ true, 30).payload();
         long sendable = chess.stored().sendable();
 
+        assertThat(chess.club.send(FOUNDER, received))
+                .as("without effect under version 3")
+                .isEmpty();
+        chess.club.upgrade(new RuleSet(RuleSet.LATEST_VERSION, ClubFixture.THIRD.idleMillis()));
         assertThat(chess.club.send(EVE, received)).isEmpty();
         assertThat(chess.club.send(FOUNDER, received)).isEmpty();
         assertThat(chess.stored().banked()).isEqualTo(30);

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import {readFileSync} from 'node:fs';
 import {test} from 'node:test';
-import {Key, addressOf, entries, hex} from 'kindling-client';
+import {Key, addressOf, charges, entries, hex, payloads} from 'kindling-client';
 import {FIRST_VERSIONS, expiryOf, isPast, stateOf} from '../../main/resources/org/kindling/web/kindling/state.js';
 
 const FILE = new URL('../../../../protocol/src/test/resources/vectors/state.txt', import.meta.url);
@@ -80,6 +80,18 @@ test('only the marked transaction has the latest name', () => {
     assert.equal(renamed.isLatestName(KEY, undefined), false);
     assert.equal(stateWith(entries.renamed(KEY), 0).isLatestName(KEY, undefined), true);
   }
+});
+
+test('a charge is known by its mark and its kind', () => {
+  const reversal = kind => charges.reversal('0'.repeat(64), payloads.purpose({kind}));
+  const all = {deposit: reversal('deposit'), expense: reversal('expense'), closing: charges.closing()};
+
+  for (const [name, terms] of Object.entries(all)) {
+    assert.equal(hex(terms.once), table('charge')[name]);
+    assert.equal(charges.chargeOf(terms), name === 'closing' ? name : 'reversal');
+    assert.equal(charges.chargeOf({...terms, purpose: payloads.purpose()}), undefined);
+  }
+  assert.equal(charges.chargeOf(reversal('write-off')), undefined);
 });
 
 test('an expiry is a height or a time', () => {

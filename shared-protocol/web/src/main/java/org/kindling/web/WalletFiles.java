@@ -22,11 +22,13 @@ public final class WalletFiles {
     private static final String OWN = PAGE + " wallet.css manifest.json icon.svg";
     private static final String WORKER = "worker.js";
     private static final String PACKAGE = """
+            charges
             addresses books bytes client codec curve drafts errors file-records files index keys mail marks members
             messages movements once outbox outbox-ids outcomes partners payloads peers pledges proofs requests
             schedules schema sending state stores submissions tabs text till validators waiting watching wordlist
             words""";
     private static final String WALLET = """
+            charging takeover
             asking attachments booking books camera chart cheques contents cosign creation database debts decisions
             deeds documents dom dues fields files frames handover home key-change language main migration modules more
             navigation origin partners pay picker pictures pledges receive recovery refusals repeats requests retry

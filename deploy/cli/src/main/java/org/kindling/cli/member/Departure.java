@@ -18,8 +18,10 @@ import org.kindling.club.Plan;
 import org.kindling.club.RemovalPlan;
 import org.kindling.club.WriteOffPlan;
 import org.kindling.protocol.crypto.PublicKey;
+import org.kindling.protocol.internal.Feature;
 import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Payload;
+import org.kindling.protocol.ledger.Signers;
 
 /** The words for a {@link RemovalPlan}, and for what the removal leaves in the books. */
 record Departure(Club club, PublicKey member, boolean isWrittenOff, boolean isForced) {
@@ -66,6 +68,14 @@ record Departure(Club club, PublicKey member, boolean isWrittenOff, boolean isFo
                                             name + "=" + club.words().unit().number(-net))
                                     + "\n  to give it up    kindling treasury write-off WALLET " + word));
         }
+        if (net > 0
+                && club.treasuryKey().isPresent()
+                && Feature.KEPT_ACCOUNTS.isIn(club.network().versionOfRules())
+                && club.signers(member).equals(Signers.KEPT)) {
+            return Optional.of(
+                    "the club owes " + name + " " + club.text(net) + "; to pay it out: kindling treasury debit WALLET "
+                            + word + " " + club.words().unit().number(net));
+        }
         if (net > 0 && club.totals().treasury().isPresent()) {
             String number = club.words().unit().number(net);
             return Optional.of("the club owes " + name + " " + club.text(net) + ", which stays in 'kindling member"
@@ -73,7 +83,10 @@ record Departure(Club club, PublicKey member, boolean isWrittenOff, boolean isFo
                     + "\n  by itself     kindling wallet send WALLET --to " + People.TREASURY + "=" + number
                     + " --kind withdrawal"
                     + "\n  on request    kindling request new WALLET " + number + " " + word
-                    + " --kind withdrawal --account " + People.TREASURY);
+                    + " --kind withdrawal --account " + People.TREASURY
+                    + (Feature.REVERSALS.isIn(club.network().versionOfRules())
+                            ? "\nWithout the member, after a notice: kindling treasury close WALLET " + word
+                            : ""));
         }
         return net > 0 ? Optional.of(name + " keeps " + club.text(net)) : Optional.empty();
     }

@@ -29,7 +29,10 @@ public final class KeysText {
         List<String> lines = new ArrayList<>();
         lines.add("needed   " + keys.signers().needed() + " of "
                 + keys.signers().keys().size());
-        keys.signers().keys().forEach(key -> lines.add("key      " + key.hex()));
+        keys.signers()
+                .keys()
+                .forEach(key -> lines.add("key      "
+                        + (keys.signers().equals(Signers.KEPT) ? "none; the treasury keeps this account" : key.hex())));
         lines.add(recovery(keys.recoveryMillis()));
         return lines;
     }

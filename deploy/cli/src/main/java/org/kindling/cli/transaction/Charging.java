@@ -16,7 +16,6 @@ import org.kindling.cli.option.WaitOption;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.ExitCode;
 import org.kindling.client.PeerClient;
-import org.kindling.peer.core.chain.entry.Mandates;
 import org.kindling.peer.core.chain.entry.StateView;
 import org.kindling.peer.core.chain.entry.StoredCharges;
 import org.kindling.protocol.crypto.Hash;
@@ -107,7 +106,7 @@ public record Charging(Dispatch dispatch, Club club, Actor treasury) {
         }
         for (KeptAnswer.Entry account : kept) {
             for (RequestAnswer dues : club.requests(Address.of(account.key()), /* isOnlyAlive= */ true)) {
-                if (dues.kind() == BookingKind.DUES && !Mandates.permits(club.state(), Club.terms(dues))) {
+                if (dues.kind() == BookingKind.DUES && dues.isPayable()) {
                     dispatch.printer()
                             .message("this agrees to the dues of " + club.name(account.key())
                                     + ", whose account the treasury keeps");

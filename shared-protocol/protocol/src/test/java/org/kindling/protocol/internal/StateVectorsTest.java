@@ -16,8 +16,13 @@ import org.kindling.protocol.Slug;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.ledger.Address;
+import org.kindling.protocol.ledger.Amount;
+import org.kindling.protocol.ledger.Charge;
 import org.kindling.protocol.ledger.Expiry;
 import org.kindling.protocol.ledger.Height;
+import org.kindling.protocol.ledger.Payment;
+import org.kindling.protocol.ledger.Purpose;
+import org.kindling.protocol.ledger.Signers;
 import org.kindling.protocol.ledger.TransactionBody;
 import org.kindling.protocol.membership.MemberRole;
 
@@ -61,6 +66,25 @@ final class StateVectorsTest {
         for (List<String> line : lines("mark")) {
             assertThat(EntryKind.mark(new Hash(Bytes.fromHex(line.get(0))))).isEqualTo(Long.parseLong(line.get(1)));
         }
+    }
+
+    @Test
+    void chargesHaveTheirStoredMarks() throws IOException {
+        assertThat(lines("charge"))
+                .containsExactly(
+                        List.of(
+                                "deposit",
+                                Charge.mark(Hash.ZERO, Purpose.Kind.DEPOSIT).hex()),
+                        List.of(
+                                "expense",
+                                Charge.mark(Hash.ZERO, Purpose.Kind.EXPENSE).hex()),
+                        List.of(
+                                "closing",
+                                Charge.closing(new Payment(ACCOUNT, Amount.of(1)))
+                                        .once()
+                                        .orElseThrow()
+                                        .hex()),
+                        List.of("kept", Signers.KEPT.keys().get(0).hex()));
     }
 
     @Test

@@ -2,6 +2,7 @@
 export {addressOf, addressText, entries, parseAddress} from './addresses.js';
 export {fundsOf, keysOf, movements, readBooks, standingOf} from './books.js';
 export {base64, fromBase64, fromHex, hashFile, hex} from './bytes.js';
+export * as charges from './charges.js';
 export {Client} from './client.js';
 export {decode, encode} from './codec.js';
 export {KindlingError, check} from './errors.js';

@@ -22,7 +22,15 @@ export const KINDS = /** @type {const} */ ([
   'write-off'
 ]);
 export const ACTIONS = /** @type {const} */ (['', 'accept', 'decline', 'withdraw', 'stop']);
-export const SETTINGS = /** @type {const} */ (['', 'treasury', 'credit-limit', 'private-debts', 'stall', 'block-size']);
+export const SETTINGS = /** @type {const} */ ([
+  '',
+  'treasury',
+  'credit-limit',
+  'private-debts',
+  'stall',
+  'block-size',
+  'reversal-period'
+]);
 
 const CATEGORY_CHARACTERS_MAX = 40;
 const PARTIES_MAX = 256;

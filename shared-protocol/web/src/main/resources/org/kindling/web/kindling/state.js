@@ -13,6 +13,8 @@ export const FIRST_VERSIONS = {
   renaming: 2,
   books: 3,
   'bank-transfers': 4,
+  reversals: 4,
+  'kept-accounts': 4,
   pauses: 3,
   'present-keys': 4,
   'guarded-treasury': 4,

@@ -1,9 +1,10 @@
 // What the wallet keeps of the club's books: the totals, who signs for the treasury, and what waits for an answer.
 import {claimedSigners} from '../kindling/books.js';
-import {addressOf, fromHex, hex, keysOf, listRequests, readBooks, standingOf} from '../kindling/index.js';
+import {addressOf, charges, fromHex, hex, keysOf, listRequests, readBooks, standingOf} from '../kindling/index.js';
 import {transactionOf} from '../kindling/outbox.js';
 import {isRefusal} from '../kindling/peers.js';
 import {onDemand} from './modules.js';
+import {keptAccounts} from './takeover.js';
 
 /** @typedef {import('./wallet.js').Wallet} Wallet */
 
@@ -66,6 +67,15 @@ function isHandedOver(entry, {treasury, control}) {
   return needed === control?.needed && keys.map(hex).join() === control?.signers.join();
 }
 
+/**
+ * Whether the treasury's signers consent to a request in the payer's place.
+ * @type {(wallet: Wallet, terms: import('../kindling/schema.js').Fields<'Request'>) => boolean}
+ */
+export const isForTreasury = (wallet, terms) =>
+  wallet.has('reversals') &&
+  wallet.client.addressText(terms.payee) === wallet.stored.books?.treasury?.address &&
+  Boolean(charges.chargeOf(terms) ?? wallet.stored.kept?.some(({key}) => key === hex(terms.payer)));
+
 /** @param {Wallet} wallet */
 export async function loadBooks(wallet) {
   const {client} = wallet;
@@ -77,9 +87,11 @@ export async function loadBooks(wallet) {
   const partners = wallet.stored.proven?.pledges ? await (await partnersModule()).listPartners(client) : [];
   const opened = wallet.stored.shared ?? [];
   const needed = await stillSigned(wallet);
+  const kept = books.control?.signers.includes(hex(wallet.key.publicKey)) ? await keptAccounts(client) : [];
   await wallet.store(({outbox}) => ({
     books,
     partners,
+    kept,
     needed,
     shared: opened.filter(account => account in needed),
     outbox: outbox.filter(entry => !isHandedOver(entry, books))
@@ -88,7 +100,10 @@ export async function loadBooks(wallet) {
   const requests = [];
   for (const key of wallet.accounts) {
     const address = client.addressText(addressOf(fromHex(key)));
-    const owed = listRequests(client, address, {alive: true, only: terms => hex(terms.payer) === key});
+    /** @param {import('../kindling/schema.js').Fields<'Request'>} terms */
+    const only = terms =>
+      hex(terms.payer) === key || (isForTreasury(wallet, terms) && !wallet.accounts.includes(hex(terms.payer)));
+    const owed = listRequests(client, address, {alive: true, only});
     requests.push(...(await unlessRefused(owed)));
   }
   await wallet.store(() => ({requests}));

@@ -8,6 +8,7 @@ import {merged, migrate} from './migration.js';
 import {originFirst} from './origin.js';
 import {Refusal, demand, hasCode} from './refusals.js';
 import * as storage from './storage.js';
+import {offeredAccount} from './takeover.js';
 
 const PATIENCE_MILLIS = 3_000;
 /** Signs in without knowing the network; see docs/protocol/proofs.md. */
@@ -49,14 +50,16 @@ async function connected(text, words, isBackedUp, account) {
     throw hasCode(error, 'invitation-used-up') ? new Refusal(usedUp(link.invitation?.uses)) : error;
   });
   if (!isBackedUp) await requireOpen(client, link);
+  const offered = await offeredAccount(client, link);
   return {
     words,
     isBackedUp,
     seed: key.seed(),
     client: client.save(),
     // Another peer could name the account of an accomplice; the host of the page is trusted for the code anyway.
-    account: account ?? client.peers.all.find(peer => peer.url === location.origin)?.account,
+    account: offered ?? account ?? client.peers.all.find(peer => peer.url === location.origin)?.account,
     invitation: link.invitation && text,
+    ...(offered && {takesOver: true}),
     outbox: [],
     history: [],
     members: [],

@@ -2,6 +2,7 @@
 import {
   addressOf,
   addressText,
+  charges,
   fileRecords,
   hex,
   movements,
@@ -26,6 +27,7 @@ export const KIND_WORDS = [
   t('kindCorrection'),
   t('kindWriteOff')
 ];
+export const CHARGE_WORDS = {reversal: t('reversal'), closing: t('accountClosing')};
 const ANSWER_TEXTS = /** @type {const} */ (['otherEntry', 'agreedTo', 'declinedBy', 'withdrawnBy', 'stoppedOrder']);
 const FILE_TEXTS = /** @type {const} */ ({
   add: 'addedFiles',
@@ -132,6 +134,24 @@ function pledgeDeed(wallet, act, own) {
 }
 
 /**
+ * A vote for a reversal or a closing, or its collection.
+ * @type {(wallet: Wallet, body: Fields<'Body'>) => {title: string, note: string} | undefined}
+ */
+function chargeDeed(wallet, {collect, cosign, sender}) {
+  const isVote = payloads.ACTIONS[cosign?.answer?.action ?? 0] === 'accept';
+  const terms = isVote ? cosign?.answer?.request : collect?.order;
+  const charge = terms && charges.chargeOf(terms);
+  if (!charge) return undefined;
+  const note = [
+    !wallet.isOwn(terms.payer) && wallet.label(addressOf(terms.payer)),
+    isVote && `${CHARGE_WORDS[charge]}: ${wallet.amount(terms.amount)}`,
+    charge === 'reversal' && purposeText({...terms.purpose, kind: 0})
+  ];
+  const title = isVote ? t('signedByName', {name: wallet.label(addressOf(sender))}) : CHARGE_WORDS[charge];
+  return {title, note: note.filter(Boolean).join(' · ')};
+}
+
+/**
  * One line of a history.
  * @type {(wallet: Wallet, body: Fields<'Body'>) => {title: string, units?: number, note?: string}}
  */
@@ -152,6 +172,8 @@ export function deed(wallet, body) {
   if (body.inherit) return {title: t(units ? 'carriedOver' : 'otherEntry'), units: units || undefined};
   const act = body.pledging?.act;
   if (act) return {...pledgeDeed(wallet, act, [...sent, ...received]), units: units || undefined};
+  const charge = chargeDeed(wallet, body);
+  if (charge) return {...charge, units: units || undefined};
   if (sent.length) {
     const name = recipients(sent.filter(each => !isOwn(each.to)));
     return {title: name ? t('toName', {name}) : t('toYourself'), units, note};
@@ -182,6 +204,12 @@ export function deed(wallet, body) {
   if (body.join) return {title: t('joined')};
   if (body.rename) return {title: t('named', {name: shownName(body.rename.name)})};
   if (body.setKeys) return {title: t('keysSet'), note: wallet.isOwn(body.sender) ? '' : who(body.sender)};
+  // Only the treasury can be recovered before its keys have ever changed.
+  if (body.recoverKeys?.content.sequence === 0 && !wallet.isTreasury(body.recoverKeys.content.account)) {
+    const {account, signers} = body.recoverKeys.content;
+    const isDone = hex(signers.keys[0]) === hex(body.sender);
+    return {title: t(isDone ? 'takenOver' : 'takeoverInvitation'), note: who(account)};
+  }
   if (body.recoverKeys) return {title: t('recoveryOf', {name: who(body.recoverKeys.content.account)})};
   if (body.memberChange) {
     const {member, role} = body.memberChange.content;

@@ -1,6 +1,7 @@
 // Requests and standing orders: what waits for an answer, the lists, and the answers.
 import {
   addressOf,
+  charges,
   fromHex,
   fundsOf,
   hex,
@@ -15,11 +16,13 @@ import {
 } from '../kindling/index.js';
 import {asTold, isPayable} from '../kindling/requests.js';
 import {askScreen, oldRulesNote, orderScreen, overlapNote} from './asking.js';
-import {purposeRows, purposeText, scheduleText, termsText} from './deeds.js';
+import {isForTreasury} from './books.js';
+import {CHARGE_WORDS, purposeRows, purposeText, scheduleText, termsText} from './deeds.js';
 import {button, confirmation, facts, folded, h, open, p} from './dom.js';
 import {actingFor, creditNote, reviewScreen} from './fields.js';
 import {fileLinks, filesPart} from './files.js';
 import {day, t} from './language.js';
+import {onDemand} from './modules.js';
 import {demand} from './refusals.js';
 import {requestsOf, twinOf, withUnsent} from './repeats.js';
 import {message, page} from './sharing.js';
@@ -68,17 +71,23 @@ export function requestLine(wallet, request, account) {
       : wallet.isOwn(payer)
         ? t('toName', {name: wallet.label(payee)})
         : t('fromTo', {from: wallet.label(addressOf(payer)), to: wallet.label(payee)});
-  const note = termsText({purpose, schedule});
+  const isCharged = isAlive(request) && isForTreasury(wallet, termsOf(request));
+  const charge = isCharged && charges.chargeOf(termsOf(request));
+  const note = charge ? CHARGE_WORDS[charge] : termsText({purpose, schedule});
   const isToAnswer = hex(payer) === hex(account) && request.state === 'open' && !request.cosigned.length;
   const state = isToAnswer && !schedule.months ? t('payOrDecline') : stateText(wallet, request);
-  const show = async () => open(await requestScreen(wallet, request, account));
+  const hasOwnScreen = charge || (isCharged && isPayable(request));
+  const show = async () => {
+    const screen = hasOwnScreen ? (await onDemand(import('./charging.js'))).chargeScreen : requestScreen;
+    open(await screen(wallet, request, account));
+  };
   return h(
     'li',
     {},
     h('strong', {}, title),
     h('strong', {}, wallet.amount(amount)),
     note && p(note),
-    button(`${state} ›`, show, request.arrears ? 'plain bad' : 'plain'),
+    button(`${hasOwnScreen ? t('details') : state} ›`, show, request.arrears ? 'plain bad' : 'plain'),
     ...fileLinks(wallet, [request.id])
   );
 }
@@ -97,7 +106,9 @@ export function waiting(/** @type {Wallet} */ wallet) {
   });
   /** @param {ProvenRequest} request */
   const needsMoney = request =>
-    request.arrears > 0 && termsOf(request).amount > fundsOf(wallet.stored.proven ?? {units: 0});
+    !isForTreasury(wallet, termsOf(request)) &&
+    request.arrears > 0 &&
+    termsOf(request).amount > fundsOf(wallet.stored.proven ?? {units: 0});
   return requests.map(asTold).filter(each => !answered.includes(each.id) && (isPayable(each) || needsMoney(each)));
 }
 

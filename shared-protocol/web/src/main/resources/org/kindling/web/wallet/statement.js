@@ -85,22 +85,22 @@ const table = (head, rows) =>
     h('tbody', {}, ...rows.map(tableRow))
   );
 
-/** @type {(wallet: Wallet, isClub: boolean) => Promise<Screen>} */
-export async function statementScreen(wallet, isClub) {
+/** @type {(wallet: Wallet, isClub: boolean, account?: string) => Promise<Screen>} */
+export async function statementScreen(wallet, isClub, account = wallet.address) {
   await wallet.loadMembers(true);
   const [first, last] = [wallet.client.charter.rules.genesisTimeMillis, Date.now()].map(millis =>
     new Date(millis).getFullYear()
   );
-  if (first >= last) return yearScreen(wallet, isClub, last);
+  if (first >= last) return yearScreen(wallet, isClub, last, account);
   const year = choice(Array.from({length: last - first + 1}, (_, i) => [last - i, String(last - i)]));
-  const show = async () => open(await yearScreen(wallet, isClub, Number(year.value)));
+  const show = async () => open(await yearScreen(wallet, isClub, Number(year.value), account));
   return {title: t(isClub ? 'clubStatement' : 'statement'), content: [form(t('open'), show, field(t('year'), year))]};
 }
 
-/** @type {(wallet: Wallet, isClub: boolean, year: number) => Promise<Screen>} */
-async function yearScreen(wallet, isClub, year) {
+/** @type {(wallet: Wallet, isClub: boolean, year: number, account: string) => Promise<Screen>} */
+async function yearScreen(wallet, isClub, year, account) {
   const period = {since: `${year}-01-01`, zone: Intl.DateTimeFormat().resolvedOptions().timeZone};
-  const query = new URLSearchParams({...period, until: `${year}-12-31`, ...(!isClub && {account: wallet.address})});
+  const query = new URLSearchParams({...period, until: `${year}-12-31`, ...(!isClub && {account})});
   const path = `/v1/statement?${query}`;
   const {scope, since, until, asOf, opening, closing, rows, sums, months, members = []} = await page(wallet, path, 0);
   const count = sums.reduce((all, sum) => all + sum.rows, 0);
@@ -129,7 +129,7 @@ async function yearScreen(wallet, isClub, year) {
   const subjectsOf = ({id, request, receipts}) => (receipts?.length ? [id, ...(request ? [request] : [])] : []);
   /** @param {Row} row */
   const line = row => {
-    const other = row.from?.address === wallet.address ? row.to : row.from;
+    const other = row.from?.address === account ? row.to : row.from;
     const parties = isClub ? t('fromTo', {from: who(row.from), to: who(row.to)}) : who(other);
     const note = [day(row.date), kindText(row), row.reference].filter(Boolean).join(' · ');
     const links = fileLinks(wallet, subjectsOf(row));
@@ -176,7 +176,7 @@ async function yearScreen(wallet, isClub, year) {
       facts([
         [
           t('account'),
-          scope === 'account' ? `${who({address: wallet.address})}, ${club}` : `${club}: ${t('clubOwes')}`
+          scope === 'account' ? `${who({address: account})}, ${club}` : `${club}: ${t('clubOwes')}`
         ],
         [`${t('opening')}, ${day(since)}`, wallet.amount(opening)],
         [asOf ? t('soFar') : `${t('closing')}, ${day(until)}`, wallet.amount(closing)]

@@ -24,12 +24,14 @@ import {transact} from './database.js';
  * @property {boolean} isBackedUp whether the user has confirmed the words
  * @property {import('../kindling/client.js').Saved} client
  * @property {string} [invitation] the link, until the join is final
+ * @property {boolean} [takesOver] whether that is for `account`, which the treasury still keeps
  * @property {string} [account] the first key of another account for which this wallet signs
  * @property {string[]} [shared] the first keys of all such accounts that were opened here
  * @property {Record<string, number>} [needed] how many sign for each of those, and for its own account
  * @property {Status} [proven]
  * @property {import('./books.js').KeptBooks} [books] from version 3 of the rules on
  * @property {import('../kindling/requests.js').ProvenRequest[]} [requests] what its accounts may still have to pay
+ * @property {import('./takeover.js').Kept[]} [kept] the accounts that the treasury keeps, if the key signs for that
  * @property {boolean} [hasTabs] whether the account has been the payer of one; cheques have a database of their own
  * @property {import('../kindling/partners.js').Partner[]} [partners]
  * @property {Record<string, string>} [arrivals] the state of each payment to a partner, by the word of a peer

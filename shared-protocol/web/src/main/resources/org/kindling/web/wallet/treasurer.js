@@ -5,28 +5,37 @@ import {
   Key,
   ROLES,
   amountNumber,
+  charges,
+  credentialOf,
   csv,
   entries,
   fromHex,
+  hex,
   invite,
   isSimilarName,
   linkText,
   namesake,
   parseLink,
   shownName,
+  signedAsync,
   storedName
 } from '../kindling/index.js';
 import {expiryOf, isPast, stateOf} from '../kindling/state.js';
+import {pause} from '../kindling/waiting.js';
 import {bookingScreen} from './booking.js';
 import {decisionScreen, memberDecisionScreen} from './decisions.js';
+import {closeAccount, debitScreen, reversalScreen} from './charging.js';
 import {ROLE_WORDS} from './deeds.js';
 import {button, choice, facts, field, fill, folded, form, h, open, p} from './dom.js';
+import {namesOf, reviewScreen} from './fields.js';
 import {t, when} from './language.js';
+import {onDemand} from './modules.js';
 import {goHome} from './navigation.js';
 import {isAtLocalName} from './origin.js';
 import {demand} from './refusals.js';
 import {limitScreen} from './settings.js';
 import {download, page, shared} from './sharing.js';
+import {keptAccounts} from './takeover.js';
 
 /** @typedef {import('./wallet.js').Wallet} Wallet */
 /** @typedef {import('./dom.js').Screen} Screen */
@@ -34,6 +43,9 @@ import {download, page, shared} from './sharing.js';
 
 const VALID_MILLIS = 7 * 86_400_000;
 const LINK_PEERS_MAX = 4;
+const TAKEOVER_MILLIS = 30 * 86_400_000;
+const POLL_MILLIS = 500;
+const POLLS_MAX = 60;
 /** The export is the same in every language. */
 const CSV_ROLES = ['', 'member', 'validator', 'administrator'];
 
@@ -163,11 +175,96 @@ function memberScreen(wallet, member) {
       wallet.votesOnCredit &&
         hasCredit &&
         button(t('creditLimit'), async () => open(await limitScreen(wallet, member))),
+      ...(canBook && wallet.has('reversals') ? chargeButtons(wallet, member) : []),
       decides && wallet.has('renaming') && form(t('rename'), rename, field(t('name'), input)),
       decides && role === ROLES.member && button(t('makeAdmin'), () => decide(ROLES.admin)),
       decides && button(t('remove'), () => decide(ROLES.none))
     ]
   };
+}
+
+/** @type {(wallet: Wallet, member: Member) => import('./dom.js').Child[]} */
+function chargeButtons(wallet, member) {
+  const isKept = wallet.stored.kept?.some(({key}) => key === member.key);
+  const statement = async () =>
+    open(await (await onDemand(import('./statement.js'))).statementScreen(wallet, false, member.address));
+  return [
+    isKept && button(t('debit'), () => open(debitScreen(wallet, member))),
+    isKept && button(t('statement'), statement),
+    isKept && button(t('takeoverInvitation'), () => offerTakeover(wallet, member)),
+    button(t('reverseBooking'), async () => open(await reversalScreen(wallet, member))),
+    !isKept && member.balance > 0 && button(t('accountClosing'), () => closeAccount(wallet, member))
+  ];
+}
+
+/** @type {(wallet: Wallet, isMeant: (kept: import('./takeover.js').Kept) => boolean) => Promise<void>} */
+async function untilKept(wallet, isMeant) {
+  for (let polls = 0; !(await keptAccounts(wallet.client)).some(isMeant); polls++) {
+    demand(polls < POLLS_MAX, t('waitsForComputer'));
+    await pause(POLL_MILLIS);
+  }
+  wallet.refresh();
+}
+
+/** @type {(wallet: Wallet) => Screen} */
+function keepScreen(wallet) {
+  const {client} = wallet;
+  const name = h('input', {autocomplete: 'off', required: ''});
+  const create = async () => {
+    demand(name.value.trim(), t('keepHow'));
+    checkUnused(wallet, name.value);
+    const terms = {name: name.value, role: ROLES.member, uses: 1, validMillis: VALID_MILLIS};
+    const link = await invite(client, wallet.key, terms);
+    // The join replaces this key, so it is not stored.
+    const key = new Key(present(link.invitation).seed);
+    const body = await client.draft({join: credentialOf(link, key.publicKey)}, key.publicKey);
+    await wallet.outbox.addSigned(await signedAsync({body}, key));
+    wallet.refresh();
+    goHome();
+  };
+  return {title: t('keep'), content: [p(t('keepHow')), form(t('confirm'), create, field(t('name'), name))]};
+}
+
+/** Signs another signer's invitation, or makes one. @type {(wallet: Wallet, member: Member) => Promise<void>} */
+async function offerTakeover(wallet, member) {
+  const {client, key} = wallet;
+  const begun = (await keptAccounts(client)).find(each => each.key === member.key)?.takeover;
+  const toSign = begun?.missing && !begun.voters.includes(hex(key.publicKey)) ? begun : undefined;
+  demand(toSign ?? wallet.isAdmin, t('takeoverByAdmin'));
+  /** @param {Uint8Array} named */
+  const vote = async named =>
+    wallet.send(await charges.takeover(client.charter.network, fromHex(member.key), named, key), key.publicKey);
+  const create = async () => {
+    const terms = {name: member.name, role: ROLES.member, uses: 1, validMillis: TAKEOVER_MILLIS};
+    const link = await invite(client, key, terms);
+    const named = new Key(present(link.invitation).seed).publicKey;
+    await vote(named);
+    // Until then the link would admit a new member.
+    await untilKept(wallet, each => each.takeover?.invitation === hex(named));
+    await showInvitation(wallet, link);
+  };
+  const isShared = wallet.signersNeeded(present(wallet.treasury)) > 1;
+  open(
+    reviewScreen(wallet, {
+      account: wallet.treasury,
+      rows: [
+        [t('takeoverInvitation'), member.name],
+        [t('signedBy'), toSign && namesOf(wallet, toSign.voters)]
+      ],
+      notes: [p(t('takeoverHow')), !toSign && isShared && p(t('takeoverUnsigned'))],
+      label: t(toSign ? 'sign' : 'createInvitation'),
+      action: toSign ? () => vote(fromHex(toSign.invitation)).then(goHome) : create
+    })
+  );
+}
+
+/** @type {(wallet: Wallet, link: import('../kindling/schema.js').Fields<'WalletLink'>) => Promise<void>} */
+async function showInvitation(wallet, link) {
+  // Not every phone resolves the name, so the link begins with the present address, as that of a command.
+  const own = isAtLocalName() && (await wallet.client.ask(peer => peer.json('/v1/wallets')));
+  const text = own ? linkText({...link, peers: own.urls.slice(0, LINK_PEERS_MAX)}) : linkText(link, page());
+  await wallet.store(({invitations}) => ({invitations: [...invitations, text]}));
+  open(invitationScreen(wallet, text));
 }
 
 /** @type {(wallet: Wallet) => Screen} */
@@ -182,18 +279,14 @@ function inviteScreen(wallet) {
     checkUnused(wallet, name.value);
     demand(uses.value === '1' || !name.value.trim(), t('severalNoName'));
     const terms = {name: name.value, role: ROLES.member, uses: Number(uses.value), validMillis: VALID_MILLIS};
-    const link = await invite(wallet.client, wallet.key, terms);
-    // Not every phone resolves the name, so the link begins with the present address, as that of a command.
-    const own = isAtLocalName() && (await wallet.client.ask(peer => peer.json('/v1/wallets')));
-    const text = own ? linkText({...link, peers: own.urls.slice(0, LINK_PEERS_MAX)}) : linkText(link, page());
-    await wallet.store(({invitations}) => ({invitations: [...invitations, text]}));
-    open(invitationScreen(wallet, text));
+    await showInvitation(wallet, await invite(wallet.client, wallet.key, terms));
   };
   return {
     title: t('invite'),
     content: [
       wallet.isGuarded && Boolean(wallet.stored.books?.defaultLimit) && p(t('noCreditYet'), 'quiet'),
-      form(t('createInvitation'), create, field(t('name'), name), field(t('admits'), uses))
+      form(t('createInvitation'), create, field(t('name'), name), field(t('admits'), uses)),
+      wallet.signsForTreasury && wallet.has('kept-accounts') && button(t('keep'), () => open(keepScreen(wallet)))
     ]
   };
 }

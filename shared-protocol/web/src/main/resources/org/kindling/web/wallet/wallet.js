@@ -37,6 +37,7 @@ import {Pledges} from './pledges.js';
 import {Refusal, demand, hasCode} from './refusals.js';
 import * as storage from './storage.js';
 import {whileChosen} from './tabs.js';
+import {finishTakeover} from './takeover.js';
 import {Uploads} from './uploads.js';
 
 /** @import {Fields} from '../kindling/schema.js' */
@@ -401,6 +402,8 @@ export class Wallet {
   async #synchronise() {
     await migrate();
     await storage.load();
+    const {takesOver, invitation} = this.stored;
+    if (takesOver && invitation) await finishTakeover(this, invitation);
     await this.#prove();
     const before = this.stored.outbox.length;
     /** What cannot be sent must not keep the rest out of date. @type {unknown} */

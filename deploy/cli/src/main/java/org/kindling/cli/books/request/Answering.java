@@ -2,6 +2,7 @@ package org.kindling.cli.books.request;
 
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -10,16 +11,20 @@ import org.kindling.api.books.RequestAnswer;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.ExitCode;
 import org.kindling.cli.transaction.Actor;
+import org.kindling.cli.transaction.Charging;
 import org.kindling.cli.transaction.Club;
 import org.kindling.cli.transaction.Dispatch;
 import org.kindling.cli.transaction.Sending;
 import org.kindling.cli.transaction.WalletParameter;
 import org.kindling.cli.wallet.send.CosignOption;
 import org.kindling.club.WriteOffPlan;
+import org.kindling.peer.core.chain.entry.StoredCharges;
 import org.kindling.protocol.Fault;
 import org.kindling.protocol.Slug;
 import org.kindling.protocol.crypto.PublicKey;
+import org.kindling.protocol.ledger.Charge;
 import org.kindling.protocol.ledger.Payload;
+import org.kindling.protocol.ledger.Request;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
@@ -56,6 +61,17 @@ final class Answering {
         Club club = dispatch.club("a request");
         RequestAnswer request = find(club);
         Payload.Answer answer = new Payload.Answer(Club.terms(request), action);
+        if (action == Payload.Answer.Action.ACCEPT && isForTreasury(answer.request(), club)) {
+            voteForTreasury(request, answer, club);
+            return;
+        }
+        if (action == Payload.Answer.Action.DECLINE
+                && StoredCharges.of(club.state(), answer.request()).equals(Optional.of(Charge.REVERSAL))) {
+            throw new CommandFailed(
+                            ExitCode.REFUSED,
+                            "a reversal cannot be declined; nothing was signed; a signer of the treasury ends it with 'kindling request withdraw'")
+                    .because(Fault.NOT_A_PARTY.slug());
+        }
         Actor actor = actor(request, action, club);
         dispatch.plan(actor, club, Payload.Answer.class, () -> {
             requirePossible(request, action);
@@ -89,6 +105,26 @@ final class Answering {
             votes.add(actor.key().publicKey());
             dispatch.needsSigners(actor.signers().needed() - votes.size(), request.id(), isForced);
         }
+        dispatch.finish();
+    }
+
+    /** A member may pay the closing of its own account. */
+    private boolean isForTreasury(Request terms, Club club) {
+        return StoredCharges.isForTreasury(club.state(), terms)
+                && !(Charge.of(terms).equals(Optional.of(Charge.CLOSING))
+                        && club.signsFor(wallet.key().publicKey(), terms.payer()));
+    }
+
+    private void voteForTreasury(RequestAnswer request, Payload.Answer answer, Club club) {
+        Charging charging = new Charging(dispatch, club, wallet.ofTreasury(club));
+        dispatch.continuation().plan(Payload.Answer.class, () -> {
+            requirePossible(request, answer.action());
+            dispatch.printer()
+                    .message("for the treasury, this agrees to " + new RequestWords(club).of(answer.request()));
+            Sending.confirm("Go on?");
+            return answer;
+        });
+        charging.vote(answer.request());
         dispatch.finish();
     }
 

@@ -14,6 +14,7 @@ import org.kindling.cli.support.ExitCode;
 import org.kindling.cli.support.Printer;
 import org.kindling.cli.support.ShellWord;
 import org.kindling.cli.transaction.Actor;
+import org.kindling.cli.transaction.Charging;
 import org.kindling.cli.transaction.Club;
 import org.kindling.cli.transaction.Dispatch;
 import org.kindling.cli.transaction.PurposeOption;
@@ -111,6 +112,7 @@ final class DuesSetCommand implements Runnable {
                     + club.names(
                             wish.shares().stream().map(Payload.Ask.Share::payer).toList()));
         }
+        new Charging(dispatch, club, treasury).consentToDues();
         dispatch.finish();
     }
 

@@ -90,9 +90,11 @@ public final class WalletJoinCommand implements Runnable {
                 .offeredTo(approver.publicKey())
                 .map(account -> {
                     dispatch.printer()
-                            .message("this takes over the account of "
-                                    + MemberName.shown(held.grant().content().name())
-                                    + "; its dues then need your consent, see 'kindling request list'");
+                            .message(
+                                    "this takes over the account of "
+                                            + MemberName.shown(
+                                                    held.grant().content().name())
+                                            + "; to pay from it, name it with --account. Its dues need your consent, see 'kindling request list'");
                     return new PayloadV2.RecoverKeys(KeyRecovery.ofKept(network.id(), account, key, approver));
                 });
     }

@@ -21,11 +21,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.kindling.peer.core.chain.BlockFixture;
+import org.kindling.peer.core.chain.entry.Preview;
 import org.kindling.peer.core.chain.entry.StoredCharges;
 import org.kindling.peer.core.chain.entry.StoredTakeovers;
 import org.kindling.protocol.Fault;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.KeyPair;
+import org.kindling.protocol.internal.EntryKind;
 import org.kindling.protocol.ledger.Amount;
 import org.kindling.protocol.ledger.Charge;
 import org.kindling.protocol.ledger.Height;
@@ -120,6 +122,19 @@ final class ChargesTest {
         assertThat(club.state().isBooked(address(ANNA), Payload.Booking.payBackMark(id)))
                 .isTrue();
         assertThat(take(FOUNDER, reversal(BEN, id, DEPOSIT, 20))).isEmpty();
+    }
+
+    @Test
+    void aReversalMakesNoDebtInAChild() {
+        Hash id = deposit(ANNA, 100);
+        club.must(ANNA, transfer(BEN, 1));
+        Preview child = new Preview(club.state());
+        child.setNumber(EntryKind.CHILD.at(), 1);
+
+        assertThat(StoredCharges.fault(child, Charge.REVERSAL, reversal(ANNA, id, DEPOSIT, 100)))
+                .contains(Fault.BALANCE_TOO_LOW);
+        assertThat(StoredCharges.fault(child, Charge.REVERSAL, reversal(ANNA, id, DEPOSIT, 99)))
+                .isEmpty();
     }
 
     @Test

@@ -1,0 +1,152 @@
+package org.kindling.cli.books;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.kindling.cli.TestNetwork;
+import org.kindling.client.KindlingClient;
+import org.kindling.client.wallet.Wallet;
+import org.kindling.protocol.Bytes;
+import org.kindling.protocol.crypto.Hash;
+import org.kindling.protocol.crypto.PublicKey;
+
+/** Reversals, a notice of closing and a kept account, by the commands. */
+@Tag("processes")
+final class ChargesIT {
+    @TempDir
+    private Path directory;
+
+    @Test
+    void mistakesAreUndoneAndAKeptAccountIsTakenOver() throws Exception {
+        try (TestNetwork club = Clubs.found(directory, "")) {
+            Clubs.admit(club);
+            reverse(club);
+            giveNotice(club);
+            keep(club);
+            withTwoSigners(club);
+            club.play("""
+                    me$ statement --since 2020-01-01 --file ~/all.csv --with-proof
+                    $ verify ~/all.csv.proof ~/all.csv --network ~/club
+                    me$ statement Otto --since 2020-01-01
+                    out: deposit … withdrawal
+                    """);
+        }
+    }
+
+    private static void reverse(TestNetwork club) throws IOException {
+        String id = club.me()
+                .run(
+                        "treasury deposit ~/club/founder.wallet --to Anna=5000 --to Ben=20 --category Cash --wait available:1")
+                .text();
+        club.play("""
+                me$ wallet send ~/anna.wallet --to Cleo=60 --wait available:1
+                me$ treasury reverse ~/club/founder.wallet ID
+                exit: 2
+                err: has paid Anna, Ben
+                me$ treasury reverse ~/club/founder.wallet ID Anna --amount 5001
+                exit: 4
+                err: only 5000.00 EUR
+                me$ treasury reverse ~/club/founder.wallet ID Anna --amount 4950 --reference Typo --wait available:1
+                err: takes 4950.00 EUR from Anna (correction, Cash: Typo) … becomes a debt
+                me$ wallet balance Anna
+                out: -10.00 EUR
+                me$ treasury reverse ~/club/founder.wallet ID Anna
+                exit: 4
+                err: reversed or paid back before
+                me$ treasury reverse ~/club/founder.wallet ID Cleo
+                exit: 4
+                err: request new WALLET AMOUNT Cleo --account treasury --kind correction
+                me$ request new ~/club/founder.wallet 1 Cleo --account treasury --kind correction
+                admin@me$ network set --reversal-period 401d
+                exit: 2
+                admin@me$ network set --reversal-period 90d
+                err: 90 d
+                """.replace("ID", id));
+        PublicKey ben = Wallet.open(Path.of(club.path("ben.wallet"))).publicKey();
+        Wallet founder = Wallet.open(Path.of(club.path("club/founder.wallet")));
+        KindlingClient.connect(club.me().directory())
+                .books()
+                .reverse(founder, new Hash(Bytes.fromHex(id)), ben, 500, "Less");
+        Clubs.awaitBalance(club, "Ben", "15.00 EUR");
+    }
+
+    private static String request(TestNetwork club, String command) throws IOException {
+        return club.me()
+                .run(command + " --wait final --json")
+                .ok()
+                .json()
+                .at("/requests/0")
+                .asText();
+    }
+
+    private static void giveNotice(TestNetwork club) throws IOException {
+        club.play("""
+                me$ treasury close ~/club/founder.wallet Cleo
+                exit: 4
+                err: lasts until … member revoke
+                me$ wallet balance Cleo
+                err: wants to close … request decline
+                me$ request decline ~/cleo.wallet %s
+                me$ treasury close ~/club/founder.wallet Anna
+                exit: 4
+                err: write-off
+                """, request(club, "treasury close ~/club/founder.wallet Cleo"));
+    }
+
+    private static void keep(TestNetwork club) throws IOException {
+        club.play("""
+                me$ treasury keep ~/club/founder.wallet Otto anna
+                exit: 4
+                err: has this name already
+                me$ treasury keep ~/club/founder.wallet Otto --wait final
+                me$ treasury keep ~/club/founder.wallet Otto
+                err: has a kept account already
+                me$ treasury
+                out: keeps     Otto
+                me$ treasury deposit ~/club/founder.wallet --to Otto=100
+                me$ treasury debit ~/club/founder.wallet Otto 101
+                exit: 4
+                me$ treasury debit ~/club/founder.wallet Ben 1
+                exit: 4
+                err: does not keep
+                me$ treasury debit ~/club/founder.wallet Otto 30
+                me$ dues set ~/club/founder.wallet 10 Otto --every year --first 2020-01-01 --last 2020-12-31
+                err: agrees to the dues of Otto
+                """);
+        Clubs.awaitBalance(club, "Otto", "60.00 EUR");
+    }
+
+    private static void withTwoSigners(TestNetwork club) throws IOException {
+        club.play("""
+                me$ treasury signers ~/club/founder.wallet Anna Ben --needed 2 --wait available:1
+                me$ treasury expense ~/anna.wallet --to Otto=7
+                """);
+        String vote = club.me()
+                .run("treasury expense ~/ben.wallet --to Otto=7 --wait final")
+                .text();
+        Clubs.awaitBalance(club, "Otto", "67.00 EUR");
+        club.play("""
+                me$ request pay ~/ben.wallet %s --wait available:1
+                me$ treasury invite ~/anna.wallet Otto
+                exit: 4
+                err: add --admin-key
+                admin@me$ treasury invite ~/anna.wallet Otto --save ~/otto.txt
+                err: 1 more signer must run: kindling treasury invite WALLET Otto
+                $ wallet new ~/otto.wallet
+                me$ wallet join ~/otto.wallet ~/otto.txt
+                exit: 4
+                err: too few signers
+                me$ treasury invite ~/ben.wallet Otto
+                err: made elsewhere, by Anna … valid until
+                me$ wallet join ~/otto.wallet ~/otto.txt --wait available:1
+                err: takes over the account of Otto
+                me$ wallet send ~/otto.wallet --account Otto --to Cleo=1 --wait final
+                me$ wallet balance Otto
+                out: 59.00 EUR
+                me$ treasury debit ~/ben.wallet Otto 1
+                exit: 4
+                """, request(club, "treasury reverse ~/anna.wallet " + vote));
+    }
+}

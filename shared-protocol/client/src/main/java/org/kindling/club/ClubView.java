@@ -51,7 +51,7 @@ public interface ClubView extends BooksView {
     }
 
     default boolean signsFor(PublicKey key, PublicKey account) {
-        return signers(account).keys().contains(key);
+        return !Signers.KEPT.keys().contains(key) && signers(account).keys().contains(key);
     }
 
     default boolean isTreasury(PublicKey account) {

@@ -111,6 +111,8 @@ final class ChargesIT {
                 me$ treasury debit ~/club/founder.wallet Ben 1
                 exit: 4
                 err: does not keep
+                me$ treasury handover ~/club/founder.wallet --to Otto
+                exit: 4
                 me$ treasury debit ~/club/founder.wallet Otto 30
                 me$ dues set ~/club/founder.wallet 10 Otto --every year --first 2020-01-01 --last 2020-12-31
                 err: agrees to the dues of Otto

@@ -23,8 +23,8 @@ import {
 import {expiryOf, isPast, stateOf} from '../kindling/state.js';
 import {pause} from '../kindling/waiting.js';
 import {bookingScreen} from './booking.js';
-import {decisionScreen, memberDecisionScreen} from './decisions.js';
 import {closeAccount, debitScreen, reversalScreen} from './charging.js';
+import {decisionScreen, memberDecisionScreen} from './decisions.js';
 import {ROLE_WORDS} from './deeds.js';
 import {button, choice, facts, field, fill, folded, form, h, open, p} from './dom.js';
 import {namesOf, reviewScreen} from './fields.js';

@@ -28,6 +28,7 @@ import org.kindling.protocol.Fault;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.KeyPair;
 import org.kindling.protocol.internal.EntryKind;
+import org.kindling.protocol.ledger.AccountKeys;
 import org.kindling.protocol.ledger.Amount;
 import org.kindling.protocol.ledger.Charge;
 import org.kindling.protocol.ledger.Height;
@@ -278,6 +279,8 @@ final class ChargesTest {
         assertThat(vote(FOUNDER, ClubFixture.dues(OTTO))).isEmpty();
         assertThat(club.send(OTTO, transfer(EVE, 1))).contains(Fault.WRONG_SIGNERS);
         assertThat(club.recover(OTTO, EVE)).contains(Fault.RECOVERY_NOT_CHOSEN);
+        assertThat(club.send(FOUNDER, new PayloadV2.SetKeys(new AccountKeys(Signers.KEPT, 0))))
+                .contains(Fault.KEY_REPLACED);
         club.setKeys(FOUNDER, Signers.of(BEN.publicKey()), Duration.ZERO);
         club = club.fork();
 

@@ -523,6 +523,7 @@ export default {
   takeoverByAdmin: 'Diese Einladung erstellt, wer unterschreibt und auch Administrator ist.',
   takeoverUnsigned: 'Diese Einladung gilt, sobald sie unter „Mitglieder“ genug Unterschriften der Kasse hat.',
   takingOver: 'Dein Konto wird an diese Wallet übergeben.',
+  accountKept: 'Diese Einladung gilt für ein bestehendes Konto. Öffne sie in einem Browser ohne Wallet.',
   takenOver: 'Konto übernommen',
   newDues: 'Beiträge einrichten',
   duesHow: 'Jedes Mitglied stimmt einmal in seiner Wallet zu. Dann werden die Beiträge von selbst gezahlt.',

@@ -500,6 +500,7 @@ export default {
   takeoverByAdmin: 'A signer who is also an administrator makes this invitation.',
   takeoverUnsigned: 'This invitation works once enough signers of the treasury have signed it under “Members”.',
   takingOver: 'Your account is being handed over to this wallet.',
+  accountKept: 'This invitation is for an existing account. Open it in a browser that has no wallet of this club.',
   takenOver: 'Account taken over',
   newDues: 'Set up dues',
   duesHow: 'Each member agrees once, in their wallet. The dues are then paid by themselves.',

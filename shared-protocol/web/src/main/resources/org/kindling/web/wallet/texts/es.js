@@ -507,6 +507,7 @@ export default {
   takeoverByAdmin: 'Esta invitación la crea un firmante que también sea administrador.',
   takeoverUnsigned: 'Esta invitación valdrá cuando suficientes firmantes de la caja la firmen en «Miembros».',
   takingOver: 'Tu cuenta se está pasando a este monedero.',
+  accountKept: 'Esta invitación es para una cuenta existente. Ábrela en un navegador sin monedero.',
   takenOver: 'Cuenta asumida',
   newDues: 'Crear cuotas',
   duesHow: 'Cada miembro acepta una vez, en su monedero. Después las cuotas se pagan solas.',

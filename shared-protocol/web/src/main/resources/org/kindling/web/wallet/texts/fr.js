@@ -521,6 +521,7 @@ export default {
   takeoverUnsigned:
     'Cette invitation sera valable quand assez de signataires de la caisse l’auront signée sous « Membres ».',
   takingOver: 'Votre compte est en cours de transfert vers ce portefeuille.',
+  accountKept: 'Cette invitation vise un compte existant. Ouvrez-la dans un navigateur sans portefeuille.',
   takenOver: 'Compte repris',
   newDues: 'Créer des cotisations',
   duesHow: 'Chaque membre accepte une fois, dans son portefeuille. Les cotisations se paient ensuite seules.',

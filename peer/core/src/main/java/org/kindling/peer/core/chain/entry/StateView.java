@@ -175,7 +175,9 @@ public interface StateView {
 
     /** Whether the account of this key has other keys now; never without {@link Feature#PRESENT_KEYS}. */
     default boolean isReplaced(PublicKey key) {
-        return PresentKeys.replacement(this, key).isPresent();
+        // The name of a kept account leads to that signer, which must get no role and no other place.
+        return PresentKeys.replacement(this, key).isPresent()
+                || Signers.KEPT.keys().contains(key) && has(Feature.KEPT_ACCOUNTS);
     }
 
     /** Whether a signer of an account is a removed member, another key of one without a role, or in a vacant place. */

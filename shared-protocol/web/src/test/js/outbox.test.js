@@ -182,6 +182,22 @@ test('a payment whose funds dues have taken is reported and cancelled, and later
   );
 });
 
+test('a payment that the ledger lets fail is not made, and not signed again', async context => {
+  const network = new Network(context);
+  const phone = device(network);
+  phone.outbox.add(payment('void'));
+  await phone.outbox.flush();
+  const [entry] = phone.read();
+  const {body} = transactionOf(entry);
+
+  network.ledger.append({...body, transfer: undefined, expiry: 0, notarisation: Buffer.from(entry.id, 'hex')});
+  await settle(network, phone);
+
+  assert.deepEqual(phone.read(), [{...phone.read()[0], state: 'expired', code: 'transaction-failed'}]);
+  assert.equal(network.ledger.final.length, 1);
+  assert.equal(await network.client(ANNA).outcome({body}), 'not-made');
+});
+
 test('a payment that a peer keeps without funds is cancelled, so that no deposit makes it', async context => {
   const network = new Network(context);
   const phone = device(network);

@@ -6,6 +6,7 @@ import {asTold, isPayable} from '../../main/resources/org/kindling/web/kindling/
 import {duesPlan, serialOf} from '../../main/resources/org/kindling/web/wallet/plans/dues.js';
 import * as repeats from '../../main/resources/org/kindling/web/wallet/repeats.js';
 import {key} from '../support/ledger.js';
+import {Network} from '../support/network.js';
 
 const {repetition, twinOf, withUnsent} = repeats;
 const [TREASURY, ANNA, BEN] = [1, 2, 3].map(number => key(number).publicKey);
@@ -69,6 +70,20 @@ test('the word of a peer lowers arrears, and neither raises them nor reopens wha
   assert.equal(shown(6_000, 0).state, 'paid');
   assert.ok(isPayable({...proven(DUES, 1, 2), state: 'stopped', told: {needsConsent: true}}));
   assert.ok(!isPayable({...proven(DUES, 2, 2), state: 'stopped', told: {needsConsent: true}}));
+});
+
+test('a payer is warned of an equal payment that waits behind a missing nonce', async context => {
+  const network = new Network(context);
+  const wallet = {client: network.client(key(3)), history: [], stored: {outbox: []}};
+  const rent = {to: addressOf(ANNA), amount: 3000, reference: 'Rent'};
+  const warned = async order =>
+    repetition(wallet, BEN, {...order, hasTwin: await repeats.releasesTwin(wallet, BEN, order)})?.text;
+  network.faultOf = () => Response.json({heldUp: [{to: wallet.client.addressText(rent.to), amount: 3000}]});
+
+  assert.match(await warned(rent), /on its way/);
+  assert.equal(await warned({...rent, amount: 1}), undefined);
+  network.faultOf = () => 'down';
+  assert.equal(await warned(rent), undefined);
 });
 
 test('an equal request repeats one that was not declined', () => {

@@ -84,10 +84,12 @@ public final class Sender {
      */
     public Optional<PartlySigned> begin(Payload payload) {
         boolean wasSent = !payload.isFree() && Continuation.of(peer).hasSigned(wallet.publicKey(), payload);
-        return wasSent || !needsOthers()
-                ? Optional.empty()
-                : Optional.of(peer.query(
-                        client -> terms.begin(numbered(next(client)), SignedPayload.containing(payload, reference))));
+        if (wasSent || !needsOthers()) {
+            return Optional.empty();
+        }
+        checkHeldUp(payload);
+        return Optional.of(peer.query(
+                client -> terms.begin(numbered(next(client)), SignedPayload.containing(payload, reference))));
     }
 
     /** Signs and submits, unless an earlier run has. Afterwards the transaction is on the peer's disk. */
@@ -109,7 +111,14 @@ public final class Sender {
         }
     }
 
+    private void checkHeldUp(Payload payload) {
+        if (numbering == null) {
+            HeldUpPayments.check(wallet.publicKey(), wallet.address(), payload, peer);
+        }
+    }
+
     private SignedPayload sign(PeerClient client, Payload payload) throws IOException {
+        checkHeldUp(payload);
         TransactionSigner next = next(client);
         TransactionSigner own = numbered(next);
         return isForSigners && payload.isFree()

@@ -371,6 +371,7 @@ final class WalletHistoryCommand implements Runnable {
 
     private static String note(Line line) {
         return line.reference()
+                .or(() -> line.failed().map(id -> "not made: " + id.hex()))
                 .or(() -> line.notarised().map(hash -> "notarises " + hash.hex()))
                 .orElse("");
     }

@@ -4,6 +4,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.kindling.api.json.JsonInline;
+import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.PublicKey;
 
 /**
@@ -13,9 +14,22 @@ import org.kindling.protocol.crypto.PublicKey;
  * @param nextNonce of the next transaction after the pending ones, up to the first gap
  * @param keys absent if the account has never changed them
  * @param debt what it owes, while its balance is 0; otherwise absent
+ * @param heldUp the first payments behind that gap, which the next transaction releases; absent if there are none
  */
 public record AccountAnswer(
-        String address, long balance, long nonce, long nextNonce, Optional<Keys> keys, Optional<Long> debt) {
+        String address,
+        long balance,
+        long nonce,
+        long nextNonce,
+        Optional<Keys> keys,
+        Optional<Long> debt,
+        Optional<List<HeldUp>> heldUp) {
+    /** Without payments that are held up. */
+    public AccountAnswer(
+            String address, long balance, long nonce, long nextNonce, Optional<Keys> keys, Optional<Long> debt) {
+        this(address, balance, nonce, nextNonce, keys, debt, Optional.empty());
+    }
+
     /** Without a debt. */
     public AccountAnswer(String address, long balance, long nonce, long nextNonce, Optional<Keys> keys) {
         this(address, balance, nonce, nextNonce, keys, Optional.empty());
@@ -33,6 +47,9 @@ public record AccountAnswer(
      */
     public record Keys(
             PublicKey firstKey, @JsonInline KeysSummary present, long sequence, Optional<Recovery> recovery) {}
+
+    /** @param id of its transaction */
+    public record HeldUp(Hash id, String to, long amount) {}
 
     /** @param due from when on these signers control the account */
     public record Recovery(int needed, List<PublicKey> signers, Instant due) {}

@@ -41,6 +41,7 @@ public record HistoryAnswer(
      * @param to the recipients of sent payments, each once
      * @param pledge of an act of a tab or a partnership, with only the moves of this address
      * @param movements those of which this address is the payer or the payee
+     * @param failed the transaction whose failure this one records
      */
     public record Line(
             long height,
@@ -58,7 +59,8 @@ public record HistoryAnswer(
             Optional<Hash> notarised,
             Optional<BookingSummary> booking,
             Optional<PledgeSummary> pledge,
-            Optional<List<MovementSummary>> movements) {
+            Optional<List<MovementSummary>> movements,
+            Optional<Hash> failed) {
         /** A line without movements. */
         @SuppressWarnings("OptionalUsedAsFieldOrParameterType")
         public Line(
@@ -93,6 +95,7 @@ public record HistoryAnswer(
                     notarised,
                     booking,
                     pledge,
+                    Optional.empty(),
                     Optional.empty());
         }
 

@@ -65,6 +65,7 @@ const REASONS = {
   'no-access': 'this key no longer signs for the account, and may not read it',
   'other-network': 'it is from before a fork, which may have inherited it',
   cancelled: 'its account has cancelled it',
+  'transaction-failed': 'it was no longer valid at its turn',
   displaced: 'the account sent something else first'
 };
 
@@ -122,6 +123,7 @@ function isMadeBy(entry, final) {
 }
 
 /**
+ * With the expiry 0, the ledger has done that because the entry was void.
  * A cancelled earlier attempt does not count, because the entry was added after it had failed.
  * @type {(entry: Entry, final: ProvenTransaction) => boolean}
  */
@@ -295,7 +297,7 @@ export class Outbox {
       await onFinal?.(final);
       await this.#replace(entry, () => undefined, final);
     } else if (final && isCancelledBy(entry, final)) {
-      await this.#replace(entry, now => failed(now, 'cancelled'));
+      await this.#replace(entry, now => failed(now, final.body.expiry ? 'cancelled' : 'transaction-failed'));
     } else if (final) {
       await this.#replace(entry, now => displaced(now, isSame), isSame ? final : undefined);
     } else if (entry.state === 'refused') {

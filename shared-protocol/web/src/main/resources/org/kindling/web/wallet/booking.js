@@ -7,7 +7,7 @@ import {form, open, p} from './dom.js';
 import {actingFor, amountPart, memberPart, nameOf, purposePart, reviewScreen} from './fields.js';
 import {t, typedAmount} from './language.js';
 import {filePart, fileRow} from './picker.js';
-import {repetition, requestsOf} from './repeats.js';
+import {releasesTwin, repetition, requestsOf} from './repeats.js';
 import {waitingButton} from './requests.js';
 import {sendOrPassOn} from './signing.js';
 
@@ -35,7 +35,8 @@ export function bookingScreen(wallet, kind, member) {
     const payload = payloads.booking([payment], purpose);
     await checkWriteOffs(wallet, payload, account);
     const requests = wallet.signersNeeded(account) > 1 ? await requestsOf(wallet, account) : [];
-    const {text, waiting} = repetition(wallet, account, {...payment, reference: purpose.reference}, requests) ?? {};
+    const order = {...payment, reference: purpose.reference, hasTwin: await releasesTwin(wallet, account, payment)};
+    const {text, waiting} = repetition(wallet, account, order, requests) ?? {};
     const file = await attachment.read();
     open(
       reviewScreen(wallet, {

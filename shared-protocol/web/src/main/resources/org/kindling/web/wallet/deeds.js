@@ -194,6 +194,8 @@ export function deed(wallet, body) {
     const text = settingText(wallet, payloads.SETTINGS[setting], value ? value - 1 : undefined, member);
     return {title: t('voteOf', {name: who(body.sender)}), note: text};
   }
+  // What waits for its signature has no network yet.
+  if (body.notarisation && body.network && !body.expiry) return {title: t('notMade'), note: t('noLongerValid')};
   if (body.notarisation) return {title: t('notarised'), note: `SHA-256 ${hex(body.notarisation).slice(0, 16)}…`};
   const record = fileRecords.recordIn(body);
   if (record) {

@@ -9,6 +9,7 @@ import {
   listPartners,
   payPartner
 } from '../kindling/partners.js';
+import {pledgeAddress} from '../kindling/pledges.js';
 import {browserStore} from '../kindling/stores.js';
 import {VERBATIM, button, facts, field, folded, form, h, open, p, part} from './dom.js';
 import {creditNote, reviewScreen} from './fields.js';
@@ -16,7 +17,7 @@ import {t, when} from './language.js';
 import {goHome} from './navigation.js';
 import {fileRow} from './picker.js';
 import {Refusal, demand, hasCode} from './refusals.js';
-import {repetition} from './repeats.js';
+import {releasesTwin, repetition} from './repeats.js';
 import {sendOrPassOn} from './signing.js';
 import * as storage from './storage.js';
 
@@ -78,7 +79,8 @@ export async function foreignScreen(wallet, text, {amount, reference, file}) {
     if (!hasCode(error, 'partner-limit')) throw error;
     throw new Refusal(t('partnerHasRoom', {amount: wallet.amount(error.values.sendable)}));
   });
-  const warning = repetition(wallet, account, {to: payee, amount, reference})?.text;
+  const hasTwin = await releasesTwin(wallet, account, {to: pledgeAddress(partner.id), amount});
+  const warning = repetition(wallet, account, {to: payee, amount, reference, hasTwin})?.text;
   return reviewScreen(wallet, {
     account,
     units: amount,

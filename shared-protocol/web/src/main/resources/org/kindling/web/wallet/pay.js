@@ -20,7 +20,7 @@ import {t, typedAmount} from './language.js';
 import {onDemand} from './modules.js';
 import {filePart, fileRow} from './picker.js';
 import {demand, hasCode} from './refusals.js';
-import {codeUse, repetition, requestsOf} from './repeats.js';
+import {codeUse, releasesTwin, repetition, requestsOf} from './repeats.js';
 import {waitingButton} from './requests.js';
 import {scanner} from './sharing.js';
 import {sendOrPassOn} from './signing.js';
@@ -113,7 +113,8 @@ export function payScreen(wallet, request) {
     const order = {...readOrder(), to: wallet.client.parseAddress(address), isRequested, id};
     const isShared = wallet.signersNeeded(wallet.account) > 1;
     const requests = isShared ? await requestsOf(wallet, wallet.account) : [];
-    return open(confirmScreen(wallet, order, requests, await attachment.read()));
+    const hasTwin = await releasesTwin(wallet, wallet.account, order);
+    return open(confirmScreen(wallet, {...order, hasTwin}, requests, await attachment.read()));
   };
   to.addEventListener('input', () => {
     if (to.value.includes(`network=${wallet.fingerprint.slice(0, 8)}`) && to.value.includes('#pay=')) take(to.value);
@@ -144,7 +145,7 @@ export function payScreen(wallet, request) {
 
 /**
  * @param {Wallet} wallet
- * @param {import('./repeats.js').Order & {id: string}} order `id`: the payment id of a code, or empty
+ * @param {import('./repeats.js').Order & {id: string, hasTwin: boolean}} order `id`: that of a code, or empty
  * @param {import('../kindling/requests.js').ProvenRequest[]} requests of the account
  * @param {Chosen} [file]
  * @returns {Screen}

@@ -41,6 +41,7 @@ export const CODES = {
   earlierWaits: 'conflicting-transaction replaced-too-often nonce-gap nonce-too-far too-many-pending',
   displaced: 'displaced nonce-used not-next cancelled',
   sentElsewhere: 'sent-elsewhere',
+  noLongerValid: 'transaction-failed',
   wrongSigners: 'wrong-signers several-signers choice-refused',
   badSignature: 'transaction-forged faulty-signature',
   notInRules:

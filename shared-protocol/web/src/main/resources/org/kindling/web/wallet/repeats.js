@@ -16,6 +16,7 @@ import {
 } from '../kindling/index.js';
 import {paidUnder} from '../kindling/marks.js';
 import {asTold} from '../kindling/requests.js';
+import {within} from '../kindling/waiting.js';
 import {t, when} from './language.js';
 import {areSameDues} from './plans/dues.js';
 
@@ -30,6 +31,19 @@ import {areSameDues} from './plans/dues.js';
 
 /** For this long, an equal payment without a request or a reference counts as a repetition. */
 const REPETITION_MILLIS = 86_400_000;
+/** A payment needs no connection, so it waits only this long for a peer. */
+const HELD_UP_MILLIS = 1_000;
+
+/**
+ * Whether an equal payment, perhaps of another device, waits behind the nonce that this one would take.
+ * @type {(wallet: Pick<Wallet, 'client'>, account: Uint8Array, order: Omit<Order, 'reference'>) => Promise<boolean>}
+ */
+export const releasesTwin = ({client}, account, {to, amount}) =>
+  within(HELD_UP_MILLIS, async () => {
+    /** @type {{heldUp?: {to: string, amount: number}[]}} */
+    const {heldUp = []} = await client.peers.all[0].json(`/v1/accounts/${client.addressText(addressOf(account))}`);
+    return heldUp.some(each => each.to === client.addressText(to) && each.amount === amount);
+  }).catch(() => false);
 
 /**
  * All requests of an account; without a connection, the stored ones.
@@ -95,11 +109,11 @@ export function codeUse({history, stored}, account, mark) {
  * The warning if an account has made the same payment, or is making it.
  * @param {Pick<Wallet, 'history' | 'stored'>} wallet
  * @param {Uint8Array} account
- * @param {Order & {isRequested?: boolean}} order
+ * @param {Order & {isRequested?: boolean, hasTwin?: boolean}} order `hasTwin`: by {@link releasesTwin}
  * @param {ProvenRequest[]} [requests] of the account; a signer's history has its votes, but not what became of them
  * @returns {{text: string, waiting?: ProvenRequest} | undefined}
  */
-export function repetition({history, stored}, account, {to, amount, reference, isRequested}, requests = []) {
+export function repetition({history, stored}, account, {to, amount, reference, isRequested, hasTwin}, requests = []) {
   /** @param {Partial<Fields<'Body'>>} body */
   const isSame = ({cosign, ...body}) =>
     movements(/** @type {Fields<'Body'>} */ ({sender: account, ...body, answer: body.answer ?? cosign?.answer})).some(
@@ -113,6 +127,7 @@ export function repetition({history, stored}, account, {to, amount, reference, i
   const equal = [...known.values()].filter(request => isSame(payloads.answer(termsOf(request), 'accept')));
   const waiting = equal.find(request => request.paid < request.periods);
   if (waiting) return {text: t('equalWaits'), waiting};
+  if (hasTwin) return {text: t('paidOnItsWay')};
   const isNamed = Boolean(isRequested || reference);
   for (const {body: encoded, timeMillis} of history) {
     const body = decode('Body', fromBase64(encoded));

@@ -2217,7 +2217,7 @@ components:
         revertedFrom: {type: integer, minimum: 0, description: "pending: height of the abandoned block that included it"}
         contested: {type: string, description: "dropped by a replacement: its sender. It can be made until another one with its nonce is final"}
         reason: {type: string, description: "why it was dropped, as text; it is in no block, and may be submitted again"}
-        fault: {type: string, pattern: "^[a-z-]+$", description: "why it was dropped: nonce-used, transaction-expired, conflicting-transaction, balance-too-low, …"}
+        fault: {type: string, pattern: "^[a-z-]+$", description: "why it was dropped: nonce-used, transaction-failed, transaction-expired, conflicting-transaction, balance-too-low, …"}
         height: {$ref: "#/components/schemas/Height"}
         block: {$ref: "#/components/schemas/Hash"}
         time: {type: string, format: date-time, description: "time of its block"}
@@ -2270,6 +2270,14 @@ components:
         balance: {$ref: "#/components/schemas/Amount"}
         nonce: {type: integer, minimum: 0, description: "nonce of the next transaction, ignoring the mempool"}
         nextNonce: {type: integer, minimum: 0, description: "nonce of the next transaction after the pending ones up to the first gap"}
+        heldUp:
+          type: array
+          description: "the first 256 payments behind that gap, which the next transaction releases; absent if there are none"
+          items:
+            type: object
+            required: [id, to, amount]
+            properties: {id: {$ref: "#/components/schemas/Hash"}, to: {type: string}, amount: {$ref: "#/components/schemas/Amount"}}
+            additionalProperties: false
         debt: {type: integer, minimum: 0, description: "what it owes, while its balance is 0; otherwise absent"}
         keys:
           type: object
@@ -2316,6 +2324,7 @@ components:
               from: {type: string, description: "sender of a received payment"}
               to: {type: array, minItems: 1, items: {type: string}, description: "recipients of sent payments, each once"}
               notarised: {type: string, pattern: "^[0-9a-f]{64}$", description: "SHA-256 of a notarised file"}
+              failed: {type: string, pattern: "^[0-9a-f]{64}$", description: "the transaction whose failure this one records"}
               reference: {type: string, maxLength: 140, description: "what the payment is for, as its sender says; also of the transaction that stores it"}
               payment: {type: string, pattern: "^[0-9a-f]{64}$", description: "of a transaction that stores a reference: the payment it belongs to"}
               cursor: {type: string, description: "position in the chain, for before"}

@@ -371,6 +371,7 @@ export default {
   wrongClock: 'Es ist zu alt, oder die Uhr dieses Geräts geht falsch. Prüfe das Datum und versuche es noch einmal.',
   earlierWaits: 'Frühere Zahlungen dieses Kontos warten noch. Versuche es danach noch einmal.',
   displaced: 'Das Konto hat vorher etwas anderes gesendet.',
+  noLongerValid: 'Es war nicht mehr möglich, etwa weil das Geld fehlte oder die Anfrage zurückgezogen war.',
   sentElsewhere:
     'Dasselbe wurde inzwischen aus einem anderen Tab oder Gerät gesendet. Wenn du beides wolltest, zahle noch einmal.',
   wrongSigners: 'Diese Wallet kann nicht allein für das Konto zeichnen. Frage den Kassenwart, wer dafür zeichnet.',

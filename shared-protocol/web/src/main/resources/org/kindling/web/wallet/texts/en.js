@@ -351,6 +351,7 @@ export default {
   wrongClock: 'It is too old, or the clock of this device is wrong. Check the date, and try again.',
   earlierWaits: 'Earlier payments of this account still wait. Try again after them.',
   displaced: 'The account sent something else first.',
+  noLongerValid: 'It was no longer possible, perhaps because the money was gone or the request withdrawn.',
   sentElsewhere: 'The same was sent from another tab or device meanwhile. If you meant both, pay again.',
   wrongSigners: 'This wallet cannot sign alone for the account. Ask the treasurer who signs for it.',
   badSignature: 'The signature is not valid. Reload the page, and try again.',

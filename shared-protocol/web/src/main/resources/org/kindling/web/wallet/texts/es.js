@@ -359,6 +359,7 @@ export default {
   wrongClock: 'Es demasiado antiguo, o el reloj de este dispositivo va mal. Revisa la fecha e inténtalo de nuevo.',
   earlierWaits: 'Aún esperan pagos anteriores de esta cuenta. Inténtalo después.',
   displaced: 'La cuenta envió otra cosa antes.',
+  noLongerValid: 'Ya no era posible, por ejemplo por falta de saldo o porque se retiró la solicitud.',
   sentElsewhere: 'Lo mismo ya se envió desde otra pestaña u otro dispositivo. Si querías ambos, paga de nuevo.',
   wrongSigners: 'Este monedero no puede firmar solo por la cuenta. Pregunta al tesorero quién firma por ella.',
   badSignature: 'La firma no es válida. Recarga la página e inténtalo de nuevo.',

@@ -365,6 +365,7 @@ export default {
   wrongClock: 'C’est trop ancien, ou l’horloge de cet appareil est fausse. Vérifiez la date et réessayez.',
   earlierWaits: 'Des paiements antérieurs de ce compte attendent encore. Réessayez après eux.',
   displaced: 'Le compte a envoyé autre chose avant.',
+  noLongerValid: 'Ce n’était plus possible, par exemple faute de fonds ou parce que la demande a été retirée.',
   sentElsewhere:
     'La même chose a été envoyée entre-temps depuis un autre onglet ou appareil. Si vous vouliez les deux, repayez.',
   wrongSigners: 'Ce portefeuille ne peut pas signer seul pour le compte. Demandez au trésorier qui signe pour lui.',

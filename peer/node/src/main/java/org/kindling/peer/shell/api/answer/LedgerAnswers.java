@@ -35,12 +35,13 @@ import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Height;
 import org.kindling.protocol.ledger.Movement;
 import org.kindling.protocol.ledger.NetworkSpec;
-import org.kindling.protocol.ledger.Payload;
 import org.kindling.protocol.ledger.PaymentReference;
 import org.kindling.protocol.ledger.Transaction;
 
 /** Transactions and accounts, with the addresses of one network. */
 public final class LedgerAnswers {
+    private static final int HELD_UP_MAX = 256;
+
     private final NetworkSpec spec;
 
     public LedgerAnswers(NetworkSpec spec) {
@@ -118,13 +119,23 @@ public final class LedgerAnswers {
 
     public AccountAnswer account(PeerView view, Address address) {
         Account account = view.account(address);
+        long nextNonce = view.nextNonce(address);
+        List<AccountAnswer.HeldUp> heldUp = view.waitingOf(address).stream()
+                .filter(waiting -> waiting.body().nonce() > nextNonce)
+                .flatMap(waiting -> Movement.of(waiting.body()).stream()
+                        .filter(paid -> paid.from().equals(address))
+                        .map(paid -> new AccountAnswer.HeldUp(
+                                waiting.id(), address(paid.to()), paid.amount().units())))
+                .limit(HELD_UP_MAX)
+                .toList();
         return new AccountAnswer(
                 address(address),
                 account.balance().units(),
                 account.nonce(),
-                view.nextNonce(address),
+                nextNonce,
                 view.keys(address).map(LedgerAnswers::keys),
-                Optional.of(StateView.of(view::account).debt(address)).filter(debt -> debt > 0));
+                Optional.of(StateView.of(view::account).debt(address)).filter(debt -> debt > 0),
+                Optional.of(heldUp).filter(all -> !all.isEmpty()));
     }
 
     private static AccountAnswer.Keys keys(KeyStatus status) {
@@ -221,11 +232,11 @@ public final class LedgerAnswers {
                 stored.map(PaymentReference::payment),
                 recipients.isEmpty() ? Optional.empty() : Optional.of(recipients),
                 line.transaction()
-                        .map(transaction -> transaction.body().payload())
-                        .filter(Payload.Notarisation.class::isInstance)
-                        .map(payload -> ((Payload.Notarisation) payload).document()),
+                        .flatMap(transaction ->
+                                Payloads.document(transaction.body().payload())),
                 line.transaction().map(Transaction::body).flatMap(BookingSummary::of),
                 pledge,
-                Optional.of(movements(account, text, line)));
+                Optional.of(movements(account, text, line)),
+                line.transaction().flatMap(Transaction::failed).map(Transaction::id));
     }
 }

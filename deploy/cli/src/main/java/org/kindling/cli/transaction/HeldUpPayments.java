@@ -1,0 +1,61 @@
+package org.kindling.cli.transaction;
+
+import java.util.List;
+import java.util.Optional;
+import org.kindling.api.ledger.AccountAnswer;
+import org.kindling.cli.option.LedgerWords;
+import org.kindling.cli.option.PeerOption;
+import org.kindling.cli.support.CommandFailed;
+import org.kindling.cli.support.ExitCode;
+import org.kindling.cli.support.Printer;
+import org.kindling.cli.transaction.journal.BareTransaction;
+import org.kindling.cli.transaction.journal.Continuation;
+import org.kindling.protocol.crypto.PublicKey;
+import org.kindling.protocol.internal.Payloads;
+import org.kindling.protocol.ledger.Address;
+import org.kindling.protocol.ledger.Movement;
+import org.kindling.protocol.ledger.Payload;
+
+/** Payments that wait behind a missing nonce. The next transaction releases them, so one that is sent again is paid twice. */
+final class HeldUpPayments {
+    private HeldUpPayments() {}
+
+    /** Refuses a payload that repeats one of them, and warns before any other. */
+    static void check(PublicKey signer, Address payer, Payload payload, PeerOption peer) {
+        List<Movement> payments =
+                Movement.of(BareTransaction.of(signer, payload).body());
+        if (payments.isEmpty() || payload.isFree()) {
+            return;
+        }
+        AccountAnswer account = peer.query(client -> client.account(payer));
+        List<AccountAnswer.HeldUp> heldUp = account.heldUp().orElse(List.of());
+        if (heldUp.isEmpty()) {
+            return;
+        }
+        LedgerWords words = LedgerWords.of(peer);
+        Optional<AccountAnswer.HeldUp> twin = heldUp.stream()
+                .filter(held -> payments.stream()
+                        .anyMatch(paid -> paid.amount().units() == held.amount()
+                                && paid.to().text(words.prefix()).equals(held.to())))
+                .findFirst();
+        AccountAnswer.HeldUp shown = twin.orElse(heldUp.get(0));
+        String waits = "a payment of " + words.unit().text(shown.amount()) + " to " + words.label(shown.to())
+                + " waits behind a missing nonce (transaction " + shown.id().hex() + ")";
+        Continuation command = Continuation.of(peer);
+        // A mark or a journal tells equal payments apart.
+        if (twin.isPresent()
+                && !command.isAnother()
+                && !command.continues()
+                && Payloads.mark(payload).isEmpty()) {
+            throw new CommandFailed(
+                            ExitCode.REFUSED,
+                            waits + ", and this one would release it; nothing was signed; to pay both, add --another;"
+                                    + " to pay only the waiting one, run: kindling wallet cancel WALLET --nonce "
+                                    + account.nextNonce())
+                    .because("twin-waits");
+        }
+        new Printer(peer.command())
+                .message("warning: " + waits + (heldUp.size() > 1 ? " with " + (heldUp.size() - 1) + " more" : "")
+                        + "; this payment takes that nonce, so what waits is paid too");
+    }
+}

@@ -40,6 +40,9 @@ final class VoidTransactions {
     /** The last start or reorganisation, after which the income of a sender may be on its way into a block again. */
     private long unsettledMillis;
 
+    /** When each is due to fail. A further reorganisation does not move that, or a busy network would defer it for ever. */
+    private final Map<Hash, Long> dueMillis = new LinkedHashMap<>();
+
     VoidTransactions(OwnTransactions own, Chain chain, Mempool mempool, long nowMillis) {
         this.own = own;
         this.chain = chain;
@@ -71,6 +74,7 @@ final class VoidTransactions {
         foreign.values()
                 .removeIf(transaction -> !failing.containsKey(transaction.id())
                         && !OwnTransactions.followsOthers(transaction, chain, mempool));
+        dueMillis.keySet().retainAll(failing.keySet());
         own.awaitFailures(failing, chain);
         return added;
     }
@@ -105,8 +109,10 @@ final class VoidTransactions {
         if (OwnTransactions.isNonceUsed(transaction, chain) || !needsFailure(transaction, fault)) {
             return false;
         }
-        boolean isDue =
-                OwnTransactions.INCURABLE.contains(fault) || nowMillis >= unsettledMillis + OwnTransactions.CURE_MILLIS;
+        boolean isDue = OwnTransactions.INCURABLE.contains(fault)
+                || nowMillis
+                        >= dueMillis.computeIfAbsent(
+                                transaction.id(), id -> unsettledMillis + OwnTransactions.CURE_MILLIS);
         Origin origin = foreign.containsKey(transaction.id()) ? Origin.UNKNOWN : Origin.LOCAL;
         boolean lacksRoom = false;
         for (Transaction failure : Stream.of(false, true)

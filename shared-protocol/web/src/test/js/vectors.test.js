@@ -64,6 +64,13 @@ test('the wallet has words for every kind of transaction, or calls it another en
   assert.deepEqual(kinds.filter(kind => !source.includes(`body.${kind}`)).sort(), others);
 });
 
+test('a failure notarises the transaction that it carries', () => {
+  const {body, failed} = decode('Transaction', vector('failure').bytes);
+  const {id, bytes} = vector('transaction-transfer');
+
+  assert.deepEqual([hex(body.notarisation), body.expiry, hex(failed)], [id, 0, hex(bytes)]);
+});
+
 test('specs, headers and certificates are read', () => {
   const types = {'network-spec': 'Spec', 'block-header': 'Header', certificate: 'Certificate'};
   for (const [start, type] of Object.entries(types)) {

@@ -16,7 +16,7 @@ import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Movement;
 import org.kindling.protocol.ledger.Payload;
 
-/** Payments that wait behind a missing nonce. The next transaction releases them, so one that is sent again is paid twice. */
+/** Payments behind a missing nonce. One that is sent again would fill the gap, and be paid twice. */
 final class HeldUpPayments {
     private HeldUpPayments() {}
 

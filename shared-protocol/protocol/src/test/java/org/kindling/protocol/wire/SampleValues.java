@@ -144,7 +144,7 @@ final class SampleValues {
                 transaction("transaction-inscription", "inscription of five bytes", Samples.inscription()),
                 transaction("transaction-notarisation", "notarised document hash", Samples.notarisation()),
                 transaction(
-                        "transaction-failure",
+                        "failure",
                         "failure of the transfer, without its fee",
                         Samples.transfer(0).failure(/* paysFee= */ false).orElseThrow()),
                 transaction("transaction-stake", "stake of 500 units on validator 2", Samples.stake()),

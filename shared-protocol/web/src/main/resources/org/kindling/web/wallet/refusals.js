@@ -43,7 +43,7 @@ export const CODES = {
   sentElsewhere: 'sent-elsewhere',
   noLongerValid: 'transaction-failed',
   wrongSigners: 'wrong-signers several-signers choice-refused',
-  badSignature: 'transaction-forged faulty-signature',
+  badSignature: 'transaction-forged faulty-signature not-failed',
   notInRules:
     'rules-too-old membership-unknown no-finality not-private not-inherited not-awaited bad-uses ' +
     'no-validators other-unit child-ledger no-payment-ids',

@@ -40,7 +40,7 @@ final class VoidTransactions {
     /** The last start or reorganisation, after which the income of a sender may be on its way into a block again. */
     private long unsettledMillis;
 
-    /** When each is due to fail. A further reorganisation does not move that, or a busy network would defer it for ever. */
+    /** When each is due to fail. Further reorganisations do not move that, or they could defer it for ever. */
     private final Map<Hash, Long> dueMillis = new LinkedHashMap<>();
 
     VoidTransactions(OwnTransactions own, Chain chain, Mempool mempool, long nowMillis) {
@@ -132,8 +132,8 @@ final class VoidTransactions {
     }
 
     /**
-     * Peers sign claims and joins anew, and clients prove an expiry by the unused nonce. So these fail only if they hold
-     * up a later transaction, and those of a collector never do.
+     * Peers sign claims and joins anew, and clients prove an expiry by the unused nonce. So these fail only if they
+     * hold up a later transaction, and those of a collector never do.
      */
     private boolean needsFailure(Transaction transaction, Fault fault) {
         TransactionBody body = transaction.body();

@@ -18,8 +18,8 @@ import org.kindling.protocol.ledger.TransactionBody;
 /**
  * Uses up the nonce of a transaction that the state refuses, so that it is never made and the later ones go on.
  *
- * <p>{@link PayloadRules} first judges a failure as a notarisation of its account. So a former key uses up no nonce, and
- * a failure takes no room that its account could not fill anyway. See decision 66.
+ * <p>{@link PayloadRules} first judges a failure as a notarisation of its account. So a former key uses up no nonce,
+ * and a failure takes no room that its account could not fill anyway. See decision 66.
  */
 record FailureRule(Transaction failed) implements PayloadRule {
     @Override

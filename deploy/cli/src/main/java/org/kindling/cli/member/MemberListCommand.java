@@ -18,6 +18,7 @@ import org.kindling.cli.support.Durations;
 import org.kindling.cli.support.Printer;
 import org.kindling.cli.support.ShellWord;
 import org.kindling.cli.transaction.Club;
+import org.kindling.cli.transaction.Succession;
 import org.kindling.peer.core.chain.entry.Preview;
 import org.kindling.peer.core.chain.entry.StateView;
 import org.kindling.protocol.Slug;
@@ -127,8 +128,7 @@ final class MemberListCommand implements Runnable {
                 .map(MemberAnswer::key)
                 .filter(state::isReplaced)
                 .forEach(key -> printer.message("warning: the role of " + roster.label(key)
-                        + " is that of a replaced key; end it with: kindling member promote " + roster.shortKey(key)
-                        + " --role member --admin-key FILE"));
+                        + " is that of a replaced key; end it with: " + Succession.ending(state, key)));
     }
 
     private static List<String> row(Roster roster, MemberAnswer member) {

@@ -120,8 +120,8 @@ public final class Succession {
     }
 
     /**
-     * The decisions with which an administrator passes its role to its one new key, to be sent before the change; none if
-     * it cannot do that alone.
+     * The decisions with which an administrator passes its role to its one new key, to be sent before the change;
+     * none if it cannot do that alone.
      */
     public List<Payload> decisions(KeyPair signer) {
         PublicKey old = signer.publicKey();
@@ -158,6 +158,12 @@ public final class Succession {
         return new Payload.ChangeMember(new MemberChange(content, List.of(content.sign(admin))));
     }
 
+    /** What to say about the {@link #decisions} of this key. */
+    public String passing(PublicKey old) {
+        return "the new key becomes an administrator in place of the old one, whose unused invitations end"
+                + (old.equals(account) ? "" : "; afterwards, remove the old key: " + ending(after, old));
+    }
+
     /** The roles that administrators must move, where no {@link #decisions} do. */
     public List<String> roles() {
         return leaving.stream()
@@ -172,7 +178,15 @@ public final class Succession {
                 .map(role -> "warning: the old key " + old.hex().substring(0, 8)
                         + (after.isReplaced(old) && role == MemberRole.ADMIN ? " can then no longer use" : " keeps")
                         + " the role " + role.word() + "; administrators move it with:\n  "
-                        + promotion(next.keys().get(0), role) + "\n  " + promotion(old, MemberRole.MEMBER));
+                        + promotion(next.keys().get(0), role) + "\n  " + ending(after, old));
+    }
+
+    /** The command that ends the role of an old key. A later one is a member only for that role. */
+    public static String ending(StateView after, PublicKey old) {
+        boolean isLater = after.storedKeys(Address.of(old)).isEmpty();
+        return isLater
+                ? "kindling member revoke " + old.hex() + " --admin-key FILE"
+                : promotion(old, MemberRole.MEMBER);
     }
 
     private static String promotion(PublicKey key, MemberRole role) {

@@ -62,6 +62,7 @@ final class PresentKeysIT {
                 err: becomes an administrator
                 me$ member rename Cleo Cleo --admin-key ~/annas-new.wallet
                 exit: 4
+                admin@me$ member revoke ~/annas-new.wallet
                 admin@me$ member revoke Anna
                 exit: 4
                 err: has a role of its own

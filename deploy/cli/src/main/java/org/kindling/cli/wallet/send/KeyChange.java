@@ -66,10 +66,7 @@ final class KeyChange {
         succession.requireSafe();
         succession.lines().forEach(dispatch.printer()::message);
         List<Payload> decisions = succession.decisions(key);
-        (decisions.isEmpty()
-                        ? succession.roles()
-                        : List.of(
-                                "the new key becomes an administrator in place of the old one, whose unused invitations end"))
+        (decisions.isEmpty() ? succession.roles() : List.of(succession.passing(key.publicKey())))
                 .forEach(dispatch.printer()::message);
         return decisions;
     }

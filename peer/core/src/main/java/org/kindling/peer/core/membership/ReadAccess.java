@@ -4,8 +4,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.kindling.peer.boundary.KeyStatus;
 import org.kindling.peer.boundary.PeerView;
+import org.kindling.peer.core.chain.entry.PresentKeys;
 import org.kindling.peer.core.chain.entry.StateView;
-import org.kindling.peer.core.chain.entry.StoredHolders;
 import org.kindling.protocol.Fault;
 import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.internal.MemberEntry;
@@ -45,9 +45,7 @@ public final class ReadAccess {
         StateView state = view::account;
         return (state.member(account).role().isPresent() || state.isTreasury(account))
                 && signsFor(view, account, signer)
-                && !(account.equals(signer)
-                        && state.isReplaced(signer)
-                        && StoredHolders.read(state, signer).isPresent());
+                && !(account.equals(signer) && PresentKeys.isDiscarded(state, signer));
     }
 
     /** A barred key does not count. The keys of a pending recovery do, because the administrators have named them. */

@@ -106,6 +106,9 @@ final class FormerKeysTest {
         assertThat(club.sendFor(EVE, keys(1, TABLET), PHONE)).isEmpty();
 
         assertThat(club.send(PHONE, limit(2))).contains(Fault.KEY_REPLACED);
+        assertThat(club.send(PHONE, ClubFixture.transfer(BEN, 1)))
+                .as("on its credit as a member")
+                .contains(Fault.BALANCE_TOO_LOW);
         assertThat(club.send(PHONE, new Payload.Inscription(Hash.ZERO.bytes()))).contains(Fault.KEY_REPLACED);
     }
 

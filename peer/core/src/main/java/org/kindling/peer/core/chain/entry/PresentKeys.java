@@ -44,6 +44,13 @@ public final class PresentKeys {
         return !state.isReplaced(key) && !Preview.afterRecoveries(state).isReplaced(key);
     }
 
+    /** Whether a key is replaced by its holder. It still signs for its own account, which is then no person's. */
+    public static boolean isDiscarded(StateView state, PublicKey key) {
+        return replacement(state, key)
+                .filter(owner -> !owner.firstKey().equals(key))
+                .isPresent();
+    }
+
     /** The stored keys of the account that has replaced this key. */
     static Optional<KeyStatus> replacement(StateView state, PublicKey key) {
         if (!state.hasKeyChanges() || !state.has(Feature.PRESENT_KEYS)) {
@@ -142,8 +149,8 @@ public final class PresentKeys {
     }
 
     /**
-     * Whether an account keeps a key that another one has replaced. Rationale: a parent may have used the key of the own
-     * account for a child's first, and two accounts that name each other would both be lost.
+     * Whether an account keeps a key that another one has replaced. Rationale: a parent may have used the key of
+     * the own account for a child's first, and two accounts that name each other would both be lost.
      */
     private static boolean keeps(StateView state, KeyStatus account, PublicKey key, KeyStatus owner) {
         boolean isOwn = keysOf(account).size() == 1 && !key.equals(owner.firstKey());

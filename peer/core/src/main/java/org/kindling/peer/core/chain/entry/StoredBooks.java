@@ -35,7 +35,8 @@ public final class StoredBooks {
         if (state.number(EntryKind.ANY_LIMIT.at()) == 0
                 || state.isChild()
                 || state.member(key).role().isEmpty()
-                || isTreasury(state, key)) {
+                || isTreasury(state, key)
+                || PresentKeys.isDiscarded(state, key)) {
             return 0;
         }
         return state.setting(Setting.CREDIT_LIMIT, Optional.of(key))

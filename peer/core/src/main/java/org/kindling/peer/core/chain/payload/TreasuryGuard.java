@@ -50,7 +50,7 @@ public record TreasuryGuard(StateView state, KeyStatus treasury) {
         return raises ? of(state) : Optional.empty();
     }
 
-    /** The guard against a decision, unless these approvals cannot all be those of one key and of keys that it appoints. */
+    /** The guard against a decision, unless its approvers {@linkplain #isBackedBy back} it. */
     public static Optional<TreasuryGuard> against(
             StateView state, NetworkSpec spec, List<Recovery.Approval> approvals) {
         List<PublicKey> keys =

@@ -14,10 +14,21 @@ public final class FileHash {
 
     /** Reads the file in pieces, because it may be larger than memory. */
     public static Hash sha256(Path file) throws IOException {
+        return sha256(file, Long.MAX_VALUE);
+    }
+
+    /** @throws TextFile.NotText after more bytes than these, as from a device that never ends */
+    public static Hash sha256(Path file, long bytesMax) throws IOException {
+        long left = bytesMax;
         try (InputStream in = Files.newInputStream(file)) {
             MessageDigest sha256 = MessageDigest.getInstance("SHA-256");
             byte[] buffer = new byte[1 << 16];
             for (int length = in.read(buffer); length >= 0; length = in.read(buffer)) {
+                left -= length;
+                if (left < 0) {
+                    throw new TextFile.NotText(
+                            "it is longer than " + (bytesMax >> 20) + " MiB; save it to a file first");
+                }
                 sha256.update(buffer, 0, length);
             }
             return Hash.of(sha256.digest());

@@ -1,6 +1,7 @@
 package org.kindling.files;
 
 import java.io.BufferedReader;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
@@ -8,16 +9,14 @@ import java.io.PushbackInputStream;
 import java.io.Reader;
 import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
-import java.nio.charset.CharacterCodingException;
 import java.nio.charset.Charset;
 import java.nio.charset.CharsetDecoder;
-import java.nio.charset.CodingErrorAction;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.ObjIntConsumer;
-import java.util.stream.Collectors;
 import org.kindling.protocol.Printable;
 
 /**
@@ -32,6 +31,12 @@ public final class TextFile {
 
     /** Longest file that a user writes by hand, such as settings. */
     private static final int DOCUMENT_BYTES_MAX = 1 << 20;
+
+    /** A limit above this one also depends on the heap. */
+    private static final int ANY_HEAP_BYTES_MAX = 16 << 20;
+
+    /** Decoding and parsing hold a content several times. */
+    private static final int HEAP_SHARE = 16;
 
     private static final int LINE_CHARACTERS_MAX = 64 << 10;
     private static final String BYTE_ORDER_MARK = "\uFEFF";
@@ -78,9 +83,9 @@ public final class TextFile {
     }
 
     /**
-     * The content of a file that may be binary.
+     * The content of a file that may be binary. Commands read a whole file only in this way.
      *
-     * @throws NotText if it is longer than the limit
+     * @throws NotText if it is longer than the limit, or if that is above 16 MiB, than a sixteenth of the heap
      */
     public static byte[] bytes(Path file, int bytesMax) throws IOException {
         try (InputStream in = open(file, bytesMax)) {
@@ -90,11 +95,36 @@ public final class TextFile {
 
     /** As {@link #bytes(Path, int)}, for a stream. */
     public static byte[] bytes(InputStream in, int bytesMax) throws IOException {
-        byte[] content = in.readNBytes(bytesMax + 1);
-        if (content.length > bytesMax) {
-            throw tooLong(bytesMax);
+        long heapBytes = Math.max(1, Runtime.getRuntime().maxMemory() / HEAP_SHARE >> 20) << 20;
+        int most = bytesMax > ANY_HEAP_BYTES_MAX ? (int) Math.min(bytesMax, heapBytes) : bytesMax;
+        byte[] content = in.readNBytes(most + 1);
+        if (content.length > most) {
+            throw most == bytesMax
+                    ? tooLong(most)
+                    : new NotText(tooLong(most).getMessage() + " Then allow a heap of " + 2 * HEAP_SHARE
+                            + " times its size: JDK_JAVA_OPTIONS=-Xmx<size>");
         }
         return content;
+    }
+
+    /**
+     * The next line of UTF-8 that is not empty, as soon as it has ended; empty at the end of the stream.
+     *
+     * @throws NotText if it is longer than 1 MiB
+     */
+    public static Optional<String> nextLine(InputStream in) throws IOException {
+        ByteArrayOutputStream line = new ByteArrayOutputStream();
+        for (int next = in.read(); next >= 0; next = in.read()) {
+            if (next != '\r' && next != '\n') {
+                line.write(next);
+            } else if (line.size() > 0) {
+                break;
+            }
+            if (line.size() > DOCUMENT_BYTES_MAX) {
+                throw new NotText("a line is longer than " + (DOCUMENT_BYTES_MAX >> 20) + " MiB");
+            }
+        }
+        return Optional.of(line.toString(StandardCharsets.UTF_8)).filter(text -> !text.isEmpty());
     }
 
     /**
@@ -144,23 +174,18 @@ public final class TextFile {
     /** As {@link #read}, for content that may also be something else than text. */
     public static String decode(byte[] content) throws NotText {
         Charset charset = charset(content);
-        CharsetDecoder decoder = charset.newDecoder()
-                .onMalformedInput(CodingErrorAction.REPORT)
-                .onUnmappableCharacter(CodingErrorAction.REPORT);
-        String text;
-        try {
-            text = decoder.decode(ByteBuffer.wrap(content)).toString();
-        } catch (CharacterCodingException e) {
-            throw notText(beforeError(content, charset));
-        }
+        requireEncoding(content, charset);
+        String text = new String(content, charset);
         int zero = text.indexOf('\0');
         if (zero >= 0) {
             throw notText(text.substring(0, zero));
         }
-        return text.replace(BYTE_ORDER_MARK, "")
+        // A joining collector would hold an object for each line.
+        StringBuilder plain = new StringBuilder(text.length() + 1);
+        text.replace(BYTE_ORDER_MARK, "")
                 .lines()
-                .map(String::stripTrailing)
-                .collect(Collectors.joining("\n"));
+                .forEach(line -> plain.append(line.stripTrailing()).append('\n'));
+        return plain.substring(0, Math.max(0, plain.length() - 1));
     }
 
     /** The text without byte order marks; bytes that do not fit its encoding become U+FFFD. */
@@ -184,10 +209,15 @@ public final class TextFile {
         return StandardCharsets.UTF_8;
     }
 
-    private static String beforeError(byte[] content, Charset charset) {
-        CharBuffer before = CharBuffer.allocate(content.length);
-        charset.newDecoder().decode(ByteBuffer.wrap(content), before, true);
-        return before.flip().toString();
+    private static void requireEncoding(byte[] content, Charset charset) throws NotText {
+        CharsetDecoder decoder = charset.newDecoder();
+        ByteBuffer rest = ByteBuffer.wrap(content);
+        CharBuffer part = CharBuffer.allocate(1 << 10);
+        while (rest.hasRemaining()) {
+            if (decoder.decode(rest, part.clear(), /* endOfInput= */ true).isError()) {
+                throw notText(new String(content, 0, rest.position(), charset));
+            }
+        }
     }
 
     private static NotText notText(String before) {

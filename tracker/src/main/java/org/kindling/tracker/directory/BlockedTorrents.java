@@ -1,7 +1,9 @@
 package org.kindling.tracker.directory;
 
+import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.List;
 import org.kindling.protocol.Check;
 import org.kindling.protocol.bittorrent.InfoHash;
 
@@ -28,17 +30,28 @@ public final class BlockedTorrents {
     }
 
     public static BlockedTorrents of(Collection<InfoHash> torrents) {
-        InfoHash[] distinct = torrents.stream().distinct().sorted().toArray(InfoHash[]::new);
-        Check.argument(
-                distinct.length <= ENTRIES_MAX,
-                "%s torrents on the blocklist, at most %s",
-                distinct.length,
-                ENTRIES_MAX);
-        byte[] sorted = new byte[distinct.length * InfoHash.SIZE];
-        for (int i = 0; i < distinct.length; i++) {
-            System.arraycopy(distinct[i].bytes().toArray(), 0, sorted, i * InfoHash.SIZE, InfoHash.SIZE);
+        return NONE.with(torrents);
+    }
+
+    /** With these too. A long list that is added in parts never needs an object for each entry. */
+    public BlockedTorrents with(Collection<InfoHash> torrents) {
+        List<InfoHash> added = torrents.stream()
+                .sorted()
+                .distinct()
+                .filter(torrent -> !contains(torrent))
+                .toList();
+        int count = size() + added.size();
+        Check.argument(count <= ENTRIES_MAX, "%s torrents on the blocklist, at most %s", count, ENTRIES_MAX);
+        byte[] merged = new byte[count * InfoHash.SIZE];
+        ByteBuffer out = ByteBuffer.wrap(merged);
+        int from = 0;
+        for (InfoHash torrent : added) {
+            int to = ~position(torrent) * InfoHash.SIZE;
+            torrent.bytes().writeTo(out.put(sorted, from, to - from));
+            from = to;
         }
-        return new BlockedTorrents(sorted);
+        out.put(sorted, from, sorted.length - from);
+        return new BlockedTorrents(merged);
     }
 
     public int size() {
@@ -46,9 +59,11 @@ public final class BlockedTorrents {
     }
 
     public boolean contains(InfoHash torrent) {
-        if (sorted.length == 0) {
-            return false;
-        }
+        return sorted.length > 0 && position(torrent) >= 0;
+    }
+
+    /** As {@link Arrays#binarySearch}. */
+    private int position(InfoHash torrent) {
         byte[] wanted = torrent.bytes().toArray();
         int low = 0;
         int high = size() - 1;
@@ -57,7 +72,7 @@ public final class BlockedTorrents {
             int from = middle * InfoHash.SIZE;
             int order = Arrays.compareUnsigned(sorted, from, from + InfoHash.SIZE, wanted, 0, InfoHash.SIZE);
             if (order == 0) {
-                return true;
+                return middle;
             }
             if (order < 0) {
                 low = middle + 1;
@@ -65,6 +80,6 @@ public final class BlockedTorrents {
                 high = middle - 1;
             }
         }
-        return false;
+        return ~low;
     }
 }

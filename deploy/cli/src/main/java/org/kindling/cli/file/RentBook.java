@@ -9,8 +9,10 @@ import org.kindling.api.json.Json;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.ExitCode;
 import org.kindling.club.rent.RentPlan.Entry;
+import org.kindling.files.ChecksummedFile;
 import org.kindling.files.FileFailure;
 import org.kindling.files.PrivateFiles;
+import org.kindling.files.TextFile;
 
 /**
  * What an owner of files has paid on each tab for rent, in a file beside the wallet.
@@ -24,7 +26,7 @@ record RentBook(List<Entry> tabs) {
         try {
             return Files.notExists(file)
                     ? new RentBook(List.of())
-                    : Json.read(Files.readAllBytes(file), RentBook.class);
+                    : Json.read(TextFile.bytes(file, ChecksummedFile.BYTES_MAX), RentBook.class);
         } catch (IOException e) {
             throw new CommandFailed(
                     ExitCode.FAILED,

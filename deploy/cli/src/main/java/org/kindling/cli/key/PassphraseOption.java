@@ -24,8 +24,8 @@ import picocli.CommandLine.Spec;
  * users can read those.
  */
 public final class PassphraseOption {
-    /** Earlier releases accepted a file of this length as a passphrase. */
-    private static final int EXISTING_BYTES_MAX = 64 << 20;
+    /** Earlier releases accepted 64 MiB as a passphrase. A small heap is needed for deriving the key. */
+    private static final int EXISTING_BYTES_MAX = Runtime.getRuntime().maxMemory() < 256 << 20 ? 1 << 20 : 64 << 20;
 
     @Spec(Spec.Target.MIXEE)
     private CommandSpec command;

@@ -108,7 +108,11 @@ final class NetworkVerifyCommand implements Runnable {
     }
 
     private static CommandFailed unreadable(Path file, Exception cause) {
-        return new CommandFailed(ExitCode.USAGE, "'" + file + "' is not readable JSON" + SAVE, cause);
+        return new CommandFailed(
+                ExitCode.USAGE,
+                "'" + file + "' is not readable JSON"
+                        + (cause instanceof TextFile.NotText ? " (" + cause.getMessage() + ")" : "") + SAVE,
+                cause);
     }
 
     private static CommandFailed noCertificate(Path file, Exception cause) {

@@ -1,7 +1,6 @@
 package org.kindling.cli.partner;
 
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -17,6 +16,7 @@ import org.kindling.cli.support.NewFile;
 import org.kindling.cli.support.Printer;
 import org.kindling.files.Draft;
 import org.kindling.files.FileFailure;
+import org.kindling.files.TextFile;
 import org.kindling.protocol.MalformedException;
 import org.kindling.protocol.Unit;
 import org.kindling.protocol.proof.Letter;
@@ -150,9 +150,9 @@ final class PartnerCarryCommand implements Runnable {
         if (!Files.isRegularFile(file)) {
             return Optional.empty();
         }
-        try (InputStream content = Files.newInputStream(file)) {
-            return Optional.of(Letter.decode(content.readNBytes(Letter.BYTES_MAX + 1)));
-        } catch (MalformedException noLetter) {
+        try {
+            return Optional.of(Letter.decode(TextFile.bytes(file, Letter.BYTES_MAX)));
+        } catch (MalformedException | TextFile.NotText noLetter) {
             return Optional.empty();
         } catch (IOException e) {
             throw new CommandFailed(ExitCode.FAILED, "'" + file + "' cannot be read: " + FileFailure.reason(e), e);

@@ -9,6 +9,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.kindling.api.books.StatementAnswer;
 import org.kindling.api.books.StatementQuery;
@@ -16,6 +17,7 @@ import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.Count;
 import org.kindling.cli.support.ExitCode;
 import org.kindling.cli.support.Printer;
+import org.kindling.files.TextFile;
 import org.kindling.peer.club.books.statement.AuditReader;
 import org.kindling.peer.club.books.statement.TooLarge;
 import org.kindling.peer.club.books.statement.format.StatementFile;
@@ -28,7 +30,8 @@ import org.kindling.protocol.proof.Trust;
 
 /** The part of {@code kindling verify} that checks a statement against its proof. */
 final class StatementCheck {
-    private static final int SHOWN_MAX = 10;
+    /** What the comparison needs at least. */
+    private static final int HEAP_BYTES_PER_LINE = 256;
 
     /**
      * @param complete whether it is proven that no account without rows is left out
@@ -82,7 +85,7 @@ final class StatementCheck {
                 statement(audit, subject.query(), cut.orElse(subject.query().endMillis()));
         List<String> differences = file.differences(truth);
         if (!differences.isEmpty()) {
-            differences.stream().limit(SHOWN_MAX).forEach(printer::message);
+            differences.forEach(printer::message);
             printer.message("by the ledger: " + Count.of(truth.rows().size(), "row") + ". " + balances(truth));
             throw new CommandFailed(
                             ExitCode.VERIFICATION_FAILED,
@@ -168,13 +171,23 @@ final class StatementCheck {
     }
 
     private static StatementFile read(Path document) {
-        try (InputStream in = Files.newInputStream(document)) {
-            byte[] content = in.readNBytes(StatementFile.BYTES_MAX + 1);
-            if (content.length > StatementFile.BYTES_MAX) {
-                throw new CommandFailed(ExitCode.VERIFICATION_FAILED, "'" + document + "' is larger than any statement")
+        try {
+            byte[] content = TextFile.bytes(document, StatementFile.BYTES_MAX);
+            long lines = IntStream.range(0, content.length)
+                    .filter(at -> content[at] == '\n')
+                    .count();
+            if (lines > Runtime.getRuntime().maxMemory() / HEAP_BYTES_PER_LINE) {
+                throw new CommandFailed(
+                                ExitCode.VERIFICATION_FAILED,
+                                "'" + document + "' has " + lines
+                                        + " lines; if it is the statement, allow a larger heap: JDK_JAVA_OPTIONS=-Xmx<size>")
                         .because("no-statement");
             }
             return new StatementFile(content);
+        } catch (TextFile.NotText e) {
+            throw new CommandFailed(
+                            ExitCode.VERIFICATION_FAILED, "'" + document + "' was not checked: " + e.getMessage(), e)
+                    .because("no-statement");
         } catch (IOException e) {
             throw CommandFailed.unreadable(document, e);
         }

@@ -1,8 +1,6 @@
 package org.kindling.cli.proof;
 
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -20,6 +18,7 @@ import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.ExitCode;
 import org.kindling.cli.support.Printer;
 import org.kindling.cli.transaction.TransactionWords;
+import org.kindling.files.TextFile;
 import org.kindling.protocol.MalformedException;
 import org.kindling.protocol.Slug;
 import org.kindling.protocol.crypto.Hash;
@@ -221,8 +220,11 @@ public final class VerifyCommand implements Runnable {
     }
 
     private byte[] read() {
-        try (InputStream in = Files.newInputStream(file)) {
-            return in.readNBytes(ProofCodec.BYTES_MAX + 1);
+        try {
+            return TextFile.bytes(file, ProofCodec.BYTES_MAX);
+        } catch (TextFile.NotText e) {
+            throw new CommandFailed(ExitCode.VERIFICATION_FAILED, "'" + file + "' is no proof: " + e.getMessage(), e)
+                    .because("unreadable");
         } catch (IOException e) {
             throw CommandFailed.unreadable(file, e);
         }

@@ -1,9 +1,6 @@
 package org.kindling.cli.tab;
 
-import java.io.BufferedReader;
 import java.io.IOException;
-import java.io.InputStreamReader;
-import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
@@ -18,6 +15,7 @@ import org.kindling.client.tab.HeldTab;
 import org.kindling.client.tab.TabProof;
 import org.kindling.client.tab.Till;
 import org.kindling.files.FileFailure;
+import org.kindling.files.TextFile;
 import org.kindling.protocol.MalformedException;
 import org.kindling.protocol.Slug;
 import org.kindling.protocol.ledger.Cheque;
@@ -85,11 +83,21 @@ final class TabAcceptCommand implements Runnable {
         }
         long refused = 0;
         try {
-            BufferedReader in = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
             // A sale that cannot be confirmed must not be taken.
-            for (String line = in.readLine(); line != null && !printer.isClosed(); line = in.readLine()) {
-                refused += !line.isBlank() && take(line, wanted, till, words).isPresent() ? 1 : 0;
+            for (Optional<String> line = TextFile.nextLine(System.in);
+                    line.isPresent() && !printer.isClosed();
+                    line = TextFile.nextLine(System.in)) {
+                refused += !line.get().isBlank()
+                                && take(line.get(), wanted, till, words).isPresent()
+                        ? 1
+                        : 0;
             }
+        } catch (TextFile.NotText e) {
+            throw new CommandFailed(
+                    ExitCode.REFUSED,
+                    e.getMessage()
+                            + ", so it is no cheque; the till has stopped, and keeps what it has accepted; check what feeds it, and start it again",
+                    e);
         } catch (IOException e) {
             throw new CommandFailed(ExitCode.FAILED, "standard input cannot be read: " + FileFailure.reason(e), e);
         }

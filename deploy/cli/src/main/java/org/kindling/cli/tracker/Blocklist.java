@@ -33,6 +33,7 @@ record Blocklist(BlockedTorrents torrents, List<String> unread, int unreadCount)
     /** Leaves room for lists that overlap. */
     private static final int LINES_MAX = 3 * BlockedTorrents.ENTRIES_MAX;
 
+    private static final int BATCH_LINES = 100_000;
     private static final int UNREAD_SHOWN_MAX = 10;
 
     Blocklist {
@@ -43,7 +44,7 @@ record Blocklist(BlockedTorrents torrents, List<String> unread, int unreadCount)
         Lines lines = new Lines();
         try {
             files.forEach(lines::read);
-            return new Blocklist(BlockedTorrents.of(lines.torrents), lines.unread, lines.unreadCount);
+            return new Blocklist(lines.earlier.with(lines.torrents), lines.unread, lines.unreadCount);
         } catch (IllegalArgumentException tooMany) {
             throw new CommandFailed(ExitCode.FAILED, "--blocklist: " + tooMany.getMessage(), tooMany);
         }
@@ -53,6 +54,8 @@ record Blocklist(BlockedTorrents torrents, List<String> unread, int unreadCount)
     private static final class Lines {
         private final List<InfoHash> torrents = new ArrayList<>();
         private final List<String> unread = new ArrayList<>();
+        private BlockedTorrents earlier = BlockedTorrents.none();
+        private int count;
         private int unreadCount;
 
         void read(Path file) {
@@ -68,8 +71,12 @@ record Blocklist(BlockedTorrents torrents, List<String> unread, int unreadCount)
             int comment = line.indexOf('#');
             String entry = comment < 0 ? line : Printable.typed(line.substring(0, comment));
             if (HASH.matcher(entry).matches()) {
-                Check.argument(torrents.size() < LINES_MAX, "more than %s lines with an info-hash", LINES_MAX);
+                Check.argument(++count <= LINES_MAX, "more than %s lines with an info-hash", LINES_MAX);
                 torrents.add(new InfoHash(Bytes.fromHex(entry.toLowerCase(Locale.ROOT))));
+                if (torrents.size() == BATCH_LINES) {
+                    earlier = earlier.with(torrents);
+                    torrents.clear();
+                }
             } else if (!entry.isEmpty() && ++unreadCount <= UNREAD_SHOWN_MAX) {
                 unread.add(file.getFileName() + ":" + number);
             }

@@ -23,6 +23,9 @@ public final class TransactionArgument {
     public static final String DESCRIPTION =
             "Transaction id; or a file, its SHA-256 or its id: then the first transaction that notarises or adds it.";
 
+    /** A pipe or a device may never end. */
+    private static final long STREAM_BYTES_MAX = 256 << 20;
+
     private TransactionArgument() {}
 
     /** The id of the transaction. */
@@ -63,7 +66,7 @@ public final class TransactionArgument {
     /** The SHA-256 of a file that the user has named. */
     public static Hash hashOf(Path file) {
         try {
-            return FileHash.sha256(file);
+            return FileHash.sha256(file, Files.isRegularFile(file) ? Long.MAX_VALUE : STREAM_BYTES_MAX);
         } catch (IOException e) {
             throw CommandFailed.unreadable(file, e);
         }

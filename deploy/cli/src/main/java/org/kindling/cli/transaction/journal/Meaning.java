@@ -64,6 +64,9 @@ record Meaning(Hash hash, Optional<Path> wallet, boolean isKnown) {
     /** A larger file counts by its path. */
     private static final long CONTENT_BYTES_MAX = 1 << 20;
 
+    /** A command refuses a larger input at once, which hashing it would delay. */
+    private static final long INPUT_BYTES_MAX = 64 << 20;
+
     static Meaning of(CommandSpec command) {
         boolean hasNonce = command.commandLine().getParseResult().hasMatchedOption("--nonce");
         Map<String, ArgSpec> arguments = new TreeMap<>();
@@ -79,7 +82,7 @@ record Meaning(Hash hash, Optional<Path> wallet, boolean isKnown) {
             boolean isPath = List.of(argument.auxiliaryTypes()).contains(Path.class);
             for (String value : values(argument, command)) {
                 if (CONTENT.matcher(command.qualifiedName() + " " + name).matches()) {
-                    Optional<String> content = content(value);
+                    Optional<String> content = content(value, name.startsWith("--notari"));
                     contents.add(content);
                     text.append('\0').append(name).append('=').append(content.orElse(""));
                 } else {
@@ -117,11 +120,14 @@ record Meaning(Hash hash, Optional<Path> wallet, boolean isKnown) {
     }
 
     /** The hash of a file, or a text as it is; empty for what only the command can read. */
-    private static Optional<String> content(String value) {
+    private static Optional<String> content(String value, boolean isAnySize) {
         try {
             Path file = Path.of(value);
             if (value.equals("-") || Files.exists(file) && !Files.isRegularFile(file)) {
                 return Optional.empty();
+            }
+            if (!isAnySize && Files.size(file) > INPUT_BYTES_MAX) {
+                return Optional.of(value);
             }
             return Optional.of(FileHash.sha256(file).hex());
         } catch (IOException | InvalidPathException noFile) {
@@ -149,7 +155,7 @@ record Meaning(Hash hash, Optional<Path> wallet, boolean isKnown) {
                 wallets.add(file.toRealPath());
                 return key;
             } catch (WalletException | CommandFailed noKey) {
-                return Hash.sha256(Files.readAllBytes(file)).hex();
+                return FileHash.sha256(file).hex();
             }
         } catch (IOException | WalletException reportedByCommand) {
             return place;

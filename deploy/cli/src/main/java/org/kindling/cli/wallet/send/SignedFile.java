@@ -61,6 +61,7 @@ public record SignedFile(List<SignedPayload> alternatives) {
         for (String line : text.lines()
                 .map(Printable::typed)
                 .filter(line -> !line.isEmpty())
+                .limit(2 * ALTERNATIVES_MAX + 1)
                 .toList()) {
             Transaction next = LedgerReader.transaction(Base64.getDecoder().decode(line));
             int last = alternatives.size() - 1;

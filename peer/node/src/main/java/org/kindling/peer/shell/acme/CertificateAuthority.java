@@ -2,6 +2,7 @@ package org.kindling.peer.shell.acme;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.StringReader;
@@ -26,6 +27,7 @@ import javax.net.ssl.TrustManagerFactory;
 import org.jspecify.annotations.Nullable;
 import org.kindling.files.FileFailure;
 import org.kindling.files.PrivateFiles;
+import org.kindling.files.TextFile;
 import org.kindling.peer.shell.acme.OrderFailed.Reason;
 import org.kindling.protocol.identity.IpAddress;
 import org.kindling.protocol.internal.Wait;
@@ -49,6 +51,8 @@ import org.shredzone.acme4j.util.KeyPairUtils;
 /** Orders one certificate at a time from an ACME server. Blocks. */
 @SuppressWarnings("OptionalUsedAsFieldOrParameterType")
 final class CertificateAuthority {
+    private static final int ROOTS_BYTES_MAX = 1 << 20;
+
     private static final Duration WAIT_MAX = Duration.ofMinutes(2);
     private static final Duration POLL = Duration.ofSeconds(2);
 
@@ -303,7 +307,7 @@ final class CertificateAuthority {
     }
 
     private static SSLContext trusting(Path file) throws OrderFailed {
-        try (InputStream pem = Files.newInputStream(file)) {
+        try (InputStream pem = new ByteArrayInputStream(TextFile.bytes(file, ROOTS_BYTES_MAX))) {
             KeyStore roots = KeyStore.getInstance("PKCS12");
             roots.load(null, null);
             for (var root : CertificateFactory.getInstance("X.509").generateCertificates(pem)) {

@@ -189,6 +189,9 @@ final class FileRentCommand implements Runnable {
                 TabAnswer tab = opened(club, plan, holder, sender);
                 paid.add(sender.exclusively(() -> pay(club, plan, holder, tab, nowMillis)));
             } catch (CommandFailed e) {
+                session.printer()
+                        .message("left out: " + club.name(holder.account())
+                                + (failures.isEmpty() ? "" : ", because " + e.getMessage()));
                 failures.add(e);
             }
         }

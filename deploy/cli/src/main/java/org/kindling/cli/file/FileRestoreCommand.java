@@ -65,7 +65,8 @@ final class FileRestoreCommand implements Runnable {
         if (!lost.isEmpty()) {
             throw new CommandFailed(
                     ExitCode.REFUSED,
-                    "the 30 days were over for " + FileWords.names(lost) + "; only adding the original brings it back");
+                    "the 30 days were over for " + FileWords.allNames(lost)
+                            + "; only adding the original brings it back");
         }
     }
 }

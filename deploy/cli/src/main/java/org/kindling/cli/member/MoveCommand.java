@@ -180,12 +180,13 @@ public final class MoveCommand implements Runnable {
         if (!onlyHere.isEmpty()) {
             throw new CommandFailed(
                             ExitCode.NOT_READY,
-                            "payments have moved, but only this computer has " + FileWords.names(onlyHere) + remedy
+                            "payments have moved, but only this computer has " + FileWords.allNames(onlyHere) + remedy
                                     + ". Keep this computer on, and repeat the command")
                     .because("move-incomplete");
         }
         if (!lacking.isEmpty()) {
-            printer.message("warning: other peers have " + FileWords.names(lacking) + ", but not the server" + remedy);
+            printer.message(
+                    "warning: other peers have " + FileWords.allNames(lacking) + ", but not the server" + remedy);
         }
     }
 

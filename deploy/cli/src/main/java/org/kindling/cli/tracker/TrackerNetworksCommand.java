@@ -85,8 +85,15 @@ final class TrackerNetworksCommand implements Runnable {
             @Mixin Printer output) {
         List<NetworkId> ids = networks.stream().map(NetworkName::id).toList();
         List<Answer<ModeAnswer>> answers = new ArrayList<>();
-        for (NetworkId network : ids) {
-            answers.add(admin.answer(TrackerRoutes.ADMIN_ADD.at(network.hex())));
+        try {
+            for (NetworkId network : ids) {
+                answers.add(admin.answer(TrackerRoutes.ADMIN_ADD.at(network.hex())));
+            }
+        } finally {
+            networks.stream()
+                    .skip(answers.size())
+                    .filter(any -> !answers.isEmpty())
+                    .forEach(network -> output.message("left out: " + network));
         }
         print(answers.get(answers.size() - 1), output);
     }

@@ -321,7 +321,11 @@ public final class Club extends PeerBooks implements ClubView {
         int nameless = people().size() - named.size();
         if (nameless > 0) {
             printer.message("left out: " + Count.of(nameless, "member") + " without a name, such as the old keys of a"
-                    + " fork; 'kindling member rename' gives a person a name");
+                    + " fork; 'kindling member rename' gives a person a name: "
+                    + people().stream()
+                            .filter(member -> People.name(member).isEmpty())
+                            .map(member -> address(member.key()))
+                            .collect(Collectors.joining(", ")));
         }
         return named;
     }

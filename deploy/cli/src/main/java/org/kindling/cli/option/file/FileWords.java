@@ -28,6 +28,11 @@ public final class FileWords {
         return names(files.stream().map(FileAnswer::name).toList(), files.size());
     }
 
+    /** Every name, for files that a command has left out. */
+    public static String allNames(List<FileAnswer> files) {
+        return files.stream().map(file -> "'" + file.name() + "'").collect(Collectors.joining(", "));
+    }
+
     /** Follows the name of the sender. */
     public static String summary(FileRecord record) {
         if (record instanceof FileRecord.Add add) {

@@ -17,6 +17,7 @@ import org.kindling.files.FileAccess;
 import org.kindling.files.FileFailure;
 import org.kindling.files.PrivateFiles;
 import org.kindling.peer.boundary.file.Volume;
+import org.kindling.protocol.file.Content;
 
 /** The folder {@value #NAME} of a data directory, with a subfolder for the first two characters of each name. */
 public final class DirectoryVolume implements Volume {
@@ -47,6 +48,11 @@ public final class DirectoryVolume implements Volume {
         if (Files.isSymbolicLink(folder) && !Files.isDirectory(folder)) {
             throw new IOException("'" + folder + "' is a link to a folder that is missing; connect that disk");
         }
+    }
+
+    /** Whether a content is here with its whole length. Its bytes are not read. */
+    public boolean has(Content content) {
+        return path(content.root().hex() + "-" + content.size()).toFile().length() >= content.size();
     }
 
     /** Makes all further work fail, also on open files. */

@@ -7,10 +7,13 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.kindling.peer.boundary.file.ListedFile;
 import org.kindling.peer.core.file.FileRegister;
 import org.kindling.peer.shell.PeerService;
 import org.kindling.peer.shell.ServiceHost;
 import org.kindling.peer.shell.disk.store.PeerBackup;
+import org.kindling.peer.shell.transfer.StoredBlocks;
+import org.kindling.protocol.file.FileEntry;
 import org.kindling.protocol.ledger.NetworkSpec;
 
 /** Stores and serves the files that the ledger lists. The core decides what is exchanged, audited and erased. */
@@ -23,6 +26,16 @@ public final class FileService implements PeerService {
     /** Whether the peer of this data directory stores, or has stored, the contents of files. */
     public static boolean hasContents(Path data) {
         return Files.isDirectory(data.resolve(DirectoryVolume.NAME));
+    }
+
+    /** The files that the ledger in this directory lists, without removed ones. Reads every block. */
+    public static List<FileEntry> listedIn(Path data, NetworkSpec spec) throws IOException {
+        FileRegister register = new FileRegister(spec);
+        StoredBlocks.forEach(data, register::add);
+        return register.files().stream()
+                .filter(file -> file.removal().isEmpty())
+                .map(ListedFile::entry)
+                .toList();
     }
 
     /** The whole contents; the name of an unfinished one has a suffix. */

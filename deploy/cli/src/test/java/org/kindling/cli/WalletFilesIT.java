@@ -130,6 +130,14 @@ final class WalletFilesIT {
                 .join(club.me().admin("invite create --phone --name Anna").text());
         documents(anna);
         anna.sees("Nothing yet");
+        for (byte[] secret : List.of(
+                club.me().admin("invite create --phone").text().getBytes(UTF_8),
+                Files.readAllBytes(directory.resolve("club/network.spec")),
+                Files.readAllBytes(directory.resolve("club/founders.capsule")))) {
+            choose(anna, "Add a document", "notes.txt", secret);
+            anna.sees("another secret. It is not sent");
+            documents(anna);
+        }
         choose(anna, "Add a document", "minutes.pdf", new byte[9]);
         anna.sees("stores no files");
 

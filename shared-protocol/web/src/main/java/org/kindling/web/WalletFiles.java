@@ -32,9 +32,9 @@ public final class WalletFiles {
             asking attachments booking books camera chart cheques contents cosign creation database debts decisions
             deeds documents dom dues fields files frames handover home key-change language main migration modules more
             navigation origin partners pay picker pictures pledges receive recovery refusals repeats requests retry
-            settings sharing signers signing start statement storage succession tabs till treasurer treasury uploads
-            wallet plans/club plans/dues plans/handover plans/plan plans/removal plans/write-off texts/de texts/en
-            texts/es texts/fr""";
+            secrets settings sharing signers signing start statement storage succession tabs till treasurer treasury
+            uploads wallet plans/club plans/dues plans/handover plans/plan plans/removal plans/write-off texts/de
+            texts/en texts/es texts/fr""";
 
     /** By path; the page loads its libraries from its own host. */
     private static final Map<String, String> LIBRARIES = new TreeMap<>(Map.of(

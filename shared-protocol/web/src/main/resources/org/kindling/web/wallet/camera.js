@@ -3,7 +3,7 @@ import {pause} from '../kindling/waiting.js';
 import {button, h, p} from './dom.js';
 import {t} from './language.js';
 import {Refusal} from './refusals.js';
-import {page, scanner} from './sharing.js';
+import {page} from './sharing.js';
 
 const platform = /** @type {any} */ (globalThis);
 const LOOK_MILLIS = 120;
@@ -20,9 +20,10 @@ export const codeIn = scanned => scanned.replace(/^\s*https?:[^#]*#(till|tab)=/,
  * @returns {import('./dom.js').Child[]}
  */
 export function camera(onCode, onStart = () => {}) {
-  if (!platform.BarcodeDetector) return [p(t('useCameraApp', {host: location.host}), 'quiet')];
-  // Over plain HTTP a page gets only photos.
-  if (!navigator.mediaDevices) return [scanner(text => onCode(codeIn(text)))];
+  // Browsers offer both only over HTTPS.
+  if (!platform.BarcodeDetector || !navigator.mediaDevices) {
+    return [p(t('useCameraApp', {host: location.host}), 'quiet')];
+  }
   const video = h('video', {playsinline: '', 'aria-hidden': 'true', hidden: ''});
   video.muted = true;
   const stop = button(t('stopCamera'), () => (video.hidden = true));

@@ -5,6 +5,7 @@ import {checkbox} from './fields.js';
 import {shownSize, t} from './language.js';
 import {pictureOf, scaledDown} from './pictures.js';
 import {demand, hasCode, sentence} from './refusals.js';
+import {hasLocation, hasSecret} from './secrets.js';
 import {chosen} from './uploads.js';
 
 /** A phone holds a file in its memory, several times. */
@@ -38,19 +39,25 @@ export function filePart(wallet, {label = t('optionalFile'), isDocument = false,
     fill(state, p(t('checking'), 'quiet'));
     try {
       const picture = await pictureOf(file, t('preview'));
-      const scaled = picture && file.size > LARGE_PHOTO_BYTES ? await scaledDown(picture) : undefined;
+      const isLocated = await hasLocation(file);
+      const scaled = picture && (isLocated || file.size > LARGE_PHOTO_BYTES) ? await scaledDown(picture) : undefined;
       const smaller =
         scaled && scaled.size < file.size && new File([scaled], `${file.name.replace(/\.[^.]*$/, '') || 'photo'}.jpg`);
       const least = smaller || file;
       checkSize(least.size);
       demand(fileRecords.isName(least.name), t('badFile'));
+      demand(picture || !(await hasSecret(file)), t('secretFile'));
       const sizes = {small: shownSize(least.size), large: shownSize(file.size)};
       const {box, element} = checkbox(t('scaleDown', sizes), true);
       if (!isCurrent()) return undefined;
       picture?.classList.add('preview');
       const leaveOut = button(t('leaveOut'), () => clear());
       const readers = p(t(isDocument ? 'documentReaders' : 'attachmentReaders'), 'quiet');
-      fill(state, picture, smaller && element, readers, h('div', {class: 'row'}, action, leaveOut));
+      const place = p(t('photoPlace'), 'bad');
+      place.hidden = Boolean(smaller);
+      box.addEventListener('change', () => (place.hidden = box.checked));
+      const choices = h('div', {class: 'row'}, action, leaveOut);
+      fill(state, picture, smaller && element, isLocated && place, readers, choices);
       // Without a connection the file waits here, and the upload asks again.
       files
         .checkRoom(wallet.client, wallet.uploads.owner, least.size)

@@ -655,6 +655,8 @@ export default {
   notStoring: 'Der Computer des Vereins speichert keine Dateien. Der Kassenwart kann das mit „--file-quota“ ändern.',
   shareFull: 'Deine Dateien haben deinen Anteil am Platz verbraucht. Bitte den Kassenwart um mehr.',
   noRoom: 'Der Computer des Vereins hat keinen Platz für diese Datei. Sag es dem Kassenwart.',
+  secretFile: 'Diese Datei enthält einen Schlüssel, eine Einladung oder ein anderes Geheimnis und bleibt hier.',
+  photoPlace: 'Diese Datei verrät den Ort der Aufnahme.',
   badFile: 'Der Name dieser Datei ist zu lang oder hat unsichtbare Zeichen. Benenne sie um.',
   forgedFile: 'Was ankam, ist nicht die hinzugefügte Datei und wurde verworfen. Sag es dem Kassenwart.',
   fileAway: 'Kein laufender Computer des Vereins hat die ganze Datei. Versuche es später.',

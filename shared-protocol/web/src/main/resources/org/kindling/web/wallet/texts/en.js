@@ -628,6 +628,8 @@ export default {
   notStoring: 'The club’s computer stores no files. The treasurer can change that with “--file-quota”.',
   shareFull: 'Your files have used up your share of the space. Ask the treasurer for more.',
   noRoom: 'The club’s computer has no room for this file. Tell the treasurer.',
+  secretFile: 'This file has a key, the words of a wallet, an invitation or another secret. It is not sent.',
+  photoPlace: 'This file tells its readers where it was taken.',
   badFile: 'The name of this file is too long, or has invisible characters. Rename it.',
   forgedFile: 'What arrived is not the file that was added, so it was thrown away. Tell the treasurer.',
   fileAway: 'No running computer of the club has all of this file. Try again later.',

@@ -638,6 +638,8 @@ export default {
   notStoring: 'El ordenador del club no guarda archivos. El tesorero puede cambiarlo con «--file-quota».',
   shareFull: 'Tus archivos han agotado tu parte del espacio. Pide más al tesorero.',
   noRoom: 'El ordenador del club no tiene espacio para este archivo. Avisa al tesorero.',
+  secretFile: 'Este archivo contiene una clave, una invitación u otro secreto. No se envía.',
+  photoPlace: 'Este archivo revela el lugar donde se tomó.',
   badFile: 'El nombre de este archivo es demasiado largo o tiene caracteres invisibles. Cámbialo.',
   forgedFile: 'Lo que llegó no es el archivo añadido y se ha descartado. Avisa al tesorero.',
   fileAway: 'Ningún ordenador encendido del club tiene el archivo completo. Inténtalo más tarde.',

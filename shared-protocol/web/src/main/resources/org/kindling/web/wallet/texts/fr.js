@@ -654,6 +654,8 @@ export default {
   notStoring: 'L’ordinateur du club ne stocke aucun fichier. Le trésorier peut changer cela avec « --file-quota ».',
   shareFull: 'Vos fichiers ont épuisé votre part de l’espace. Demandez-en plus au trésorier.',
   noRoom: 'L’ordinateur du club n’a pas de place pour ce fichier. Prévenez le trésorier.',
+  secretFile: 'Ce fichier contient une clé, une invitation ou un autre secret. Il n’est pas envoyé.',
+  photoPlace: 'Ce fichier révèle le lieu de la prise de vue.',
   badFile: 'Le nom de ce fichier est trop long ou contient des caractères invisibles. Renommez-le.',
   forgedFile: 'Ce qui est arrivé n’est pas le fichier ajouté et a été écarté. Prévenez le trésorier.',
   fileAway: 'Aucun ordinateur allumé du club n’a ce fichier en entier. Réessayez plus tard.',

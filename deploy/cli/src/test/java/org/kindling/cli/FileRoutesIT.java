@@ -183,13 +183,24 @@ final class FileRoutesIT {
         assertThat(part.headers().map())
                 .containsEntry("content-range", List.of("bytes 8-12/24"))
                 .containsEntry("content-type", List.of("application/octet-stream"))
-                .containsEntry("content-disposition", List.of("attachment; filename*=UTF-8''%22%C3%BC%22.html"))
+                .containsEntry(
+                        "content-disposition",
+                        List.of("attachment; filename=\"_u_.html\"; filename*=UTF-8''%22%C3%BC%22.html"))
                 .containsEntry("x-content-type-options", List.of("nosniff"))
                 .containsEntry("access-control-allow-origin", List.of("*"));
         assertThat(part.headers().firstValue("content-security-policy").orElseThrow())
                 .startsWith("sandbox;");
         assertThat(send(request(content, phone).header("Range", "bytes=24-")).statusCode())
                 .isEqualTo(416);
+        String tag = part.headers().firstValue("etag").orElseThrow();
+        for (String known : List.of(tag, "W/" + tag, "\"other\"", "Wed, 21 Oct 2015 07:28:00 GMT")) {
+            assertThat(send(request(content, phone)
+                                    .header("Range", "bytes=8-12")
+                                    .header("If-Range", known))
+                            .body())
+                    .as(known)
+                    .hasSize(known.equals(tag) ? 5 : html.length);
+        }
         return operator.files().find(id).orElseThrow();
     }
 

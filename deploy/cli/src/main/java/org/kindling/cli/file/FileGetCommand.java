@@ -1,6 +1,7 @@
 package org.kindling.cli.file;
 
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -9,6 +10,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.kindling.api.file.FileAnswer;
+import org.kindling.cli.key.Terminal;
 import org.kindling.cli.option.file.FileWords;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.Count;
@@ -17,6 +19,7 @@ import org.kindling.cli.support.Printer;
 import org.kindling.client.file.FileException;
 import org.kindling.client.file.FileQuery;
 import org.kindling.client.file.SharedFiles;
+import org.kindling.files.ScratchDirectory;
 import org.kindling.protocol.Slug;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.SignatureRule;
@@ -54,7 +57,11 @@ final class FileGetCommand implements Runnable {
     @Mixin
     private KindOption kind;
 
-    @Option(names = "--to", paramLabel = "DIR", description = "Folder for the files (default: the working directory).")
+    @Option(
+            names = "--to",
+            paramLabel = "DIR",
+            description =
+                    "Folder for the files, or - for one file on standard output (default: the working directory).")
     private @Nullable Path folder;
 
     @Option(names = "--overwrite", description = "Replace output files that exist.")
@@ -71,6 +78,10 @@ final class FileGetCommand implements Runnable {
     @Override
     public void run() {
         List<FileAnswer> chosen = chosen();
+        if (Path.of("-").equals(folder)) {
+            writeOut(chosen);
+            return;
+        }
         Map<Boolean, List<FileAnswer>> byAbsence = chosen.stream()
                 .collect(Collectors.partitioningBy(
                         file -> file.state() != FileAnswer.State.ERASED && !file.isWhole() && file.claimed() == 0));
@@ -94,10 +105,29 @@ final class FileGetCommand implements Runnable {
         if (!missing.isEmpty()) {
             throw new CommandFailed(
                             ExitCode.NOT_READY,
-                            "neither this peer nor a linked one has all of " + FileWords.names(missing)
+                            "neither this peer nor a linked one has all of " + FileWords.allNames(missing)
                                     + "; start a peer that has it, or let its owner add it again")
                     .because("file-unavailable");
         }
+    }
+
+    /** Goes through a temporary file, so that the reader gets only verified bytes. */
+    private void writeOut(List<FileAnswer> chosen) {
+        if (chosen.size() != 1 || session.printer().isJson() || Terminal.isAttached()) {
+            throw new CommandFailed(
+                    ExitCode.USAGE,
+                    "--to - writes one file to a pipe or a redirection, without --json; this means "
+                            + Count.of(chosen.size(), "file") + "; for a folder, write --to DIR");
+        }
+        long unused = session.call(files -> {
+            try (ScratchDirectory scratch = ScratchDirectory.in(Path.of(System.getProperty("java.io.tmpdir")), "get")) {
+                return Files.copy(
+                        files.getAs(chosen.get(0), scratch.path().resolve("content"), SharedFiles.Existing.KEEP)
+                                .path(),
+                        System.out);
+            }
+        });
+        System.out.flush();
     }
 
     private List<FileAnswer> chosen() {

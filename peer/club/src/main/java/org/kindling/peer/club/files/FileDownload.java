@@ -8,6 +8,7 @@ import io.vertx.core.http.HttpServerResponse;
 import io.vertx.ext.web.RoutingContext;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
+import java.text.Normalizer;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Optional;
@@ -49,9 +50,28 @@ final class FileDownload {
         this.entry = entry;
         this.source = source;
         this.asked = Optional.ofNullable(context.request().getHeader("Range"))
+                .filter(any ->
+                        context.request().headers().getAll("If-Range").stream().allMatch(tag(entry)::equals))
                 .flatMap(header -> ByteRange.of(header, entry.content().size()));
         this.range = asked.orElseGet(() -> new ByteRange(0, entry.content().size()));
         this.position = range.start();
+    }
+
+    /** A strong validator (RFC 9110, 8.8.3). */
+    private static String tag(FileEntry entry) {
+        return "\"" + entry.sha256().hex() + "\"";
+    }
+
+    /** With the name also in plain ASCII, for clients such as curl (RFC 6266, appendix D). */
+    private String disposition() {
+        String name = entry.name().substring(entry.name().lastIndexOf('/') + 1);
+        String plain = Normalizer.normalize(name, Normalizer.Form.NFD)
+                .replaceAll("\\p{M}", "")
+                .replaceAll("^[. -]|[^\\w .,()+-]", "_");
+        return "attachment; filename=\"" + plain + "\"; filename*=UTF-8''"
+                + URLEncoder.encode(name, StandardCharsets.UTF_8)
+                        .replace("+", "%20")
+                        .replace("*", "%2A");
     }
 
     /** The response begins with the first piece, so that a missing file gets a problem. */
@@ -116,15 +136,11 @@ final class FileDownload {
                             "bytes " + range.start() + "-" + (range.end() - 1) + "/"
                                     + entry.content().size());
         }
-        String name =
-                URLEncoder.encode(entry.name().substring(entry.name().lastIndexOf('/') + 1), StandardCharsets.UTF_8);
         return response.putHeader("Content-Type", PeerRoutes.FILE_CONTENT.mediaType())
                 .putHeader("Content-Length", Long.toString(range.length()))
                 .putHeader("Accept-Ranges", "bytes")
-                .putHeader(
-                        "Content-Disposition",
-                        "attachment; filename*=UTF-8''"
-                                + name.replace("+", "%20").replace("*", "%2A"))
+                .putHeader("ETag", tag(entry))
+                .putHeader("Content-Disposition", disposition())
                 .putHeader("X-Content-Type-Options", "nosniff")
                 .putHeader("Content-Security-Policy", "sandbox; default-src 'none'; frame-ancestors 'none'");
     }

@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import org.kindling.api.chain.NetworkAnswer;
 import org.kindling.api.ledger.AccountAnswer;
@@ -130,7 +131,7 @@ public final class KindlingClient {
     /** Signs the records of {@link #files} with this wallet alone. */
     public FileSigner fileSigner(Wallet wallet) throws IOException {
         return new FileSigner(
-                firstKey(wallet), record -> Optional.of(send(wallet, record).id()));
+                firstKey(wallet), record -> Optional.of(send(wallet, record).id()), OptionalLong.of(0));
     }
 
     private PublicKey firstKey(Wallet wallet) throws IOException {

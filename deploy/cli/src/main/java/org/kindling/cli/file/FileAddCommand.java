@@ -1,33 +1,42 @@
 package org.kindling.cli.file;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.kindling.api.PeerRoutes;
 import org.kindling.api.file.FileAnswer;
 import org.kindling.api.file.FileSizes;
+import org.kindling.cli.lifecycle.Failures;
 import org.kindling.cli.option.file.FileWords;
 import org.kindling.cli.option.file.Replication;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.Count;
 import org.kindling.cli.support.ExitCode;
 import org.kindling.cli.support.Printer;
+import org.kindling.cli.support.WriteReport;
+import org.kindling.cli.transaction.Sending;
 import org.kindling.client.file.FileException;
 import org.kindling.client.file.FileProgress;
 import org.kindling.client.file.FileQuery;
 import org.kindling.client.file.FileSigner;
 import org.kindling.client.file.LocalFile;
 import org.kindling.client.file.SharedFiles;
+import org.kindling.client.payment.Outcome;
 import org.kindling.protocol.Slug;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.SignatureRule;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
 
 /** {@code kindling file add}. */
 @Command(
@@ -44,7 +53,10 @@ import picocli.CommandLine.Parameters;
             "  kindling file add anna.wallet scan.jpg --name receipt.jpg --payment 9f86…0a08",
             "  kindling file add anna.wallet photos --account treasury"
         })
-final class FileAddCommand implements Runnable {
+final class FileAddCommand implements Callable<Integer> {
+    @Spec
+    private CommandSpec command;
+
     @Mixin
     private RecordSigning signing;
 
@@ -52,7 +64,7 @@ final class FileAddCommand implements Runnable {
             index = "1..*",
             arity = "1..*",
             paramLabel = "PATH",
-            description = "File or folder. In a folder, links, hidden files and keys are left out.")
+            description = "File or folder. In a folder, links, hidden files, secrets and removed files are left out.")
     private List<Path> paths = List.of();
 
     @Option(
@@ -72,36 +84,76 @@ final class FileAddCommand implements Runnable {
                     + " the time without progress.")
     private @Nullable Integer copies;
 
-    @Option(names = "--force", description = "Add a file although it has a key or the secret of a network.")
+    @Option(names = "--force", description = "Add a named file although it has a key, an invitation or another secret.")
     private boolean isForced;
+
+    @Option(
+            names = "--removed",
+            description = "Also bring back files that were removed or erased; a single named file always returns.")
+    private boolean withRemoved;
 
     @Mixin
     private FileSession session;
 
+    private final List<Sources.LeftOut> leftOut = new ArrayList<>();
+    private Optional<List<Path>> located = Optional.empty();
+
     /**
      * @param known how many were listed before
      * @param otherCopies the fewest checked copies that a file has at other peers
+     * @param withLocation the photos and videos that tell where they were taken; absent if nothing was signed
      */
     private record Result(
-            List<FileAnswer> files, int known, List<Hash> transactions, long uploadedBytes, int otherCopies) {}
+            List<FileAnswer> files,
+            int known,
+            List<Hash> transactions,
+            long uploadedBytes,
+            int otherCopies,
+            List<Sources.LeftOut> leftOut,
+            Optional<List<Path>> withLocation) {}
 
     @Override
-    public void run() {
+    public Integer call() {
+        List<Hash> sent = add();
+        long count = leftOut.stream().filter(file -> !file.isExpected()).count();
+        if (count == 0) {
+            return ExitCode.OK.code();
+        }
+        CommandFailed partial = new CommandFailed(
+                        ExitCode.REFUSED,
+                        "left out " + Count.of(count, "file") + " with a secret or an earlier removal, as named above;"
+                                + " move such files away, or add one by itself with --force")
+                .because("files-left-out")
+                .with(sent.isEmpty() ? WriteReport.NOT_MADE : new WriteReport(Outcome.UNKNOWN, sent, Optional.empty()));
+        // Not thrown, because the journal would then keep the command as unfinished.
+        return Failures.ofCommand(
+                partial, command.commandLine(), command.commandLine().getParseResult());
+    }
+
+    /** Returns the transactions. */
+    private List<Hash> add() {
         Printer printer = session.printer();
-        List<Sources.Source> sources = Sources.of(paths, Optional.ofNullable(name), isForced, printer::message);
-        FileSigner signer = signing.signer(session, () -> sources.forEach(Sources.Source::requireUnchanged));
+        List<Sources.Source> sources = Sources.of(paths, Optional.ofNullable(name), isForced, this::leaveOut);
+        FileSigner signer = signing.signer(session, () -> beforeSigning(sources));
         Optional<Hash> attachedTo = attachment.resolve(session.peer());
         session.requireToken();
         SignatureRule unused = SignatureRule.best(); // loads the native SHA-256
+        // Several arguments may be a folder that the shell has expanded.
+        boolean restores = withRemoved || (paths.size() == 1 && !Files.isDirectory(paths.get(0)));
         List<LocalFile> local = sources.stream()
-                .map(source -> new LocalFile(source.path(), source.name()))
+                .map(source -> new LocalFile(source.path(), source.name(), restores))
                 .toList();
         SharedFiles.Added added = session.call(files ->
                 attachedTo.isPresent() ? files.attach(signer, local, attachedTo.get()) : files.add(signer, local));
+        added.leftOut()
+                .forEach(file -> leaveOut(new Sources.LeftOut(
+                        file.path(),
+                        "which was removed or erased; --removed brings it back",
+                        /* isExpected= */ false)));
         if (signing.passesOn(printer)) {
             printer.message("not added yet: " + Count.of(added.unrecorded(), "file")
                     + "; once the record is signed, repeat this command, which then gives the bytes to the peer");
-            return;
+            return added.transactions();
         }
         printer.message(outcome(added));
         if (attachedTo.isEmpty() && !added.transactions().isEmpty()) {
@@ -127,6 +179,29 @@ final class FileAddCommand implements Runnable {
         if (copies != null && !lacking.isEmpty()) {
             throw tooFew(lacking, copies);
         }
+        return added.transactions();
+    }
+
+    private void leaveOut(Sources.LeftOut file) {
+        leftOut.add(file);
+        session.printer().message(file.sentence());
+    }
+
+    private void beforeSigning(List<Sources.Source> sources) {
+        if (located.isEmpty()) {
+            List<Path> photos = sources.stream()
+                    .map(Sources.Source::path)
+                    .filter(Photos::hasLocation)
+                    .toList();
+            located = Optional.of(photos);
+            session.progress().clear();
+            photos.forEach(photo -> session.printer()
+                    .message("warning: '" + photo + "' tells its readers the location where it was taken"));
+            if (!photos.isEmpty()) {
+                Sending.confirm("A photo app can export a copy without the location. Add nevertheless?");
+            }
+        }
+        sources.forEach(Sources.Source::requireUnchanged);
     }
 
     private static String outcome(SharedFiles.Added added) {
@@ -171,7 +246,8 @@ final class FileAddCommand implements Runnable {
         List<FileAnswer> filled = files.stream().filter(file -> file.size() > 0).toList();
         int fewest = filled.stream().mapToInt(FileAnswer::otherCopies).min().orElse(0);
         if (printer.isJson()) {
-            printer.json(new Result(files, added.known(), added.transactions(), added.uploadedBytes(), fewest));
+            printer.json(new Result(
+                    files, added.known(), added.transactions(), added.uploadedBytes(), fewest, leftOut, located));
         } else {
             session.table(files);
         }
@@ -191,7 +267,7 @@ final class FileAddCommand implements Runnable {
         return new CommandFailed(
                         ExitCode.NOT_READY,
                         "added, but other peers have only " + fewest + " of " + wanted + " checked copies of "
-                                + FileWords.names(lacking) + "\n  "
+                                + FileWords.allNames(lacking) + "\n  "
                                 + String.join(
                                         "\n  ",
                                         Replication.advice(session.peer().read(PeerRoutes.STATUS), fewest, wanted))

@@ -107,6 +107,8 @@ final class FileSession {
 
     private CommandFailed failure(IOException error) {
         if (error instanceof FileException refused) {
+            progress.clear();
+            refused.leftOut().forEach(name -> printer.message("left out: '" + name + "'"));
             ExitCode code = switch (refused.reason()) {
                 case PEER_TOO_OLD, NO_ROOM, FREE_BYTES_USED_UP, UNLISTED, NOT_PERMITTED, TARGET_TAKEN, TARGET_BLOCKED ->
                     ExitCode.REFUSED;

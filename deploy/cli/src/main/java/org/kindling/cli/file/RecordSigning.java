@@ -2,6 +2,7 @@ package org.kindling.cli.file;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 import org.kindling.api.PeerRoutes;
 import org.kindling.api.chain.NetworkAnswer;
@@ -79,7 +80,7 @@ final class RecordSigning {
                 .map(AccountAnswer.Keys::firstKey)
                 .orElse(wallet.publicKey());
         requireMember(owner, peer.read(PeerRoutes.NETWORK), peer);
-        return new FileSigner(owner, record -> {
+        FileSigner.Sender records = record -> {
             check.run();
             session.progress().clear();
             try {
@@ -91,7 +92,8 @@ final class RecordSigning {
                         .filter(refused -> refused.is(Fault.QUOTA_USED_UP))
                         .orElseThrow(() -> e);
             }
-        });
+        };
+        return new FileSigner(owner, records, OptionalLong.of(fee == null ? 0 : fee));
     }
 
     private void requireMember(PublicKey owner, NetworkAnswer network, PeerOption peer) {

@@ -1,7 +1,11 @@
 package org.kindling.cli.file;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
 import java.io.IOException;
+import java.net.URLDecoder;
 import java.nio.channels.FileChannel;
+import java.nio.charset.Charset;
 import java.nio.file.DirectoryIteratorException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -10,13 +14,17 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import org.kindling.cli.option.DirectoryProbe;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.ExitCode;
+import org.kindling.cli.support.ShellWord;
 import org.kindling.files.FileFailure;
 import org.kindling.protocol.Printable;
 import org.kindling.protocol.file.Content;
@@ -24,16 +32,26 @@ import org.kindling.protocol.file.FileEntry;
 
 /** Finds the files that the arguments of {@code file add} mean, with their names in the ledger. */
 final class Sources {
-    private static final int PROBLEMS_SHOWN = 10;
 
     /** The names under which commands write keys and the secret of a network. */
     private static final Pattern SECRET =
             Pattern.compile("(?i).*\\.(wallet|capsule|invitation|kindling)|node\\.key|api\\.token|network\\.spec");
 
     private final boolean isForced;
-    private final Consumer<String> notes;
+    private final Consumer<LeftOut> notes;
     private final Map<String, Source> byName = new LinkedHashMap<>();
     private final List<String> problems = new ArrayList<>();
+
+    /**
+     * An entry of a folder that is not added.
+     *
+     * @param isExpected whether its name or its kind says so, and not only its content
+     */
+    record LeftOut(Path path, String reason, boolean isExpected) {
+        String sentence() {
+            return "left out: '" + Printable.line(path.toString()) + "', " + reason;
+        }
+    }
 
     /** A regular file. */
     record Source(Path path, String name, long size, long modifiedMillis) {
@@ -49,7 +67,7 @@ final class Sources {
         }
     }
 
-    private Sources(boolean isForced, Consumer<String> notes) {
+    private Sources(boolean isForced, Consumer<LeftOut> notes) {
         this.isForced = isForced;
         this.notes = notes;
     }
@@ -59,10 +77,10 @@ final class Sources {
      *
      * @param name replaces that of the only argument
      * @param isForced whether an argument may be a file with a key
-     * @param notes receives a sentence for each entry of a folder that is left out
+     * @param notes receives each entry of a folder that is left out
      */
     @SuppressWarnings("OptionalUsedAsFieldOrParameterType")
-    static List<Source> of(List<Path> arguments, Optional<String> name, boolean isForced, Consumer<String> notes) {
+    static List<Source> of(List<Path> arguments, Optional<String> name, boolean isForced, Consumer<LeftOut> notes) {
         if (name.isPresent() && arguments.size() > 1) {
             throw new CommandFailed(ExitCode.USAGE, "--name is for one file or folder; add the others separately");
         }
@@ -74,8 +92,11 @@ final class Sources {
     @SuppressWarnings("OptionalUsedAsFieldOrParameterType")
     private void argument(Path path, Optional<String> name) {
         String own = path.getFileName() == null ? "" : path.getFileName().toString();
-        if (!isForced && isSecret(path)) {
-            problems.add("'" + path + "' has a key or the secret of a network, which all members could then read;"
+        Optional<String> secret = isForced
+                ? Optional.empty()
+                : isSecret(path) ? Optional.of("a key or the secret of a network") : secretIn(path);
+        if (secret.isPresent()) {
+            problems.add("'" + path + "' has " + secret.get() + ", which all members could then read;"
                     + " if you mean that, add --force");
         } else if (Files.isDirectory(path)) {
             String folder = name.orElse(own.matches("\\.{0,2}") ? "" : own).replaceFirst("/$", "");
@@ -88,6 +109,8 @@ final class Sources {
             problems.add("'" + path + "' is a pipe or a device; save its content to a file first");
         } else if (Files.isSymbolicLink(path)) {
             problems.add("'" + path + "' is a link that leads to no file");
+        } else if (isMisread(path)) {
+            problems.add("the name '" + path + "' is not in UTF-8; rename it with a file manager or with mv");
         } else {
             problems.add(FileFailure.hidden(path).orElse("'" + path + "' does not exist"));
         }
@@ -100,6 +123,37 @@ final class Sources {
                         && SECRET.matcher(String.valueOf(path.getFileName())).matches();
     }
 
+    private static Optional<String> secretIn(Path path) {
+        try {
+            return Files.isRegularFile(path) ? SecretSearch.in(path).map(Secret::words) : Optional.empty();
+        } catch (IOException reportedWhenItIsAdded) {
+            return Optional.empty();
+        }
+    }
+
+    private static boolean isMisread(@Nullable Path path) {
+        return String.valueOf(path).indexOf('\uFFFD') >= 0;
+    }
+
+    /** Rationale: Java loses such bytes in arguments, so no option can name the file. Only its URI has them. */
+    private static String renaming(Path entry) {
+        String escaped = entry.toUri()
+                .getRawPath()
+                .replaceFirst("/$", "")
+                .replaceFirst(".*/", "")
+                .replace("+", "%2B");
+        String octal = URLDecoder.decode(escaped, ISO_8859_1)
+                .chars()
+                .mapToObj(next -> next == '.' || (next <= 'z' && Character.isLetterOrDigit(next))
+                        ? Character.toString(next)
+                        : String.format(Locale.ROOT, "\\%03o", next))
+                .collect(Collectors.joining());
+        String readable =
+                URLDecoder.decode(escaped, Charset.forName("windows-1252")).replace('\uFFFD', '_');
+        String folder = entry.toAbsolutePath().getParent() + "/";
+        return "mv -i " + ShellWord.of(folder) + "\"$(printf '" + octal + "')\" " + ShellWord.of(folder + readable);
+    }
+
     private void folder(Path folder, String prefix) {
         List<Path> entries = new ArrayList<>();
         try (DirectoryStream<Path> found = Files.newDirectoryStream(folder)) {
@@ -109,18 +163,25 @@ final class Sources {
             return;
         }
         if (entries.isEmpty()) {
-            notes.accept("left out: '" + folder + "', an empty folder");
+            notes.accept(new LeftOut(folder, "an empty folder", /* isExpected= */ true));
         }
         entries.sort(Comparator.naturalOrder());
         for (Path entry : entries) {
             String name = prefix + entry.getFileName();
             Optional<String> reason = whyLeftOut(entry);
             if (reason.isPresent()) {
-                notes.accept("left out: '" + entry + "', " + reason.get());
+                notes.accept(new LeftOut(entry, reason.get(), /* isExpected= */ true));
+            } else if (isMisread(entry.getFileName())) {
+                problems.add("the name '" + Printable.line(entry.toString()) + "' is not in UTF-8; rename it: "
+                        + renaming(entry));
             } else if (Files.isDirectory(entry)) {
                 folder(entry, name + "/");
             } else {
-                file(entry, name);
+                secretIn(entry)
+                        .ifPresentOrElse(
+                                secret -> notes.accept(
+                                        new LeftOut(entry, "which has " + secret, /* isExpected= */ false)),
+                                () -> file(entry, name));
             }
         }
     }
@@ -168,13 +229,7 @@ final class Sources {
 
     private List<Source> result() {
         if (!problems.isEmpty()) {
-            List<String> shown = problems.subList(0, Math.min(PROBLEMS_SHOWN, problems.size()));
-            throw new CommandFailed(
-                    ExitCode.USAGE,
-                    "nothing was added: " + String.join("\n  ", shown)
-                            + (shown.size() < problems.size()
-                                    ? "\n  and " + (problems.size() - shown.size()) + " more"
-                                    : ""));
+            throw new CommandFailed(ExitCode.USAGE, "nothing was added: " + String.join("\n  ", problems));
         }
         if (byName.isEmpty()) {
             throw new CommandFailed(ExitCode.USAGE, "there is no file to add");

@@ -49,6 +49,12 @@ public final class CapsuleArgument {
                 : WalletLink.isIn(argument);
     }
 
+    /** Whether a text has a capsule that admits members, or one with the spec of its network. */
+    public static boolean hasSecret(String text) {
+        return capsules(text).stream().anyMatch(capsule -> capsule.invitation().isPresent())
+                || !capsuleFiles(text).isEmpty();
+    }
+
     public static PeerOptions accept(PeerOptions options, String text) {
         return accept(options, text, content(text));
     }

@@ -61,8 +61,8 @@ final class SourcesTest {
     @Test
     void aChangeAfterTheSearchIsNoticed() throws IOException {
         Path file = write("log.txt");
-        Sources.Source source =
-                Sources.of(List.of(file), Optional.empty(), false, notes::add).get(0);
+        Sources.Source source = Sources.of(List.of(file), Optional.empty(), false, note -> notes.add(note.sentence()))
+                .get(0);
         source.requireUnchanged();
 
         Files.writeString(file, "more", StandardOpenOption.APPEND);
@@ -78,7 +78,10 @@ final class SourcesTest {
 
     private List<String> names(@Nullable String name, String... paths) {
         return Sources.of(
-                        Stream.of(paths).map(directory::resolve).toList(), Optional.ofNullable(name), false, notes::add)
+                        Stream.of(paths).map(directory::resolve).toList(),
+                        Optional.ofNullable(name),
+                        false,
+                        note -> notes.add(note.sentence()))
                 .stream()
                 .map(Sources.Source::name)
                 .toList();

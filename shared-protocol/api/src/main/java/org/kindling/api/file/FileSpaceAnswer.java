@@ -10,6 +10,8 @@ import java.util.Optional;
  * @param reserveBytes free space that is left to the ledger
  * @param owner present if the request names one
  * @param refusal why the bytes of the request would not fit
+ * @param recordBytes what the owner's records of files should take at most today without a fee, so that it can still
+ *     pay; absent without a daily quota, and from earlier peers
  */
 public record FileSpaceAnswer(
         long quotaBytes,
@@ -17,7 +19,18 @@ public record FileSpaceAnswer(
         long shareBytes,
         long reserveBytes,
         Optional<Share> owner,
-        Optional<FileObstacle> refusal) {
+        Optional<FileObstacle> refusal,
+        Optional<Long> recordBytes) {
+    /** Without a daily quota. */
+    public FileSpaceAnswer(
+            long quotaBytes,
+            Optional<Long> usedBytes,
+            long shareBytes,
+            long reserveBytes,
+            Optional<Share> owner,
+            Optional<FileObstacle> refusal) {
+        this(quotaBytes, usedBytes, shareBytes, reserveBytes, owner, refusal, Optional.empty());
+    }
 
     /** What the files of one owner take, and may take. */
     public record Share(long usedBytes, long limitBytes) {}

@@ -5,10 +5,8 @@ import java.io.InputStream;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Deque;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -29,6 +27,7 @@ import org.kindling.protocol.file.Content;
 import org.kindling.protocol.file.FileEntry;
 import org.kindling.protocol.file.FileHasher;
 import org.kindling.protocol.file.FileRecord;
+import org.kindling.protocol.ledger.Payload;
 
 /** One call that adds files: hashes them, asks for room, and then alternates between records and uploads. */
 final class FileAddition {
@@ -45,7 +44,7 @@ final class FileAddition {
     private final List<Hash> transactions = new ArrayList<>();
     private long uploadedBytes;
 
-    private record Hashed(Hash id, Path path, FileEntry entry) {}
+    private record Hashed(Hash id, LocalFile local, FileEntry entry) {}
 
     @SuppressWarnings("OptionalUsedAsFieldOrParameterType")
     FileAddition(
@@ -58,12 +57,12 @@ final class FileAddition {
     }
 
     SharedFiles.Added run(List<LocalFile> local) throws IOException {
-        long bytes = 0;
+        List<Long> sizes = new ArrayList<>();
         for (LocalFile file : local) {
-            bytes += file.checkedSize();
+            sizes.add(file.checkedSize());
         }
-        // An earlier peer is noticed before the files are read.
-        files.space(signer.owner(), 0);
+        long bytes = sum(sizes);
+        requireRoomForSizes(new HashSet<>(sizes));
         StageCounter hashing = new StageCounter(progress, FileProgress.Stage.HASHING, bytes);
         FileWorkers.map(local, file -> hashed(file, hashing)).forEach(file -> byId.putIfAbsent(file.id(), file));
 
@@ -73,7 +72,13 @@ final class FileAddition {
                 .toList();
         Map<Hash, Hashed> missing = new LinkedHashMap<>(byId);
         present.forEach(file -> missing.remove(file.id()));
-        requireRestorable(known);
+        List<Hashed> leftOut = removedBefore(missing.values());
+        for (Hashed file : leftOut) {
+            missing.remove(file.id());
+            byId.remove(file.id());
+        }
+        requireRestorable(
+                known.stream().filter(file -> missing.containsKey(file.id())).toList());
         requireRoom(known, missing.values());
 
         int unrecorded =
@@ -85,12 +90,48 @@ final class FileAddition {
                 present.size(),
                 unrecorded,
                 List.copyOf(transactions),
-                uploadedBytes);
+                uploadedBytes,
+                leftOut.stream().map(Hashed::local).toList());
+    }
+
+    private static long sum(Collection<Long> sizes) {
+        return sizes.stream().mapToLong(Long::longValue).sum();
+    }
+
+    /** Refuses before any file is read: each size that the ledger does not have is that of a new content. */
+    private void requireRoomForSizes(Set<Long> sizes) throws IOException {
+        if (files.space(signer.owner(), sum(sizes)).refusal().isPresent()) {
+            files.list(FileQuery.ALL).forEach(file -> sizes.remove(file.size()));
+            requireBytes(sum(sizes));
+        }
+    }
+
+    /** Also under another name or owner, unless a present file has the same bytes anyway. */
+    private List<Hashed> removedBefore(Collection<Hashed> missing) throws IOException {
+        List<Hashed> unnamed =
+                missing.stream().filter(file -> !file.local().restores()).toList();
+        Set<Hash> ids = new HashSet<>();
+        Set<Hash> removed = new HashSet<>();
+        Set<Hash> present = new HashSet<>();
+        for (FileAnswer file : unnamed.isEmpty() ? List.<FileAnswer>of() : files.list(FileQuery.ALL)) {
+            if (file.state() == FileAnswer.State.PRESENT) {
+                present.add(file.sha256());
+            } else if (file.attachedTo().equals(attachedTo)) {
+                ids.add(file.id());
+                removed.add(file.sha256());
+            }
+        }
+        removed.removeAll(present);
+        return unnamed.stream()
+                .filter(file -> ids.contains(file.id())
+                        || (file.entry().content().size() > 0
+                                && removed.contains(file.entry().sha256())))
+                .toList();
     }
 
     private Hashed hashed(LocalFile file, StageCounter counter) throws IOException {
         FileEntry entry = hash(file.path(), file.name(), counter);
-        return new Hashed(id(entry), file.path(), entry);
+        return new Hashed(id(entry), file, entry);
     }
 
     static FileEntry hash(Path path, String name, StageCounter counter) throws IOException {
@@ -131,6 +172,10 @@ final class FileAddition {
                 .filter(content -> !reserved.contains(content))
                 .mapToLong(Content::size)
                 .sum();
+        requireBytes(bytes);
+    }
+
+    private void requireBytes(long bytes) throws IOException {
         if (bytes > 0) {
             peer.call(route -> {
                 FileSpaceAnswer space = route.call(SharedFiles.spaceOf(signer.owner(), bytes));
@@ -157,30 +202,28 @@ final class FileAddition {
                         .distinct()
                         .mapToLong(Content::size)
                         .sum());
-        Deque<FileRecord.Add> records = new ArrayDeque<>(FileRecord.Add.all(missing, attachedTo));
         List<FileAnswer> listed = present;
         int left = missing.size();
-        while (!records.isEmpty()) {
-            List<FileEntry> entries = records.element().files();
+        long bytesMax = FileRecord.BYTES_MAX;
+        while (left > 0) {
+            List<FileEntry> rest = missing.subList(missing.size() - left, missing.size());
+            List<FileEntry> entries = fitting(rest, Math.min(bytesMax, files.recordBytesMax(signer)));
+            if (entries.isEmpty()) {
+                upload(listed, uploading);
+                throw SharedFiles.outOfFreeBytes(
+                        (byId.size() - left) + " of " + byId.size() + " files are stored",
+                        rest.stream().map(FileEntry::name).toList());
+            }
+            Payload.Inscription record = inscription(entries);
             Optional<Hash> sent;
             try {
-                sent = signer.send(records.remove().inscription());
+                sent = signer.send(record);
             } catch (IOException e) {
                 if (!isOverFreeBytes(e)) {
                     throw e;
                 }
-                if (entries.size() > 1) {
-                    records.addFirst(
-                            new FileRecord.Add(entries.subList(entries.size() / 2, entries.size()), attachedTo));
-                    records.addFirst(new FileRecord.Add(entries.subList(0, entries.size() / 2), attachedTo));
-                    continue;
-                }
-                upload(listed, uploading);
-                throw new FileException(
-                        FileException.Reason.FREE_BYTES_USED_UP,
-                        (byId.size() - left) + " of " + byId.size()
-                                + " files are stored; the names of the others exceed what this account may write today without a fee;"
-                                + " add the same files again after midnight UTC, or with a fee of one unit per KiB, and only the rest is sent");
+                bytesMax = record.content().size() / 2;
+                continue;
             }
             if (sent.isEmpty()) {
                 break;
@@ -195,6 +238,23 @@ final class FileAddition {
         }
         upload(listed, uploading);
         return left;
+    }
+
+    /** The first entries, as many as one record of this size holds. */
+    private List<FileEntry> fitting(List<FileEntry> entries, long bytesMax) {
+        List<FileEntry> most = FileRecord.Add.all(entries, attachedTo).get(0).files();
+        int count = 0;
+        for (int step = Integer.highestOneBit(most.size()); step > 0; step /= 2) {
+            if (count + step <= most.size()
+                    && inscription(most.subList(0, count + step)).content().size() <= bytesMax) {
+                count += step;
+            }
+        }
+        return most.subList(0, count);
+    }
+
+    private Payload.Inscription inscription(List<FileEntry> entries) {
+        return new FileRecord.Add(entries, attachedTo).inscription();
     }
 
     private static boolean isOverFreeBytes(@Nullable Throwable failure) {
@@ -236,7 +296,9 @@ final class FileAddition {
                 file -> new FileUpload(
                                 peer,
                                 file,
-                                Objects.requireNonNull(byId.get(file.id())).path(),
+                                Objects.requireNonNull(byId.get(file.id()))
+                                        .local()
+                                        .path(),
                                 counter)
                         .run())) {
             uploadedBytes += sent;

@@ -1,6 +1,7 @@
 package org.kindling.client.file;
 
 import java.io.IOException;
+import java.util.List;
 
 /** Work on files has stopped; the message says why, and what to do. */
 public final class FileException extends IOException {
@@ -32,10 +33,21 @@ public final class FileException extends IOException {
     }
 
     private final Reason reason;
+    private final transient List<String> leftOut;
 
     FileException(Reason reason, String message) {
+        this(reason, message, List.of());
+    }
+
+    FileException(Reason reason, String message, List<String> leftOut) {
         super(message);
         this.reason = reason;
+        this.leftOut = leftOut;
+    }
+
+    /** With {@link Reason#FREE_BYTES_USED_UP}: the names of the files that are still to do. */
+    public List<String> leftOut() {
+        return leftOut;
     }
 
     public Reason reason() {

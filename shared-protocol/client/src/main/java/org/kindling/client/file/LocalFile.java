@@ -22,11 +22,17 @@ import org.kindling.protocol.file.FileEntry;
  * A file on this machine, and the name that it gets in the ledger.
  *
  * @param name composed (NFC), so that it is the same from every operating system
+ * @param restores whether it is added although it was removed or erased; false for the files of a folder
  */
-public record LocalFile(Path path, String name) {
+public record LocalFile(Path path, String name, boolean restores) {
 
     public LocalFile {
         name = Normalizer.normalize(name, Normalizer.Form.NFC);
+    }
+
+    /** A file that is named by itself. */
+    public LocalFile(Path path, String name) {
+        this(path, name, /* restores= */ true);
     }
 
     /** A file, or the files in a folder and below it, with names that begin with the last part of the path. */
@@ -52,7 +58,7 @@ public record LocalFile(Path path, String name) {
                 if (attributes.isRegularFile()) {
                     StringBuilder whole = new StringBuilder(name);
                     below.forEach(part -> whole.append('/').append(part));
-                    found.add(new LocalFile(path.resolve(below), whole.toString()));
+                    found.add(new LocalFile(path.resolve(below), whole.toString(), /* restores= */ false));
                 } else {
                     skipped.accept(path.resolve(below));
                 }

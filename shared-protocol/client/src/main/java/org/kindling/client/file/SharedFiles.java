@@ -38,6 +38,12 @@ import org.kindling.protocol.membership.MemberRole;
  */
 public final class SharedFiles {
 
+    /** About what a transaction with a few signers adds to its record. */
+    private static final int ENVELOPE_BYTES = 512;
+
+    /** A change of so few files may use the last free bytes, because a removal can be urgent. */
+    private static final int URGENT_FILES_MAX = 16;
+
     private final LedgerAccess peer;
     private final FileProgress progress;
 
@@ -46,9 +52,19 @@ public final class SharedFiles {
      * @param known how many of them were listed before
      * @param unrecorded how many are left, because a record waits for further signers
      * @param transactions the new records; they are in blocks, which may not be final yet
+     * @param leftOut those that were removed or erased before; see {@link LocalFile#restores}
      */
     public record Added(
-            List<FileAnswer> files, int known, int unrecorded, List<Hash> transactions, long uploadedBytes) {}
+            List<FileAnswer> files,
+            int known,
+            int unrecorded,
+            List<Hash> transactions,
+            long uploadedBytes,
+            List<LocalFile> leftOut) {
+        public Added(List<FileAnswer> files, int known, int unrecorded, List<Hash> transactions, long uploadedBytes) {
+            this(files, known, unrecorded, transactions, uploadedBytes, List.of());
+        }
+    }
 
     /**
      * @param files as they are afterwards
@@ -152,6 +168,24 @@ public final class SharedFiles {
 
     static ApiRoute.Target<Void, FileSpaceAnswer> spaceOf(PublicKey owner, long bytes) {
         return PeerRoutes.FILE_SPACE.at().with("owner", owner.hex()).with("bytes", bytes);
+    }
+
+    /** The longest record that the fee pays for, or after which the account can still pay today. */
+    long recordBytesMax(FileSigner signer) throws IOException {
+        if (signer.fee().isEmpty()) {
+            return Long.MAX_VALUE;
+        }
+        long paidBytes = Math.min(Integer.MAX_VALUE, signer.fee().getAsLong()) << 10;
+        return Math.max(paidBytes, space(signer.owner(), 0).recordBytes().orElse(Long.MAX_VALUE)) - ENVELOPE_BYTES;
+    }
+
+    /** @param done such as {@code 3 of 5 files are stored} */
+    static FileException outOfFreeBytes(String done, List<String> leftOut) {
+        return new FileException(
+                FileException.Reason.FREE_BYTES_USED_UP,
+                done + "; the others exceed what this account may write for files today without a fee; repeat this"
+                        + " after midnight UTC, or with a fee of one unit per KiB of a record (--fee 64), and only the rest is sent",
+                leftOut);
     }
 
     /** Adds documents, which all members may read. It returns when one peer has them: see {@link #awaitCopies}. */
@@ -287,8 +321,18 @@ public final class SharedFiles {
         requirePermitted(signer, kind, open);
         List<Hash> transactions = new ArrayList<>();
         int left = open.size();
-        for (FileRecord.Change record :
-                FileRecord.Change.all(kind, open.stream().map(FileAnswer::id).toList())) {
+        while (left > 0) {
+            List<FileAnswer> rest = open.subList(open.size() - left, open.size());
+            long fitting = left <= URGENT_FILES_MAX ? left : recordBytesMax(signer) / Hash.SIZE;
+            if (fitting <= 0) {
+                throw outOfFreeBytes(
+                        (open.size() - left) + " of " + open.size() + " files are changed",
+                        rest.stream().map(FileAnswer::name).toList());
+            }
+            FileRecord.Change record = FileRecord.Change.all(
+                            kind,
+                            rest.stream().limit(fitting).map(FileAnswer::id).toList())
+                    .get(0);
             Optional<Hash> sent = signer.send(record.inscription());
             if (sent.isEmpty()) {
                 break;

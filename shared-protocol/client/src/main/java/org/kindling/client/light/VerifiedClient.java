@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
@@ -164,7 +165,7 @@ public final class VerifiedClient {
 
     /** Signs the records of {@link #files} with the wallet of this client. */
     public FileSigner fileSigner() {
-        return new FileSigner(peers.account(), record -> Optional.of(send(record)));
+        return new FileSigner(peers.account(), record -> Optional.of(send(record)), OptionalLong.of(0));
     }
 
     /** The final balance and nonce. The balance is 0 while the account owes; see {@link VerifiedBooks#balance}. */

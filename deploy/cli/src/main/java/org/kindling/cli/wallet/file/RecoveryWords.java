@@ -6,17 +6,21 @@ import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
 import java.text.Normalizer;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
+import java.util.Deque;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import javax.crypto.Mac;
 import javax.crypto.SecretKeyFactory;
 import javax.crypto.spec.PBEKeySpec;
@@ -43,6 +47,9 @@ public final class RecoveryWords {
     /** Such as {@code 7 word}, {@code 7. word} or {@code 7,word}. */
     private static final Pattern NUMBERED =
             Pattern.compile("(?<![\\p{L}\\p{N}])([0-9]{1,2})[^\\p{L}\\p{N}]*+(" + WORD + ")");
+
+    /** The words of a wallet hardly repeat, unlike those in a column of a table. */
+    private static final int DISTINCT_MIN = 18;
 
     private static final int ENTROPY_BYTES = 32;
     private static final int WORD_BITS = 11;
@@ -101,6 +108,32 @@ public final class RecoveryWords {
                     + " wrong order");
         }
         return of(entropy);
+    }
+
+    /** Whether a text has the words of a wallet anywhere, also in columns or with a typing error. */
+    public static boolean areIn(String text) {
+        Deque<String> last = new ArrayDeque<>();
+        int known = 0;
+        for (Matcher found = WORD.matcher(text); found.find(); ) {
+            String word = found.group().toLowerCase(Locale.ROOT);
+            // Forms put this label before each one.
+            if (!word.equals("word")) {
+                last.add(word);
+                known += Typed.FORMS.contains(word) ? 1 : 0;
+                known -= last.size() > COUNT && Typed.FORMS.contains(last.remove()) ? 1 : 0;
+            }
+            if (known >= COUNT - 1 && Set.copyOf(last).size() >= DISTINCT_MIN) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Loaded only for a search. */
+    private static final class Typed {
+        static final Set<String> FORMS = WalletFiles.words().stream()
+                .flatMap(word -> Stream.of(word, word.substring(0, Math.min(word.length(), PREFIX_LETTERS))))
+                .collect(Collectors.toSet());
     }
 
     /** If all words have their numbers, these decide the order, and other text is ignored. */

@@ -17,10 +17,12 @@ import org.kindling.api.file.FileObstacle;
 import org.kindling.api.file.FileSpaceAnswer;
 import org.kindling.api.file.FilesAnswer;
 import org.kindling.api.file.FilesSummary;
+import org.kindling.peer.boundary.PeerView;
 import org.kindling.peer.boundary.file.FileRefusal;
 import org.kindling.peer.boundary.file.FileRequest;
 import org.kindling.peer.boundary.file.FileStatus;
 import org.kindling.peer.boundary.file.ListedFile;
+import org.kindling.peer.core.chain.entry.StateView;
 import org.kindling.peer.shell.PeerAccess;
 import org.kindling.peer.shell.ServiceHost;
 import org.kindling.peer.shell.api.answer.FileStatusAnswers;
@@ -35,6 +37,9 @@ import org.kindling.protocol.ledger.Address;
 
 /** Lists files, and tells whether there is room for more. */
 final class FileRoutes {
+
+    /** The part of the daily quota that records of files leave to payments. */
+    private static final int SPARED_PERCENT = 10;
 
     private final Vertx vertx;
     private final PeerAccess peer;
@@ -168,8 +173,16 @@ final class FileRoutes {
                     owner.map(files::share)
                             .map(share -> new FileSpaceAnswer.Share(share.usedBytes(), share.limitBytes())),
                     owner.flatMap(key -> files.refusal(key, bytes))
-                            .map(refusal -> FileStatusAnswers.obstacle(refusal, space)));
+                            .map(refusal -> FileStatusAnswers.obstacle(refusal, space)),
+                    owner.flatMap(key -> recordBytes(view, key)));
         });
+    }
+
+    private static Optional<Long> recordBytes(PeerView view, PublicKey owner) {
+        StateView state = view::account;
+        return view.freeBytes(owner).stream()
+                .mapToObj(free -> Math.max(0, free - state.quotaBytes() * SPARED_PERCENT / 100))
+                .findFirst();
     }
 
     private Future<FilesSummary> check() {

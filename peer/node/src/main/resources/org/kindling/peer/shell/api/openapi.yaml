@@ -521,6 +521,7 @@ paths:
       parameters:
         - {name: id, in: path, required: true, schema: {$ref: "#/components/schemas/Hash"}}
         - {name: Range, in: header, description: "one range of bytes", schema: {type: string}}
+        - {name: If-Range, in: header, description: "the ETag, which is the SHA-256 in quotes; with any other value the whole file is sent", schema: {type: string}}
       responses:
         "200": {description: "The file", content: {application/octet-stream: {schema: {type: string, format: binary}}}}
         "206": {description: "The range", content: {application/octet-stream: {schema: {type: string, format: binary}}}}
@@ -935,6 +936,7 @@ components:
       type: object
       required: [quotaBytes, shareBytes, reserveBytes]
       properties:
+        recordBytes: {type: integer, minimum: 0, description: "what the owner's records of files should take at most today without a fee, so that it can still pay"}
         quotaBytes: {type: integer, minimum: 0}
         usedBytes: {type: integer, minimum: 0}
         shareBytes: {type: integer, minimum: 0, description: "what the files of a plain member may take"}

@@ -1,0 +1,133 @@
+package org.kindling.cli.file;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
+import java.io.ByteArrayInputStream;
+import java.io.EOFException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.PushbackInputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Base64;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.zip.GZIPInputStream;
+import java.util.zip.ZipException;
+import java.util.zip.ZipInputStream;
+import org.kindling.files.TextFile;
+
+/**
+ * Looks for a {@link Secret} in one file, also inside ZIP, gzip, tar, office documents and attachments of mails.
+ *
+ * <p>It guards against accidents: it reads no pictures, no compressed text of a PDF, and nothing encrypted.
+ */
+final class SecretSearch {
+    /** Holds the largest spec and capsule file. */
+    private static final int WINDOW_BYTES = 1 << 20;
+
+    private static final int OVERLAP_BYTES = 16 << 10;
+    private static final int SEARCHED_BYTES_MAX = 16 << 20;
+
+    /** Of the photos in an archive, which are unpacked only to reach the next entry. */
+    private static final long SKIPPED_BYTES_MAX = 1L << 30;
+
+    private static final int DEPTH_MAX = 4;
+
+    /** Shorter runs of ASCII occur by chance in compressed bytes. */
+    private static final int RUN_MIN = 32;
+
+    private static final Pattern ATTACHMENT =
+            Pattern.compile("ncoding: (?i:base64)(?s:.{0,999}?)\\n\\r?\\n([A-Za-z0-9+/\\r\\n]++)");
+
+    private long searched;
+    private long skipped;
+
+    private SecretSearch() {}
+
+    static Optional<Secret> in(Path file) throws IOException {
+        try (InputStream content = Files.newInputStream(file)) {
+            return in(content);
+        }
+    }
+
+    static Optional<Secret> in(InputStream content) throws IOException {
+        return new SecretSearch().search(content, 0);
+    }
+
+    private Optional<Secret> search(InputStream content, int depth) throws IOException {
+        PushbackInputStream in = new PushbackInputStream(content, OVERLAP_BYTES) {
+            @Override
+            public void close() {
+                // An archive around this content goes on.
+            }
+        };
+        byte[] start = in.readNBytes(Photos.MAGIC_BYTES);
+        in.unread(start);
+        String magic = new String(start, ISO_8859_1);
+        try {
+            if (depth > DEPTH_MAX || Photos.begins(magic)) {
+                return Optional.empty();
+            }
+            if (magic.startsWith("\037\213")) {
+                try (InputStream unpacked = new GZIPInputStream(in)) {
+                    return search(unpacked, depth + 1);
+                }
+            }
+            return magic.startsWith("PK\3\4") ? entries(in, depth) : windows(in, depth);
+        } catch (ZipException | EOFException | IllegalArgumentException damagedOrEncrypted) {
+            return Optional.empty();
+        }
+    }
+
+    private Optional<Secret> entries(InputStream archive, int depth) throws IOException {
+        try (ZipInputStream zip = new ZipInputStream(archive, ISO_8859_1)) {
+            while (searched < SEARCHED_BYTES_MAX && skipped < SKIPPED_BYTES_MAX && zip.getNextEntry() != null) {
+                Optional<Secret> found = search(zip, depth + 1);
+                if (found.isPresent() || searched >= SEARCHED_BYTES_MAX) {
+                    return found;
+                }
+                skipped += OVERLAP_BYTES + zip.skip(Math.max(0, SKIPPED_BYTES_MAX - skipped));
+            }
+            return Optional.empty();
+        }
+    }
+
+    private Optional<Secret> windows(PushbackInputStream in, int depth) throws IOException {
+        while (true) {
+            byte[] window = in.readNBytes(WINDOW_BYTES);
+            searched += window.length;
+            String text = text(window);
+            Optional<Secret> found = Secret.inBytes(window).or(() -> Secret.inText(text));
+            for (Matcher attached = ATTACHMENT.matcher(text);
+                    found.isEmpty() && searched < SEARCHED_BYTES_MAX && attached.find(); ) {
+                String digits = attached.group(1).replace("\r", "").replace("\n", "");
+                // The end of the window may leave a single digit, which is no byte.
+                byte[] decoded = Base64.getDecoder().decode(digits.length() % 4 == 1 ? digits + "A" : digits);
+                found = search(new ByteArrayInputStream(decoded), depth + 1);
+            }
+            if (found.isPresent() || window.length < WINDOW_BYTES || searched >= SEARCHED_BYTES_MAX) {
+                return found;
+            }
+            in.unread(window, WINDOW_BYTES - OVERLAP_BYTES, OVERLAP_BYTES);
+        }
+    }
+
+    /** Of binary content only the runs of ASCII, as strings(1) finds them. */
+    private static String text(byte[] window) {
+        StringBuilder runs = new StringBuilder();
+        int controls = 0;
+        for (int from = 0, at = 0; at <= window.length; at++) {
+            int next = at < window.length ? window[at] : -1;
+            if (next < '\t' && next != 0) {
+                controls += next > 0 ? 1 : 0;
+                if (at - from >= RUN_MIN) {
+                    runs.append(new String(window, from, at - from, ISO_8859_1)).append('\n');
+                }
+                from = at + 1;
+            }
+        }
+        return controls > window.length / 100 ? runs.toString() : TextFile.decodeLeniently(window);
+    }
+}

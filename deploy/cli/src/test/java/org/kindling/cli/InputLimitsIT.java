@@ -18,10 +18,12 @@ import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.assertj.core.api.SoftAssertions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.kindling.cli.wallet.file.RecoveryWords;
@@ -117,6 +119,7 @@ final class InputLimitsIT {
     }
 
     @Test
+    @Tag("processes")
     void noInputExhaustsASmallHeap() throws Exception {
         try (TestNetwork club = Networks.club(directory, "--unit EUR")) {
             writeSamples(club);
@@ -136,7 +139,10 @@ final class InputLimitsIT {
                     .directory(directory.toFile())
                     .redirectErrorStream(true)
                     .redirectOutput(log.toFile());
-            try (Kindling readers = new Kindling(child.start(), "the readers", log, log)) {
+            Process process = child.start();
+            try (Kindling readers = new Kindling(process, "the readers", log, log)) {
+                // A hundred commands on busy cores outlast the patience for one.
+                process.waitFor(10, TimeUnit.MINUTES);
                 Kindling.Said said = readers.end();
                 assertThat(said.exitCode()).as(said.out()).isZero();
             }

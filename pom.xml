@@ -52,6 +52,7 @@
     <guava.version>33.5.0-jre</guava.version>
     <hazelcast.version>5.7.0</hazelcast.version>
     <jackson.version>2.22.3</jackson.version>
+    <fastexcel.version>0.20.2</fastexcel.version>
     <jmdns.version>3.6.5</jmdns.version>
     <jspecify.version>1.0.0</jspecify.version>
     <kotlin.version>2.0.21</kotlin.version>
@@ -318,6 +319,11 @@
         <groupId>ch.qos.logback</groupId>
         <artifactId>logback-classic</artifactId>
         <version>${logback.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.dhatim</groupId>
+        <artifactId>fastexcel-reader</artifactId>
+        <version>${fastexcel.version}</version>
       </dependency>
       <dependency>
         <groupId>io.nayuki</groupId>

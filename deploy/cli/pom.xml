@@ -86,6 +86,11 @@
       <artifactId>logback-classic</artifactId>
     </dependency>
     <dependency>
+      <!-- Reads .xlsx; brings Commons Compress, with which a workbook is measured first. -->
+      <groupId>org.dhatim</groupId>
+      <artifactId>fastexcel-reader</artifactId>
+    </dependency>
+    <dependency>
       <groupId>io.nayuki</groupId>
       <artifactId>qrcodegen</artifactId>
     </dependency>

@@ -111,6 +111,7 @@ final class ImportIT {
                 me$ import deposits ~/reworded.csv ~/club/founder.wallet --yes
                 out: from another file
                 err: nothing was booked
+                exit: 1
                 """);
         assertThat(balances()).containsExactly(102_550L, 1_500L);
     }
@@ -166,6 +167,7 @@ final class ImportIT {
         club.play("""
                 me$ import deposits ~/reworded.csv ~/anna.wallet --yes
                 out: from another file
+                exit: 1
                 """);
     }
 

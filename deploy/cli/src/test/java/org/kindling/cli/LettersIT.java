@@ -209,8 +209,9 @@ final class LettersIT {
         assertThat(Files.readString(club.network.directory().resolve("all.journal")))
                 .contains(
                         "from treasury@chess to Bén",
-                        "ledgers:chess  -7.00 EUR",
-                        "members:Tab of Bén at Bar  0.40 EUR");
+                        "ledgers:chess  7.00 EUR",
+                        "ledgers:chess  0.00 EUR = 5.00 EUR",
+                        "members:Tab of Bén at Bar  -0.40 EUR");
         club.network
                 .run(
                         "verify ~/all.journal.proof ~/all.journal --fingerprint %s",

@@ -202,14 +202,14 @@ final class StatementIT {
             for (Map.Entry<String, String> account : accounts.entrySet()) {
                 JsonNode ledger = club.me().read("/v1/accounts/" + address(club, account.getKey()));
                 String balance = new Unit("EUR", 2)
-                        .text(ledger.path("balance").asLong()
-                                - ledger.path("debt").asLong());
+                        .text(ledger.path("debt").asLong()
+                                - ledger.path("balance").asLong());
                 assertThat(hledger("club", "balance"))
                         .contains("\"members:" + account.getValue() + "\",\"" + balance + "\"");
             }
             assertThat(hledger("anna", "balance")).contains("\"members:Anna\",\"52.34 EUR\"");
             assertThat(hledger("treasury", "balance"))
-                    .contains("\"members\",\"109.12 EUR\"", "\"club:expense:Trips\",\"-69.12 EUR\"");
+                    .contains("\"members\",\"-109.12 EUR\"", "\"club:expense:Trips\",\"69.12 EUR\"");
             assertThat(hledger("club", "register"))
                     .contains("(Trips, =1+1 <script> ； comment, see =bus； <script>.pdf [");
         }

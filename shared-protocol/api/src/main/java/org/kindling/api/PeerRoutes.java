@@ -183,16 +183,16 @@ public final class PeerRoutes {
             change(Method.POST, "/v1/rent-cheques", RentRequest.class, RentAnswer.class);
 
     public static final ApiRoute<Void, StatementAnswer> STATEMENT =
-            get("/v1/statement", StatementAnswer.class, "account", "since", "until", "zone", "skip", "count");
+            get("/v1/statement", StatementAnswer.class, "account", "since", "until", "zone", "skip", "count", "dates");
 
     /** In UTF-16 with tabs, which spreadsheets of every locale split into columns. */
     public static final ApiRoute<Void, byte[]> STATEMENT_CSV = get(
-                    "/v1/statement/csv", byte[].class, "account", "since", "until", "zone", "decimal")
+                    "/v1/statement/csv", byte[].class, "account", "since", "until", "zone", "decimal", "dates")
             .answering("text/csv");
 
     /** For hledger, in UTF-8. */
     public static final ApiRoute<Void, byte[]> STATEMENT_JOURNAL = get(
-                    "/v1/statement/journal", byte[].class, "account", "since", "until", "zone")
+                    "/v1/statement/journal", byte[].class, "account", "since", "until", "zone", "dates")
             .answering("text/plain");
 
     /** What {@code kindling verify} needs for a statement; it has all transactions from the first day until now. */

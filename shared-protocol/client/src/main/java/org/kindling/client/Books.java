@@ -230,7 +230,10 @@ public final class Books {
                 .with("since", query.since())
                 .with("until", query.until())
                 .with("zone", query.zone().getId());
-        return query.account().map(address -> period.with("account", address)).orElse(period);
+        ApiRoute.Target<Void, A> dated = query.hasBankDates() && !route.equals(PeerRoutes.STATEMENT_PROOF)
+                ? period.with("dates", "bank")
+                : period;
+        return query.account().map(address -> dated.with("account", address)).orElse(dated);
     }
 
     private <A> A read(ApiRoute.Target<Void, A> target) throws IOException {

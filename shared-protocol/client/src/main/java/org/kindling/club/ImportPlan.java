@@ -2,9 +2,13 @@ package org.kindling.club;
 
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.kindling.api.books.RequestAnswer;
 import org.kindling.protocol.crypto.Hash;
@@ -22,8 +26,16 @@ public final class ImportPlan {
     private final ClubView club;
     private final Wish wish;
     private final boolean isShared;
-    private final List<RequestAnswer> begun;
-    private final List<Row> booked;
+    private final Map<Hash, List<RequestAnswer>> begun = new HashMap<>();
+    private final Set<Hash> booked = new HashSet<>();
+
+    /** How many rows of the list are booked, without their marks. */
+    private final Map<Row, Integer> bookedAlike = new HashMap<>();
+
+    /** Recipient, amount and reference of what is begun under marks that the list lacks. */
+    private final Set<List<?>> begunElsewhere = new HashSet<>();
+
+    private final Map<Address, List<Payment>> planned = new HashMap<>();
     private final List<Payload.Booking> bookings = new ArrayList<>();
 
     /**
@@ -34,6 +46,10 @@ public final class ImportPlan {
 
         public Row with(Optional<Address> recipient) {
             return new Row(mark, amount, purpose, recipient);
+        }
+
+        private Row withoutMark() {
+            return new Row(Hash.ZERO, amount, purpose, to);
         }
 
         Payload.Booking booking(Address recipient) {
@@ -86,10 +102,23 @@ public final class ImportPlan {
         this.club = club;
         this.wish = wish;
         this.isShared = club.signers(wish.account()).needed() > 1;
-        this.begun = club.begun(wish.account());
-        this.booked = wish.rows().stream()
-                .filter(row -> club.isBooked(wish.account(), row.mark()))
-                .toList();
+        Set<Hash> marks = wish.rows().stream().map(Row::mark).collect(Collectors.toSet());
+        for (RequestAnswer request : club.begun(wish.account())) {
+            Request terms = BooksView.terms(request);
+            terms.once()
+                    .ifPresent(mark -> begun.computeIfAbsent(mark, any -> new ArrayList<>())
+                            .add(request));
+            if (terms.once().filter(mark -> !marks.contains(mark)).isPresent()) {
+                begunElsewhere.add(
+                        List.of(terms.payee(), terms.amount(), terms.purpose().reference()));
+            }
+        }
+        for (Row row : wish.rows()) {
+            if (club.isBooked(wish.account(), row.mark())) {
+                booked.add(row.mark());
+                bookedAlike.merge(row.withoutMark(), 1, Integer::sum);
+            }
+        }
     }
 
     /** A booking for each new row that has a recipient, and at most one objection for each row. */
@@ -103,16 +132,18 @@ public final class ImportPlan {
         for (Row row : wish.rows()) {
             Payload.Booking booking = row.booking(row.to().orElse(Address.of(wish.account())));
             Request own = Request.of(wish.account(), booking, Acts.serial(row.mark()));
-            Optional<RequestAnswer> waiting = begun.stream()
-                    .filter(request -> BooksView.terms(request).once().equals(own.once()))
+            Optional<RequestAnswer> waiting = begun.getOrDefault(row.mark(), List.of()).stream()
                     .max(Comparator.comparing(request -> request.id().equals(own.id())));
-            Optional<Reason> reason = booked.contains(row) ? Optional.of(Reason.BOOKED_BEFORE) : proposed(own, waiting);
+            Optional<Reason> reason =
+                    booked.contains(row.mark()) ? Optional.of(Reason.BOOKED_BEFORE) : proposed(own, waiting);
             if (row.to().isPresent() && reason.stream().allMatch(Reason.AGREES::equals)) {
                 Optional<Reason> obstacle = obstacle(row, booking.payments().get(0), funds);
                 if (obstacle.isPresent()) {
                     reason = obstacle;
                 } else {
                     bookings.add(booking);
+                    planned.computeIfAbsent(row.to().get(), any -> new ArrayList<>())
+                            .addAll(booking.payments());
                     funds -= row.amount().units();
                 }
             }
@@ -145,34 +176,21 @@ public final class ImportPlan {
         if (kind.isToTreasury() && !row.to().equals(club.treasuryKey().map(Address::of))) {
             return Optional.of(Reason.NOT_TO_TREASURY);
         }
-        if (wish.rewordable().contains(row.mark()) && (isBookedElsewhere(row, payment) || isBegunElsewhere(row))) {
+        if (wish.rewordable().contains(row.mark()) && isElsewhere(row, payment)) {
             return Optional.of(Reason.IN_OTHER_EXPORT);
         }
         // Whatever the rows above pay to a debtor lessens its debt first.
-        List<Payment> together = Stream.concat(
-                        bookings.stream().flatMap(above -> above.payments().stream()), Stream.of(payment))
-                .filter(each -> each.to().equals(payment.to()))
-                .toList();
-        return WriteOffPlan.refusal(club, kind == Purpose.Kind.WRITE_OFF ? together : List.of())
+        Stream<Payment> together =
+                Stream.concat(planned.getOrDefault(payment.to(), List.of()).stream(), Stream.of(payment));
+        return WriteOffPlan.refusal(club, kind == Purpose.Kind.WRITE_OFF ? together.toList() : List.of())
                 .map(reason -> reason == WriteOffPlan.Reason.NO_SUCH_DEBT ? Reason.NO_SUCH_DEBT : Reason.DEBT_UNCERTAIN)
                 .or(() -> Optional.of(Reason.BALANCE_TOO_LOW)
                         .filter(any -> row.amount().units() > funds));
     }
 
-    private boolean isBookedElsewhere(Row row, Payment payment) {
-        long inFile = booked.stream()
-                .filter(other -> other.equals(new Row(other.mark(), row.amount(), row.purpose(), row.to())))
-                .count();
-        return club.timesPaid(wish.account(), payment, row.purpose().reference()) > inFile;
-    }
-
-    private boolean isBegunElsewhere(Row row) {
-        return begun.stream()
-                .map(BooksView::terms)
-                .filter(request -> row.to().equals(Optional.of(request.payee()))
-                        && request.amount().equals(row.amount())
-                        && request.purpose().reference().equals(row.purpose().reference()))
-                .flatMap(request -> request.once().stream())
-                .anyMatch(mark -> wish.rows().stream().map(Row::mark).noneMatch(mark::equals));
+    private boolean isElsewhere(Row row, Payment payment) {
+        String reference = row.purpose().reference();
+        return club.timesPaid(wish.account(), payment, reference) > bookedAlike.getOrDefault(row.withoutMark(), 0)
+                || begunElsewhere.contains(List.of(payment.to(), row.amount(), reference));
     }
 }

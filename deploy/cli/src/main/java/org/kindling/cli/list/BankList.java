@@ -1,144 +1,91 @@
 package org.kindling.cli.list;
 
-import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
-import org.kindling.cli.list.csv.AmountColumn;
-import org.kindling.cli.list.csv.Column;
-import org.kindling.cli.list.csv.DateColumn;
-import org.kindling.cli.list.csv.Table;
+import org.kindling.cli.list.bank.BankFile;
+import org.kindling.cli.list.bank.BankRow;
 import org.kindling.cli.list.csv.Words;
+import org.kindling.club.BankDate;
+import org.kindling.club.BankMatching;
 import org.kindling.club.ImportPlan;
-import org.kindling.protocol.Check;
-import org.kindling.protocol.Unit;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.ledger.Amount;
 import org.kindling.protocol.ledger.Purpose;
 
-/** Finds the money that has arrived in a bank's list of transactions. */
+/** Gives the rows of a bank's file their marks. The member is no part of them, so a row is booked for one only. */
 final class BankList {
-    static final Table.Layout LAYOUT = new Table.Layout(
-            List.of(
-                    List.of(Column.DATE),
-                    List.of(Column.AMOUNT, Column.CREDIT),
-                    List.of(Column.PAYER, Column.REFERENCE)),
-            List.of(Column.DEBIT, Column.DIRECTION, Column.CURRENCY, Column.STATUS));
-
-    private static final Pattern OUTGOING = Pattern.compile("s|d|dr|db|dbit|debit|soll|ausgang|belastung|debe|cargo");
-    private static final Pattern UNSETTLED = Pattern.compile("\\b(pending|processing|reverted|reversed|declined|denied|"
-            + "failed|cancell?ed|vorgemerkt|offen|ausstehend|storniert|abgelehnt|en attente|a venir|en cours|annulee?|"
-            + "refusee?|pendiente|retenid[oa]|anulad[oa]|rechazad[oa])\\b");
-    private static final Pattern BALANCE =
-            Pattern.compile("kontostand|saldo|solde|balance|keine umsatze|no transactions");
-
-    private final Table table;
-    private final Terms terms;
-    private final AmountColumn amounts;
-    private final DateColumn dates;
+    private final BankFile file;
+    private final String category;
     private final Marks marks = new Marks();
+    private final boolean readsAsReleased;
+    private final Map<List<?>, Integer> firstLines = new HashMap<>();
 
     /**
-     * @param currency of the rows that are booked
-     * @param category may be empty
+     * @param row {@link RowState#UNMATCHED} if it is incoming money
+     * @param marks of a transfer: all under which it may have been booked, the preferred one first
      */
-    record Terms(Unit unit, String currency, String category, Optional<DateColumn.Order> order) {}
+    record Entry(BookingRow row, BankRow bank, List<Hash> marks) {}
 
-    /**
-     * A row, which is {@link RowState#UNMATCHED} if it is a deposit.
-     *
-     * @param text of all columns with references
-     */
-    record Entry(BookingRow row, String payer, String text) {}
-
-    private BankList(Table table, Terms terms) {
-        this.table = table;
-        this.terms = terms;
-        this.amounts = new AmountColumn(
-                terms.unit(),
-                Stream.of(Column.AMOUNT, Column.CREDIT, Column.DEBIT)
-                        .flatMap(column -> table.cells(column).stream())
-                        .toList());
-        this.dates = new DateColumn(table.cells(Column.DATE), terms.order());
+    private BankList(BankFile file, String category) {
+        this.file = file;
+        this.category = category;
+        this.readsAsReleased = file.rows().stream()
+                .filter(row -> row.transfer().filter(known -> known.units() > 0).isPresent())
+                .allMatch(row -> row.texts().released().equals(stable(row.texts())));
     }
 
-    static List<Entry> read(Table table, Terms terms) {
-        BankList list = new BankList(table, terms);
-        return table.rows().stream().map(list::entry).toList();
+    /** @param category of the deposits; may be empty */
+    static List<Entry> read(BankFile file, String category) {
+        return file.rows().stream().map(new BankList(file, category)::entry).toList();
     }
 
-    private Entry entry(Table.Row row) {
-        String payer = row.cell(Column.PAYER);
-        String text = String.join(" ", row.cells(Column.REFERENCE)).strip();
-        String subject = Stream.of(payer, text).filter(part -> !part.isEmpty()).collect(Collectors.joining(": "));
-        try {
-            Optional<String> ignored = whyIgnored(row, subject);
-            return new Entry(
-                    ignored.map(cause -> BookingRow.without(row.line(), RowState.SKIPPED, subject, cause))
-                            .orElseGet(() -> new BookingRow(
-                                    row.line(), RowState.UNMATCHED, subject, "", Optional.of(item(row)))),
-                    payer,
-                    text);
-        } catch (IllegalArgumentException e) {
-            return new Entry(
-                    BookingRow.without(row.line(), RowState.BAD, subject, String.valueOf(e.getMessage())), payer, text);
+    private Entry entry(BankRow row) {
+        if (row.transfer().isEmpty()) {
+            return without(row, row.isBad() ? RowState.BAD : RowState.SKIPPED, row.cause(), List.of());
         }
+        BankRow.Transfer transfer = row.transfer().get();
+        List<Hash> all = marks(transfer, row.texts());
+        Integer first = firstLines.putIfAbsent(List.of(transfer, row.texts()), row.line());
+        if (first != null && !transfer.id().isEmpty() && file.opening().isEmpty()) {
+            return without(row, RowState.BAD, "it repeats line " + first + ", with the same id", List.of());
+        }
+        if (transfer.units() <= 0) {
+            return without(row, RowState.SKIPPED, "outgoing", all);
+        }
+        Purpose purpose =
+                new Purpose(Purpose.Kind.DEPOSIT, category, new BankDate(transfer.date()).transferReference());
+        ImportPlan.Row item = new ImportPlan.Row(all.get(0), Amount.of(transfer.units()), purpose, Optional.empty());
+        return new Entry(
+                new BookingRow(row.line(), RowState.UNMATCHED, row.subject(), "", Optional.of(item)), row, all);
     }
 
-    private Optional<String> whyIgnored(Table.Row row, String subject) {
-        String date = Words.plain(row.cell(Column.DATE));
-        boolean hasAmount = Stream.of(Column.AMOUNT, Column.CREDIT, Column.DEBIT)
-                .anyMatch(column -> !row.cell(column).isEmpty());
-        boolean isDated = DateColumn.mayBeDate(row.cell(Column.DATE));
-        if (UNSETTLED
-                .matcher(Words.plain(row.cell(Column.STATUS)) + ", " + date)
-                .find()) {
-            return Optional.of("pending or cancelled");
-        }
-        if (!isDated
-                && (!hasAmount || row.isSumOrComment() || BALANCE.matcher(date).find())) {
-            return Optional.of("no transaction");
-        }
-        if (date.isEmpty()) {
-            return Optional.of(subject.isEmpty() ? "a sum" : "without a date, so not booked by the bank");
-        }
-        row.requireAligned();
-        Check.argument(hasAmount, "no amount");
-        AmountColumn.Written amount = AmountColumn.Written.of(row.cell(incoming(row)));
-        if (amount.isZero() && AmountColumn.Written.of(row.cell(Column.DEBIT)).isZero()) {
-            return Optional.of("the amount is 0");
-        }
-        if (amount.isZero()
-                || amount.isNegative()
-                || row.cells(Column.DIRECTION).stream()
-                        .anyMatch(cell -> OUTGOING.matcher(Words.plain(cell)).matches())) {
-            return Optional.of("outgoing");
-        }
-        String currency = table.currency(row, incoming(row));
-        return currency.isEmpty() || AmountColumn.isSameCurrency(currency, terms.currency())
-                ? Optional.empty()
-                : Optional.of("in " + currency + "; if the network counts in that, add --currency " + currency);
+    private static Entry without(BankRow row, RowState state, String cause, List<Hash> marks) {
+        return new Entry(BookingRow.without(row.line(), state, row.subject(), cause), row, marks);
     }
 
-    /** Some banks have all three columns, and fill the amount also for a debit. */
-    private static Column incoming(Table.Row row) {
-        return row.cell(Column.CREDIT).isEmpty() && row.cell(Column.DEBIT).isEmpty() ? Column.AMOUNT : Column.CREDIT;
+    /** By the bank's id, by the columns that are read, and by those that a34d8bc read. */
+    private List<Hash> marks(BankRow.Transfer transfer, BankRow.Texts texts) {
+        String money = transfer.date() + "\n" + transfer.units();
+        List<Hash> all = new ArrayList<>(List.of(marks.next("transfer", money, String.join("\n", stable(texts)))));
+        if (!texts.released().isEmpty()) {
+            all.add(readsAsReleased ? 0 : 1, marks.next("deposit", money, String.join("\n", texts.released())));
+        }
+        if (!transfer.id().isEmpty()) {
+            all.add(
+                    0,
+                    BankMatching.markWithSource(
+                            marks.next("id", money, transfer.id()), new Marks().next("source", file.idSource())));
+        }
+        return all;
     }
 
-    /** The member is no part of the mark, so that a row is booked once, whichever member it is assigned to. */
-    private ImportPlan.Row item(Table.Row row) {
-        LocalDate date = dates.date(row.cell(Column.DATE));
-        long units = amounts.units(AmountColumn.Written.of(row.cell(incoming(row))));
-        Hash mark = marks.next(
-                "deposit",
-                date.toString(),
-                Long.toString(units),
-                Words.stable(row.cell(Column.PAYER)),
-                row.cells(Column.REFERENCE).stream().map(Words::stable).sorted().collect(Collectors.joining()));
-        // The bank's text stays out of the ledger: it may contain account numbers and addresses.
-        Purpose purpose = new Purpose(Purpose.Kind.DEPOSIT, terms.category(), "Bank transfer of " + date);
-        return new ImportPlan.Row(mark, Amount.of(units), purpose, Optional.empty());
+    private static List<String> stable(BankRow.Texts texts) {
+        return List.of(
+                Words.stable(texts.party()),
+                texts.references().stream().map(Words::stable).sorted().collect(Collectors.joining()));
     }
 }

@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.kindling.api.books.RequestAnswer;
 import org.kindling.cli.support.CommandFailed;
@@ -124,8 +125,13 @@ final class BookingImport {
         };
     }
 
-    /** @param advice messages that follow the preview */
-    void run(List<BookingRow> rows, List<String> advice) {
+    /**
+     * The rows afterwards; empty after a dry run.
+     *
+     * @param advice messages that follow the preview
+     * @param sequel acts once the new rows are booked
+     */
+    Optional<List<BookingRow>> run(List<BookingRow> rows, List<String> advice, UnaryOperator<List<BookingRow>> sequel) {
         List<BookingRow> fresh =
                 rows.stream().filter(row -> row.state() == RowState.NEW).toList();
         long total = fresh.stream()
@@ -148,9 +154,14 @@ final class BookingImport {
                         .because(Fault.BALANCE_TOO_LOW.slug());
             }
         }
-        if (list.proceeds(bad, fresh.isEmpty() ? "" : "Book " + deed + "?", () -> print(rows))) {
-            book(rows, plan.payloads(Payload.Booking.class));
+        long returns =
+                rows.stream().filter(row -> row.state() == RowState.TO_REVERSE).count();
+        String question = "Book " + deed + (returns == 0 ? "" : ", and reverse " + Count.of(returns, "deposit")) + "?";
+        if (!list.proceeds(bad, fresh.isEmpty() && returns == 0 ? "" : question, () -> print(rows))) {
+            return Optional.empty();
         }
+        book(fresh, plan.payloads(Payload.Booking.class));
+        return Optional.of(finish(rows, sequel));
     }
 
     private void book(List<BookingRow> rows, List<Payload.Booking> fresh) {
@@ -165,10 +176,16 @@ final class BookingImport {
             throw new CommandFailed(
                     e.exitCode(),
                     "stopped after " + sent.size() + " of " + Count.of(fresh.size(), "row") + ": " + e.getMessage()
-                            + "; repeat the command for the rest, which books nothing twice",
+                            + unsent(rows) + "; repeat the command for the rest, which books nothing twice",
                     e);
         }
-        finish(rows);
+    }
+
+    private String unsent(List<BookingRow> fresh) {
+        List<BookingRow> left = fresh.stream()
+                .filter(row -> !sent.containsKey(row.mark().orElseThrow()))
+                .toList();
+        return left.isEmpty() ? "" : "; left out: " + BookingRow.lines(left);
     }
 
     private void send(Payload.Booking booking) {
@@ -198,27 +215,35 @@ final class BookingImport {
     }
 
     /** Reports what the ledger has, and not what was sent: a transaction may have been dropped. */
-    private void finish(List<BookingRow> rows) {
+    private List<BookingRow> finish(List<BookingRow> rows, UnaryOperator<List<BookingRow>> sequel) {
         List<BookingRow> after = planned(rows, row -> false);
-        List<RowState> states = after.stream().map(BookingRow::state).toList();
+        List<BookingRow> dropped = after.stream()
+                .filter(row -> row.state() == RowState.NEW || row.state() == RowState.BAD)
+                .toList();
         try {
-            if (states.contains(RowState.NEW) || states.contains(RowState.BAD)) {
+            if (!dropped.isEmpty()) {
                 throw new CommandFailed(
                                 ExitCode.FAILED,
-                                RowState.counts(states) + ": the new ones are in no block; repeat the command,"
-                                        + " which books nothing twice")
+                                "left out, because no block has them: " + BookingRow.lines(dropped)
+                                        + "; repeat the command," + " which books nothing twice")
                         .because("dropped");
             }
             sent.values().forEach(id -> dispatch.waiting().until(id, dispatch.peer(), printer));
+            after = sequel.apply(after);
         } finally {
             print(after);
         }
-        printer.message(sent.isEmpty() ? "nothing was booked" : "done: " + RowState.counts(states));
+        List<RowState> states = after.stream().map(BookingRow::state).toList();
+        printer.message(
+                sent.isEmpty() && !states.contains(RowState.REVERSED)
+                        ? "nothing was booked"
+                        : "done: " + RowState.counts(states));
         if (states.contains(RowState.BEGUN)) {
             printer.message("the begun rows are booked once " + actor.signers().needed()
                     + " signers have agreed; the others run the same command with their wallets, or answer the"
                     + " requests that 'kindling request list' shows");
         }
+        return after;
     }
 
     private void show(List<BookingRow> rows) {

@@ -1,6 +1,8 @@
 package org.kindling.cli.list;
 
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.kindling.club.ImportPlan;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.ledger.Address;
@@ -25,6 +27,13 @@ record BookingRow(int line, RowState state, String subject, String note, Optiona
     BookingRow to(Address recipient, String cause) {
         return new BookingRow(
                 line, RowState.NEW, subject, cause, item.map(known -> known.with(Optional.of(recipient))));
+    }
+
+    /** Such as {@code lines 4,9}, as options take them. */
+    static String lines(List<BookingRow> rows) {
+        return rows.stream()
+                .map(row -> Integer.toString(row.line()))
+                .collect(Collectors.joining(",", rows.size() == 1 ? "line " : "lines ", ""));
     }
 
     Optional<Address> recipient() {

@@ -5,7 +5,7 @@ import picocli.CommandLine.Command;
 /** {@code kindling import}. */
 @Command(
         name = "import",
-        description = "Read members, payments or a bank's deposits from a CSV file.",
+        description = "Read members, payments or a bank's deposits from a file.",
         mixinStandardHelpOptions = true,
         subcommands = {ImportMembersCommand.class, ImportPaymentsCommand.class, ImportDepositsCommand.class},
         footerHeading = "%nExample:%n",

@@ -1,25 +1,37 @@
 package org.kindling.cli.list;
 
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.kindling.cli.key.PassphraseOption;
-import org.kindling.cli.list.csv.Table;
-import org.kindling.cli.option.LedgerArguments;
+import org.kindling.cli.list.bank.BankFile;
+import org.kindling.cli.list.bank.BankRow;
+import org.kindling.cli.list.csv.AmountColumn;
+import org.kindling.cli.member.Roster;
 import org.kindling.cli.option.LedgerText;
+import org.kindling.cli.option.OverwriteOption;
 import org.kindling.cli.support.CommandFailed;
+import org.kindling.cli.support.Count;
 import org.kindling.cli.support.ExitCode;
-import org.kindling.cli.support.ShellWord;
 import org.kindling.cli.transaction.Actor;
 import org.kindling.cli.transaction.Club;
 import org.kindling.cli.transaction.Dispatch;
 import org.kindling.cli.transaction.PurposeOption;
-import org.kindling.protocol.ledger.Address;
+import org.kindling.cli.wallet.file.WalletRestoreCommand;
+import org.kindling.club.BankMatching;
+import org.kindling.files.Draft;
+import org.kindling.protocol.Unit;
+import org.kindling.protocol.crypto.KeyPair;
 import org.kindling.protocol.ledger.Purpose;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -31,8 +43,9 @@ import picocli.CommandLine.Parameters;
         name = "deposits",
         description = {
             "Book the money that members have sent to the club's bank account, after a preview.",
-            "Each incoming row of the bank's CSV file becomes a deposit from the treasury to the member whose name or"
+            "Each incoming row of the bank's file becomes a deposit from the treasury to the member whose name or"
                     + " address it contains. A row is booked once, also if a later export contains it again."
+                    + " A returned debit is reversed. If a row is left out that may concern a member, the exit code is 1."
         },
         mixinStandardHelpOptions = true,
         footerHeading = "%nExamples:%n",
@@ -41,12 +54,14 @@ import picocli.CommandLine.Parameters;
             "  kindling import deposits bank.csv club/founder.wallet --assign 7=Anna --skip 9 --yes --data me"
         })
 final class ImportDepositsCommand implements Runnable {
-    private static final String LINE = "[1-9]\\d{0,5}";
 
     @Mixin
     private ListOption list;
 
-    @Parameters(index = "1", paramLabel = "WALLET", description = "Wallet that signs for the treasury.")
+    @Parameters(
+            index = "1",
+            paramLabel = "WALLET",
+            description = "Wallet that signs for the treasury; - asks for the 24 words of a phone, and stores nothing.")
     private Path wallet;
 
     @Option(
@@ -55,6 +70,36 @@ final class ImportDepositsCommand implements Runnable {
             description = "Member for the row in this line, or for all rows that contain these words, by name or"
                     + " address; repeatable.")
     private List<String> assignments = new ArrayList<>();
+
+    @Option(
+            names = "--same",
+            paramLabel = "LINE",
+            split = ",",
+            converter = Count.FromOne.class,
+            description = "Lines that are the earlier bookings which the preview offers, such as 4,9.")
+    private Set<Integer> same = new HashSet<>();
+
+    @Option(
+            names = "--incoming",
+            paramLabel = "WORD",
+            description = "What the column of directions says of money that has arrived; repeatable.")
+    private List<String> incoming = new ArrayList<>();
+
+    @Option(
+            names = "--outgoing",
+            paramLabel = "WORD",
+            description = "What the column of directions says of money that was paid out; repeatable.")
+    private List<String> outgoing = new ArrayList<>();
+
+    @Option(
+            names = "--journal",
+            paramLabel = "FILE",
+            description = "Write the rows that concern no member as a journal for hledger, which completes that of"
+                    + " 'kindling statement'.")
+    private @Nullable Path journal;
+
+    @Mixin
+    private OverwriteOption overwrite;
 
     @Option(
             names = "--currency",
@@ -80,103 +125,131 @@ final class ImportDepositsCommand implements Runnable {
 
     @Override
     public void run() {
-        Table table = list.read(BankList.LAYOUT, dispatch.printer());
+        Optional.ofNullable(journal).ifPresent(overwrite::requireWritable);
+        Function<BankFile.Terms, BankFile> reader = list.open(BankFile.LAYOUT, BankFile::open);
         Club club = dispatch.club("an import of deposits");
-        Actor actor = Actor.ofTreasury(club, wallet, passphrase.readAny(wallet));
-        BankList.Terms terms = new BankList.Terms(
-                club.words().unit(),
-                currency == null ? club.words().unit().symbol() : currency,
-                PurposeOption.of(Purpose.Kind.DEPOSIT, category, "").category(),
-                dates.order());
-        List<BankList.Entry> entries = BankList.read(table, terms);
-        Map<String, Address> assigned = assigned(entries, club);
-        Payers payers = Payers.of(club);
+        BankFile file = list.understood(() -> reader.apply(terms(club.words().unit())));
+        list.requireSkipped(file.rows().stream().map(BankRow::line).collect(Collectors.toSet()));
+        file.notes().forEach(dispatch.printer()::message);
+        Actor actor = treasurer(club);
+        List<BankList.Entry> entries = BankList.read(
+                file, PurposeOption.of(Purpose.Kind.DEPOSIT, category, "").category());
+        Assignments members = new Assignments(
+                Payers.of(club, Roster.of(dispatch.peer(), dispatch.printer()).invitedNames()),
+                club.words().prefix());
+        assignments.forEach(text -> members.add(text, file, club, dispatch.printer()));
+        Reconciliation ledger = reconciled(entries, members, new Reconciliation(dispatch, club, actor));
         BookingImport bookings = new BookingImport(list, dispatch, club, actor);
         List<BookingRow> rows = bookings.planned(
-                entries.stream()
-                        .map(entry -> entry.row().state() == RowState.UNMATCHED
-                                ? matched(entry, assigned, payers, club)
-                                : entry.row())
-                        .toList(),
-                row -> !assigned.containsKey(Integer.toString(row.line())));
+                entries.stream().map(entry -> ledger.explained(entry.row())).toList(),
+                row -> actor.isShared()
+                        && !members.hasLine(row.line())
+                        && !ledger.is(row.line(), BankMatching.Finding.SECOND));
+        bookings.run(rows, advice(rows, ledger, club), ledger::reverse).ifPresent(after -> {
+            if (journal != null) {
+                write(journal, file, ledger, after, club.words().unit());
+            }
+            List<BookingRow> open = after.stream().filter(ledger::isOpen).toList();
+            if (!open.isEmpty()) {
+                throw new CommandFailed(
+                                ExitCode.FAILED,
+                                "left out, although a member may be meant: " + BookingRow.lines(open)
+                                        + "; do what the note of each row says, or add --skip; a repetition books nothing twice")
+                        .because("rows-left-out");
+            }
+        });
+    }
+
+    private BankFile.Terms terms(Unit unit) {
+        String code = currency == null ? unit.symbol() : currency;
+        if (BankFile.isCurrency(code)
+                && BankFile.isCurrency(unit.symbol())
+                && !AmountColumn.isSameCurrency(code, unit.symbol())) {
+            throw new CommandFailed(
+                    ExitCode.USAGE,
+                    "--currency is " + code + ", but the network counts in " + unit.symbol()
+                            + "; book what that money is worth with 'kindling treasury deposit'");
+        }
+        Map<String, Boolean> directions = new HashMap<>();
+        incoming.forEach(word -> directions.put(word, true));
+        outgoing.forEach(word -> directions.put(word, false));
+        return new BankFile.Terms(unit, code, dates.order(), directions);
+    }
+
+    private Actor treasurer(Club club) {
+        boolean isTyped = wallet.toString().equals("-") && !Files.exists(wallet);
+        KeyPair key = isTyped ? WalletRestoreCommand.typedOrPiped().key() : passphrase.readAny(wallet);
+        if (!club.signsFor(key.publicKey(), club.treasury().key())) {
+            dispatch.printer()
+                    .message("the treasury's signers: "
+                            + club.describe(club.signers(club.treasury().key()))
+                            + "; one whose wallet is on a phone gives - as the wallet, and types its 24 words");
+        }
+        return Actor.ofTreasury(club, wallet, key);
+    }
+
+    private Reconciliation reconciled(List<BankList.Entry> entries, Assignments members, Reconciliation ledger) {
+        for (BankList.Entry entry : entries) {
+            int line = entry.row().line();
+            if (!entry.marks().isEmpty()) {
+                ledger.add(
+                        entry,
+                        members.of(entry.bank()),
+                        same.contains(line)
+                                ? BankMatching.Choice.SAME
+                                : members.hasLine(line) ? BankMatching.Choice.ASSIGNED : BankMatching.Choice.NONE);
+            }
+        }
+        ledger.refresh();
+        for (int line : same) {
+            if (!ledger.is(line, BankMatching.Finding.SAME) && !ledger.is(line, BankMatching.Finding.MARKED)) {
+                throw new CommandFailed(
+                        ExitCode.USAGE,
+                        "--same names line " + line + ", which no earlier booking fits; nothing was changed");
+            }
+        }
+        return ledger;
+    }
+
+    private static List<String> advice(List<BookingRow> rows, Reconciliation ledger, Club club) {
         List<String> advice = new ArrayList<>();
-        rows.stream()
-                .filter(row -> row.state() == RowState.UNMATCHED)
-                .findFirst()
-                .ifPresent(row -> advice.add("unmatched rows are not booked; to book one, repeat the command with"
-                        + " --assign " + row.line() + "=MEMBER"));
-        if (club.network().forkOf().isPresent() && rows.stream().anyMatch(row -> row.state() == RowState.NEW)) {
+        List<BookingRow> unmatched =
+                rows.stream().filter(row -> row.state() == RowState.UNMATCHED).toList();
+        if (!unmatched.isEmpty()) {
+            advice.add("unmatched rows are not booked (" + BookingRow.lines(unmatched)
+                    + "); to book one, repeat the command with --assign "
+                    + unmatched.get(0).line() + "=MEMBER");
+        }
+        List<BookingRow> fresh = rows.stream()
+                .filter(row -> row.state() == RowState.NEW || row.state() == RowState.TO_REVERSE)
+                .toList();
+        List<BookingRow> late = fresh.stream().filter(ledger::isLate).toList();
+        if (!late.isEmpty()) {
+            advice.add(
+                    "warning: a year is closed after the following March, so statements count these rows today, and not on the bank's date: "
+                            + BookingRow.lines(late));
+        }
+        if (club.network().forkOf().isPresent() && !fresh.isEmpty()) {
             advice.add("warning: a transfer that was booked before the fork is recognised only if the bank words it"
                     + " as it did then; use the same format, or begin the export after the fork");
         }
-        bookings.run(rows, advice);
+        return advice;
     }
 
-    private Map<String, Address> assigned(List<BankList.Entry> entries, Club club) {
-        Map<String, Address> assigned = new LinkedHashMap<>();
-        for (String text : assignments) {
-            String[] parts = text.split("=", 2);
-            if (parts.length < 2) {
-                throw new CommandFailed(ExitCode.USAGE, "--assign is '" + text + "'; write it as in 7=Anna");
-            }
-            String rows = parts[0].strip();
-            Address member = club.words().accounts().recipient(parts[1].strip());
-            if (member.equals(Address.of(club.treasury().key()))) {
-                throw new CommandFailed(ExitCode.USAGE, "--assign is '" + text + "', but the treasury gets no deposit");
-            }
-            if (entries.stream().noneMatch(entry -> entry.row().item().isPresent() && isMeant(rows, entry))) {
-                String cause = "--assign '" + text + "' fits no incoming row";
-                if (rows.matches(LINE)) {
-                    throw new CommandFailed(ExitCode.USAGE, cause + "; nothing was changed");
-                }
-                dispatch.printer().message("warning: " + cause);
-            }
-            assigned.put(rows, member);
+    private void write(Path target, BankFile file, Reconciliation ledger, List<BookingRow> rows, Unit unit) {
+        ledger.settle();
+        Set<Integer> open = rows.stream()
+                .filter(row -> ledger.isOpen(row) || row.state() == RowState.BEGUN)
+                .map(BookingRow::line)
+                .collect(Collectors.toSet());
+        try (Draft draft = Draft.beside(target)) {
+            Files.writeString(draft.of(target), BankJournal.of(file, ledger.booked(), open, unit));
+            overwrite.publish(draft);
+        } catch (IOException e) {
+            throw CommandFailed.unwritable(target, e);
         }
-        return assigned;
-    }
-
-    private static boolean isMeant(String rows, BankList.Entry entry) {
-        return rows.matches(LINE)
-                ? Integer.parseInt(rows) == entry.row().line()
-                : Payers.contains(entry.row().subject(), rows);
-    }
-
-    private static BookingRow matched(BankList.Entry entry, Map<String, Address> assigned, Payers payers, Club club) {
-        BookingRow row = entry.row();
-        List<Address> chosen = Optional.ofNullable(assigned.get(Integer.toString(row.line())))
-                .map(List::of)
-                .orElseGet(() -> assigned.entrySet().stream()
-                        .filter(each -> isMeant(each.getKey(), entry))
-                        .map(Map.Entry::getValue)
-                        .distinct()
-                        .toList());
-        if (!chosen.isEmpty()) {
-            return chosen.size() == 1
-                    ? row.to(chosen.get(0), "assigned")
-                    : row.as(RowState.UNMATCHED, "--assign gives it to several members");
-        }
-        List<Payers.Member> meant = payers.meant(entry.payer(), entry.text());
-        if (meant.size() != 1) {
-            return row.as(
-                    RowState.UNMATCHED,
-                    meant.isEmpty()
-                            ? "it names no member"
-                            : meant.stream().map(Payers.Member::name).collect(Collectors.joining(" or ", "", "?")));
-        }
-        Payers.Member member = meant.get(0);
-        if (member.isPresent() && Payers.isGuess(member, entry.payer(), entry.text())) {
-            boolean hasWords =
-                    !entry.payer().contains("=") && entry.payer().codePoints().anyMatch(Character::isLetter);
-            return row.as(
-                    RowState.UNMATCHED,
-                    member.name() + "? If so, add --assign "
-                            + ShellWord.of(
-                                    (hasWords ? entry.payer() : Integer.toString(row.line())) + "=" + member.name()));
-        }
-        return member.isPresent()
-                ? row.to(LedgerArguments.parse(club.words().prefix(), member.address()), "")
-                : row.as(
-                        RowState.UNMATCHED, member.name() + " is no longer a member; its address: " + member.address());
+        dispatch.printer()
+                .message("wrote '" + target + "'; " + BankJournal.closing(file, unit)
+                        + "; write it again if one of its rows is booked later");
     }
 }

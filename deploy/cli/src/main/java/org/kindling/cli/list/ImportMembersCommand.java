@@ -45,7 +45,7 @@ import picocli.CommandLine.Option;
 @Command(
         name = "members",
         description = {
-            "Invite each name of a CSV file, and write a sheet of codes to print and cut apart.",
+            "Invite each name of a CSV or .xlsx file, and write a sheet of codes to print and cut apart.",
             "The column is name, or first name and last name. Repeated, the command invites only new names, renews"
                     + " expired invitations, and writes the sheet again for those who have not joined."
         },

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.kindling.cli.key.PassphraseOption;
 import org.kindling.cli.list.csv.Table;
@@ -34,7 +35,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "payments",
         description = {
-            "Pay each row of a CSV file, after a preview.",
+            "Pay each row of a CSV or .xlsx file, after a preview.",
             "The columns are name (or address) and amount, and if you like reference, kind, category and date. A row"
                     + " is paid once, however often the command is repeated."
         },
@@ -103,14 +104,14 @@ final class ImportPaymentsCommand implements Runnable {
         BookingImport bookings = new BookingImport(list, dispatch, club, actor);
         PaymentList.Terms terms =
                 new PaymentList.Terms(words.unit(), words.prefix(), purpose.of(kind), round, dates.order());
-        Payers names = Payers.of(club);
+        Payers names = Payers.of(club, List.of());
         List<BookingRow> rows =
                 bookings
                         .planned(PaymentList.read(table, terms, text -> recipient(text, names, words)), row -> false)
                         .stream()
                         .map(row -> row.state() == RowState.NEW && row.note().isEmpty() ? noted(row, club, actor) : row)
                         .toList();
-        bookings.run(rows, advice(rows));
+        bookings.run(rows, advice(rows), UnaryOperator.identity());
     }
 
     /** A cell never names a file, as an argument may. */

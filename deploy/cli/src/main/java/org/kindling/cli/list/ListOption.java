@@ -7,7 +7,10 @@ import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
+import java.util.function.BiFunction;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.kindling.cli.key.Terminal;
 import org.kindling.cli.list.csv.Column;
@@ -29,14 +32,17 @@ final class ListOption {
     /** The most bad rows that a failure repeats. */
     private static final int NAMED_MAX = 5;
 
-    @Parameters(index = "0", paramLabel = "FILE", description = "The list, as a spreadsheet or a bank saves CSV.")
+    @Parameters(
+            index = "0",
+            paramLabel = "FILE",
+            description = "The list, as CSV or .xlsx; that of a bank also as CAMT.053.")
     private Path file;
 
     @Option(
             names = "--column",
             paramLabel = "WHAT=HEADING",
             description = "Column whose heading is not recognised, by its heading or its number, such as name=Wer or"
-                    + " amount=3; repeatable.")
+                    + " amount=3; none ignores it; repeatable.")
     private List<String> columns = new ArrayList<>();
 
     @Option(
@@ -59,30 +65,39 @@ final class ListOption {
 
     /** Also says which columns it reads. */
     Table read(Table.Layout layout, Printer printer) {
-        Map<Column, String> chosen = chosen(layout);
-        Table table;
-        try {
-            table = Table.read(TextFile.bytes(file, Table.BYTES_MAX), layout, chosen);
-        } catch (IOException e) {
-            throw unreadable(e instanceof NoSuchFileException ? "it does not exist" : FileFailure.reason(e), e);
-        } catch (IllegalArgumentException e) {
-            throw unreadable(String.valueOf(e.getMessage()), e);
-        }
-        skipped.forEach(line -> requireRow("--skip", line, table));
-        printer.message(
-                table.hasHeadings()
-                        ? layout.all().stream()
-                                .filter(table::has)
-                                .map(column -> Slug.of(column) + "='" + table.heading(column) + "'")
-                                .collect(Collectors.joining(", ", "columns: ", ""))
-                        : "no headings were recognised, so the first line counts as a row; --skip 1 leaves it out");
+        Table table = open(layout, (content, chosen) -> Table.read(content, layout, chosen));
+        requireSkipped(table.rows().stream().map(Table.Row::line).collect(Collectors.toSet()));
+        table.description().forEach(printer::message);
         return table;
     }
 
-    static void requireRow(String option, int line, Table table) {
-        if (table.rows().stream().noneMatch(row -> row.line() == line)) {
-            throw new CommandFailed(
-                    ExitCode.USAGE, option + " names line " + line + ", where no row begins; nothing was changed");
+    /** @param reader gets the content and the chosen columns */
+    <T> T open(Table.Layout layout, BiFunction<byte[], Map<Column, String>, T> reader) {
+        Map<Column, String> chosen = chosen(layout);
+        try {
+            byte[] content = TextFile.bytes(file, Table.BYTES_MAX);
+            return understood(() -> reader.apply(content, chosen));
+        } catch (IOException e) {
+            throw unreadable(e instanceof NoSuchFileException ? "it does not exist" : FileFailure.reason(e), e);
+        }
+    }
+
+    /** Turns the refusal of a reader into that of the command. */
+    <T> T understood(Supplier<T> reader) {
+        try {
+            return reader.get();
+        } catch (IllegalArgumentException e) {
+            throw unreadable(String.valueOf(e.getMessage()), e);
+        }
+    }
+
+    /** Fails if {@code --skip} names another line than these. */
+    void requireSkipped(Set<Integer> lines) {
+        for (int line : skipped) {
+            if (!lines.contains(line)) {
+                throw new CommandFailed(
+                        ExitCode.USAGE, "--skip names line " + line + ", where no row begins; nothing was changed");
+            }
         }
     }
 

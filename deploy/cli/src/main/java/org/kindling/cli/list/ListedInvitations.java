@@ -2,7 +2,10 @@ package org.kindling.cli.list;
 
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.kindling.api.member.MemberAnswer;
 import org.kindling.api.member.People;
 import org.kindling.cli.list.MemberList.Person;
@@ -25,11 +28,17 @@ final class ListedInvitations {
     private final Roster roster;
     private final NetworkId network;
     private final KeyPair admin;
+    private final Map<String, List<MemberAnswer>> members;
+    private final Map<String, List<KnownInvitation>> invitations;
 
     ListedInvitations(Roster roster, NetworkId network, KeyPair admin) {
         this.roster = roster;
         this.network = network;
         this.admin = admin;
+        this.members = roster.people().members().stream()
+                .collect(Collectors.groupingBy(member -> MemberList.identity(People.name(member))));
+        this.invitations = roster.invitations().stream()
+                .collect(Collectors.groupingBy(invitation -> MemberList.identity(invitation.name())));
     }
 
     KeyPair key(String name) {
@@ -46,18 +55,18 @@ final class ListedInvitations {
     /** The row with what the ledger and the data directory know of its name. */
     Person compared(Person person) {
         PublicKey own = key(person.name()).publicKey();
-        List<PublicKey> admitted = roster.admittedBy(own);
-        List<PublicKey> joined = roster.people().members().stream()
-                .filter(member -> isSame(People.name(member), person) || admitted.contains(member.key()))
-                .map(MemberAnswer::key)
+        String identity = MemberList.identity(person.name());
+        List<PublicKey> joined = Stream.concat(
+                        members.getOrDefault(identity, List.of()).stream().map(MemberAnswer::key),
+                        roster.admittedBy(own).stream())
                 .toList();
         Optional<PublicKey> present =
                 joined.stream().filter(key -> roster.role(key).isPresent()).findFirst();
         if (present.isPresent()) {
             return person.as(RowState.MEMBER, roster.label(present.get()));
         }
-        Optional<KnownInvitation> other = roster.invitations().stream()
-                .filter(each -> !each.key().equals(own) && isSame(each.name(), person))
+        Optional<KnownInvitation> other = invitations.getOrDefault(identity, List.of()).stream()
+                .filter(each -> !each.key().equals(own))
                 .filter(each -> roster.state(each) == KnownInvitation.State.OPEN)
                 .findFirst();
         if (other.isPresent()) {
@@ -77,9 +86,5 @@ final class ListedInvitations {
                         ? person.as(RowState.RENEWED, "its code has expired")
                         : person.as(RowState.INVITED_BEFORE, ""))
                 .orElse(person);
-    }
-
-    private static boolean isSame(String name, Person person) {
-        return MemberList.identity(name).equals(MemberList.identity(person.name()));
     }
 }

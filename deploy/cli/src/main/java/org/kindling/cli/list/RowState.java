@@ -15,6 +15,9 @@ enum RowState {
     MEMBER,
     BOOKED,
     BOOKED_BEFORE,
+    /** It returns a deposit, which the import takes back. */
+    TO_REVERSE,
+    REVERSED,
     /** It waits for further signers. */
     BEGUN,
     /** It needs {@code --assign}. */

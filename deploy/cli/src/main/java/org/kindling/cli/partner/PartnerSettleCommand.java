@@ -13,6 +13,7 @@ import org.kindling.cli.transaction.Sending;
 import org.kindling.cli.wallet.send.CosignOption;
 import org.kindling.client.partner.Partners;
 import org.kindling.club.SettlementPlan;
+import org.kindling.peer.club.books.statement.format.ClubAccounts;
 import org.kindling.protocol.internal.Feature;
 import org.kindling.protocol.ledger.BankTransfer;
 import org.kindling.protocol.ledger.Payload;
@@ -88,7 +89,7 @@ final class PartnerSettleCommand implements Runnable {
         SettlementPlan plan = SettlementPlan.of(other, spent, new SettlementPlan.Wish(!isPaid, typed, isForced));
         Payload payload = switch (plan.way()) {
             case PAYMENT ->
-                dispatch.peer().query(client -> Partners.of(client).settle(id, plan.units(), "Settled by bank"));
+                dispatch.peer().query(client -> Partners.of(client).settle(id, plan.units(), ClubAccounts.SETTLED));
             case HERE_ONLY -> hereOnly(other, plan, club);
             case BY_THE_OTHER ->
                 throw refusal(

@@ -81,9 +81,17 @@ final class StatementCheck {
                         .because("no-statement"));
         Optional<Long> cut = subject.asOf().map(Instant::toEpochMilli);
         AuditReader.Audit audit = audit(proof, "'" + proof + "'", fingerprint, cut.orElse(Long.MAX_VALUE));
+        long bankMillis = subject.bankDatesAsOf().map(Instant::toEpochMilli).orElse(Long.MIN_VALUE);
+        long latest =
+                cut.orElse(Math.max(subject.query().endMillis(), audit.daybook().timeMillis()));
         StatementAnswer truth =
-                statement(audit, subject.query(), cut.orElse(subject.query().endMillis()));
+                statement(audit, subject.query(), cut.orElse(subject.query().endMillis()), bankMillis);
         List<String> differences = file.differences(truth);
+        if (!differences.isEmpty() && cut.isEmpty()) {
+            // Receipts may have been added after the period.
+            truth = statement(audit, subject.query(), latest, bankMillis);
+            differences = file.differences(truth);
+        }
         if (!differences.isEmpty()) {
             differences.forEach(printer::message);
             printer.message("by the ledger: " + Count.of(truth.rows().size(), "row") + ". " + balances(truth));
@@ -95,6 +103,11 @@ final class StatementCheck {
                     .because("statement-differs");
         }
         report(audit, truth, printer);
+        StatementAnswer dated = statement(audit, subject.query().withBankDates(true), latest, latest);
+        if (dated.opening() != truth.opening() || dated.closing() != truth.closing()) {
+            printer.message("note: with all bookings of the proof on the bank's dates, the balances differ. "
+                    + balances(dated));
+        }
     }
 
     private static void report(AuditReader.Audit audit, StatementAnswer truth, Printer printer) {
@@ -157,9 +170,9 @@ final class StatementCheck {
         }
     }
 
-    static StatementAnswer statement(AuditReader.Audit audit, StatementQuery query, long asOfMillis) {
+    static StatementAnswer statement(AuditReader.Audit audit, StatementQuery query, long asOfMillis, long bankMillis) {
         try {
-            return audit.statement(query, asOfMillis)
+            return audit.statement(query, asOfMillis, bankMillis)
                     .orElseThrow(() -> new CommandFailed(
                                     ExitCode.VERIFICATION_FAILED,
                                     "the proof begins after the statement, ends before it, or lacks its account; make both"

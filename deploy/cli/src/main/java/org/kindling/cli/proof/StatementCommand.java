@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.net.HttpURLConnection;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,6 +20,8 @@ import java.util.function.Function;
 import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 import org.kindling.api.PeerRoutes;
+import org.kindling.api.books.BookingKind;
+import org.kindling.api.books.RequestAnswer;
 import org.kindling.api.books.StatementAnswer;
 import org.kindling.api.books.StatementQuery;
 import org.kindling.api.chain.FinalitySummary;
@@ -34,6 +37,7 @@ import org.kindling.cli.support.ExitCode;
 import org.kindling.cli.support.IgnoredOption;
 import org.kindling.cli.support.Printer;
 import org.kindling.cli.support.ShellWord;
+import org.kindling.cli.transaction.Club;
 import org.kindling.client.Books;
 import org.kindling.client.http.ProblemException;
 import org.kindling.client.http.UnreachableException;
@@ -43,6 +47,7 @@ import org.kindling.peer.club.books.statement.AuditReader;
 import org.kindling.peer.club.books.statement.format.StatementCsv;
 import org.kindling.peer.club.books.statement.format.StatementJournal;
 import org.kindling.peer.club.books.statement.format.StatementPage;
+import org.kindling.peer.club.books.statement.format.StatementReport;
 import org.kindling.peer.club.books.statement.format.StatementWords;
 import org.kindling.protocol.Slug;
 import org.kindling.protocol.crypto.Hash;
@@ -99,8 +104,16 @@ public final class StatementCommand implements Runnable {
     @Option(
             names = "--format",
             paramLabel = "FORMAT",
-            description = "text, csv, journal (for hledger) or html (default: by the ending of --file, or else text).")
+            description =
+                    "text, csv, journal (for hledger), html, or untyped: a journal with the signs of the ledger (default: by the ending of --file, or else text).")
     private @Nullable Format format;
+
+    @Option(
+            names = "--dates",
+            paramLabel = "DATES",
+            description =
+                    "bank: imported rows count on the bank's date; ledger: on the day of their entry (default: ledger for JSON and CSV on standard output, and for untyped; otherwise bank).")
+    private @Nullable Dates dates;
 
     @Option(
             names = "--decimal-mark",
@@ -137,7 +150,13 @@ public final class StatementCommand implements Runnable {
         TEXT,
         CSV,
         JOURNAL,
+        UNTYPED,
         HTML
+    }
+
+    enum Dates {
+        BANK,
+        LEDGER
     }
 
     enum Mark {
@@ -150,7 +169,10 @@ public final class StatementCommand implements Runnable {
 
     @Override
     public void run() {
-        StatementQuery period = period();
+        // A program that reads day after day would miss a row that is added to an earlier day.
+        boolean isForProgram =
+                format() == Format.UNTYPED || (out == null && (printer.isJson() || format() == Format.CSV));
+        StatementQuery period = period().withBankDates(dates == null ? !isForProgram : dates == Dates.BANK);
         if (hasProof && (out == null || format() == Format.TEXT)) {
             throw new CommandFailed(
                     ExitCode.USAGE, "--with-proof needs a file in csv, journal or html, as in: --file statement.csv");
@@ -182,7 +204,31 @@ public final class StatementCommand implements Runnable {
     }
 
     private Answer<StatementAnswer> read(StatementQuery query) {
-        return peer.query(client -> Books.statement(client, query));
+        return peer.query(client -> {
+            try {
+                return Books.statement(client, query);
+            } catch (ProblemException e) {
+                if (!query.hasBankDates() || dates != null || e.status() != HttpURLConnection.HTTP_BAD_REQUEST) {
+                    throw e;
+                }
+                Answer<StatementAnswer> undated = Books.statement(client, query.withBankDates(false));
+                printer.message("warning: the running release knows no bank dates, income and expenses; update it");
+                return undated;
+            }
+        });
+    }
+
+    private Optional<StatementReport.Unpaid> unpaid(StatementAnswer statement) {
+        if (!StatementReport.isOfClub(statement)) {
+            return Optional.empty();
+        }
+        long units =
+                Club.of(peer, "a report").requests(statement.treasury().orElseThrow(), /* isOnlyAlive= */ true).stream()
+                        .filter(request -> request.kind() == BookingKind.DUES)
+                        .mapToLong(RequestAnswer::arrears)
+                        .sum();
+        return Optional.of(new StatementReport.Unpaid(
+                LocalDate.now(ZoneId.of(statement.zone())).toString(), units));
     }
 
     private StatementQuery period() {
@@ -280,7 +326,7 @@ public final class StatementCommand implements Runnable {
             throw peer.failure(e);
         }
         AuditReader.Audit audit = StatementCheck.audit(draft, "the peer's proof", fingerprint, Long.MAX_VALUE);
-        return StatementCheck.statement(audit, query, audit.daybook().timeMillis());
+        return StatementCheck.statement(audit, query, audit.daybook().timeMillis(), Long.MAX_VALUE);
     }
 
     private byte[] content(StatementAnswer statement) {
@@ -297,7 +343,8 @@ public final class StatementCommand implements Runnable {
         return switch (format()) {
             case CSV -> Csv.plain(StatementCsv.rows(statement, mark == Mark.COMMA));
             case JOURNAL -> StatementJournal.of(statement);
-            case HTML -> StatementPage.of(statement);
+            case UNTYPED -> StatementJournal.untyped(statement);
+            case HTML -> StatementPage.of(statement, unpaid(statement));
             case TEXT -> {
                 CommandLine line = spec.commandLine();
                 PrintWriter terminal = line.getOut();
@@ -312,10 +359,15 @@ public final class StatementCommand implements Runnable {
 
     private void print(StatementAnswer statement) {
         printer.line(StatementWords.title(statement) + "\n" + StatementWords.period(statement));
+        for (List<List<String>> table : StatementReport.tables(statement, unpaid(statement))) {
+            printer.line("");
+            printer.table(table.get(0), table.subList(1, table.size()));
+        }
+        StatementReport.notes(statement).forEach(note -> printer.line("\n" + note));
         LongFunction<String> number = statement.unit()::number;
         for (List<List<String>> table : List.of(
                 StatementWords.rows(statement),
-                StatementWords.sums(statement, number),
+                StatementReport.sums(statement),
                 StatementWords.members(statement, number))) {
             if (table.size() > 1) {
                 printer.line("");

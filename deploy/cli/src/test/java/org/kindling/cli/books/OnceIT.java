@@ -64,14 +64,18 @@ final class OnceIT {
                 me$ import deposits ~/bank.csv ~/anna.wallet --yes
                 out: unmatched … Anna? If so, add --assign 'Anna Schmidt=Anna'
                 err: 1 begun
+                exit: 1
                 me$ import deposits ~/bank.csv ~/anna.wallet --assign 'Anna Schmidt=Anna' --dry-run
                 err: 1 new
                 me$ import deposits ~/reworded.csv ~/ben.wallet --yes
                 out: from another file
+                exit: 1
                 me$ import deposits ~/bank.csv ~/ben.wallet --category Other --yes
                 err: nothing was booked
+                exit: 1
                 me$ import deposits ~/bank.csv ~/ben.wallet --yes
                 err: 1 booked
+                exit: 1
                 me$ treasury expense ~/anna.wallet --to Cleo=3
                 me$ treasury expense ~/anna.wallet --to Cleo=3
                 err: has signed it already … --another
@@ -117,6 +121,7 @@ final class OnceIT {
         club.play("""
                 fork$ import deposits ~/bank.csv ~/anna.wallet --category Other --assign 2=Ben --yes
                 err: 1 booked before … nothing was booked
+                exit: 1
                 fork$ import deposits ~/reworded.csv ~/anna.wallet --dry-run
                 err: booked before the fork
                 fork$ request new ~/cleo.wallet 1 --everyone

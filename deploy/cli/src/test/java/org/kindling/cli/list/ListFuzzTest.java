@@ -3,6 +3,8 @@ package org.kindling.cli.list;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.code_intelligence.jazzer.junit.FuzzTest;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.function.Function;
 import org.kindling.club.ImportPlan;
@@ -12,6 +14,16 @@ class ListFuzzTest {
     @FuzzTest(maxDuration = "60s")
     void file(byte[] bytes) {
         check(bytes);
+    }
+
+    @FuzzTest(maxDuration = "60s")
+    void entriesOfCamt(byte[] bytes) {
+        check(Lists.utf8(BankFilesTest.camt(new String(bytes, StandardCharsets.UTF_8), 0)));
+    }
+
+    @FuzzTest(maxDuration = "60s")
+    void rowOfAWorkbook(byte[] bytes) throws IOException {
+        check(BankFilesTest.workbook(bytes, false));
     }
 
     static void check(byte[] bytes) {

@@ -4,6 +4,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.kindling.cli.list.bank.BankFile;
 import org.kindling.cli.list.csv.Column;
 import org.kindling.cli.list.csv.Table;
 import org.kindling.club.ImportPlan;
@@ -33,11 +34,12 @@ final class Lists {
         return payments(file, "", Map.of());
     }
 
+    static BankFile bank(byte[] file, Map<Column, String> columns) {
+        return BankFile.open(file, columns).apply(new BankFile.Terms(EUROS, "EUR", Optional.empty(), Map.of()));
+    }
+
     static List<BookingRow> deposits(byte[] file) {
-        return BankList.read(
-                        Table.read(file, BankList.LAYOUT, Map.of()),
-                        new BankList.Terms(EUROS, "EUR", "", Optional.empty()))
-                .stream()
+        return BankList.read(bank(file, Map.of()), "").stream()
                 .map(BankList.Entry::row)
                 .toList();
     }

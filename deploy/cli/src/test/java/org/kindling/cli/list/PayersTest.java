@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -25,11 +26,12 @@ final class PayersTest {
         Anna        | Anna Schmidt-Stranger | Hall rent                  | true
         Anna        | ''                    | SEPA Anna Schmidt rent     | true
         Anna        | ANNA                  | Hall rent                  | false
-        Anna        | Eva Fremd             | dues for Anna              | false
+        Anna        | Eva Fremd             | dues for Anna              | true
         Anna        | Anna Schmidt          | kd1 ACCOUNT                | false
-        Anna Müller | Dr. Anna Eva Müller   | ''                         | false
+        Anna Müller | Dr. Anna Eva Müller   | ''                         | true
+        Anna Müller | Dr. Anna Müller       | ''                         | false
         """)
-    void aFirstNameAloneIsOnlyAGuess(String name, String payer, String text, boolean isGuess) {
+    void aPartOfANameIsOnlyAGuess(String name, String payer, String text, boolean isGuess) {
         assertThat(Payers.isGuess(new Payers.Member(name, "kd1account", true), payer, text))
                 .isEqualTo(isGuess);
     }
@@ -59,5 +61,33 @@ final class PayersTest {
 
         assertThat(payers.meant(payer, text).stream().map(Payers.Member::name).collect(Collectors.joining("+")))
                 .isEqualTo(meant);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        Ben Ott und Eva Gast      | Beitrag            | Ben Ott
+        Ben Ott, Am Weg 3         | ''                 | Ben Ott
+        Eva Ott                   | Beitrag Lisa Ott   | Lisa Ott
+        Ben Gast und Eva Ott      | ''                 | Ben Ott?
+        Ben Ott-Gast              | ''                 | Ben Ott?
+        ''                        | From Ben Ott-Gast  | Ben Ott?
+        Ben Ott                   | Beitrag Lisa       | Ben Ott+Lisa Ott?
+        Eva Gast                  | Beitrag Lisa       | Lisa Ott?
+        Ben Ott                   | Beitrag Jan        | Ben Ott
+        J. Berger                 | ''                 | Jan Berger?
+        Jan Bergr                 | ''                 | Jan Berger?
+        Lisa Gast                 | Spende             | ?
+        """)
+    void aNearMatchIsAQuestion(String payer, String text, String expected) {
+        Payers payers = new Payers(Stream.of("Ben Ott", "Lisa Ott", "Jan Berger")
+                .map(name -> new Payers.Member(name, "kd1account", true))
+                .toList());
+
+        Payers.Found found = payers.find(payer, text);
+
+        assertThat(found.members().stream()
+                        .map(Payers.Member::name)
+                        .collect(Collectors.joining("+", "", found.isSure() ? "" : "?")))
+                .isEqualTo(expected);
     }
 }

@@ -159,7 +159,7 @@ final class SavedListsTest {
                         "5 125000",
                         "6 outgoing",
                         "7 pending or cancelled",
-                        "8 in CHF; if the network counts in that, add --currency CHF",
+                        "8 in CHF, which is not the currency of the network",
                         "9 outgoing",
                         "10 '32.01.21' is not a date; write it as in 2027-01-31",
                         "11 no transaction");

@@ -16,6 +16,8 @@ import org.kindling.protocol.crypto.Hash;
  * @param opening of an account: its balance less its debt. Of treasury and club: the sum of those of all accounts
  *     except the treasury and the partnerships, which is what the club owes
  * @param members in the club's statement: each account with a balance or a row, except those
+ * @param bankDatesAsOf if the bank's dates have moved rows within, into or out of the period: the time of the last one
+ * @param summary of the club and of the treasury, if there is one; absent from earlier peers
  */
 public record StatementAnswer(
         String network,
@@ -33,7 +35,57 @@ public record StatementAnswer(
         List<Row> rows,
         List<Sum> sums,
         List<Month> months,
-        List<Member> members) {
+        List<Member> members,
+        Optional<Instant> bankDatesAsOf,
+        Optional<Summary> summary) {
+    /** Without bank dates and summary. */
+    public StatementAnswer(
+            String network,
+            Scope scope,
+            Optional<Party> account,
+            Optional<String> treasury,
+            String symbol,
+            int decimals,
+            String since,
+            String until,
+            String zone,
+            Optional<Instant> asOf,
+            long opening,
+            long closing,
+            List<Row> rows,
+            List<Sum> sums,
+            List<Month> months,
+            List<Member> members) {
+        this(
+                network,
+                scope,
+                account,
+                treasury,
+                symbol,
+                decimals,
+                since,
+                until,
+                zone,
+                asOf,
+                opening,
+                closing,
+                rows,
+                sums,
+                months,
+                members,
+                Optional.empty(),
+                Optional.empty());
+    }
+
+    /** @param ledgers partners, children and the parent */
+    public record Summary(List<Item> income, List<Item> expenses, List<Ledger> ledgers) {}
+
+    /** What the club has earned or spent with one kind and category, after corrections. */
+    public record Item(Kind kind, Optional<String> category, long amount) {}
+
+    /** What the club owes another ledger, with the payments under way; negative if it is owed. */
+    public record Ledger(Party account, boolean isChild, long opening, long closing) {}
+
     /** Whose statement it is. */
     public enum Scope {
         ACCOUNT,
@@ -96,6 +148,7 @@ public record StatementAnswer(
      * @param corrects the transaction that it pays back
      * @param request the request or order that it pays
      * @param receipts the oldest ten files that are attached to that request or to the transaction
+     * @param reverses the kind of the corrected booking, if the treasury has reversed it
      */
     public record Row(
             Instant time,
@@ -114,7 +167,48 @@ public record StatementAnswer(
             Optional<String> paysUntil,
             Optional<Hash> corrects,
             Optional<Hash> request,
-            List<Attachment> receipts) {}
+            List<Attachment> receipts,
+            Optional<Kind> reverses) {
+        /** A row that is no reversal. */
+        public Row(
+                Instant time,
+                String date,
+                Hash id,
+                int part,
+                Kind kind,
+                Optional<Party> from,
+                Optional<Party> to,
+                long amount,
+                long change,
+                long balance,
+                Optional<String> category,
+                Optional<String> reference,
+                Optional<String> paysSince,
+                Optional<String> paysUntil,
+                Optional<Hash> corrects,
+                Optional<Hash> request,
+                List<Attachment> receipts) {
+            this(
+                    time,
+                    date,
+                    id,
+                    part,
+                    kind,
+                    from,
+                    to,
+                    amount,
+                    change,
+                    balance,
+                    category,
+                    reference,
+                    paysSince,
+                    paysUntil,
+                    corrects,
+                    request,
+                    receipts,
+                    Optional.empty());
+        }
+    }
 
     /**
      * A receipt.
@@ -144,8 +238,24 @@ public record StatementAnswer(
     /** The same statement with other rows. */
     public StatementAnswer with(List<Row> others) {
         return new StatementAnswer(
-                network, scope, account, treasury, symbol, decimals, since, until, zone, asOf, opening, closing, others,
-                sums, months, members);
+                network,
+                scope,
+                account,
+                treasury,
+                symbol,
+                decimals,
+                since,
+                until,
+                zone,
+                asOf,
+                opening,
+                closing,
+                others,
+                sums,
+                months,
+                members,
+                bankDatesAsOf,
+                summary);
     }
 
     public Unit unit() {

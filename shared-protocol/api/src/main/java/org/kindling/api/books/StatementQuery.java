@@ -11,9 +11,12 @@ import org.kindling.protocol.Check;
  * @param account an address; empty for the whole club
  * @param since the first day in that zone
  * @param until the last day
+ * @param hasBankDates whether bookings count on the bank's date, unless that year was closed. A period can then gain
+ *     rows after its end
  */
 @SuppressWarnings("OptionalUsedAsFieldOrParameterType")
-public record StatementQuery(Optional<String> account, LocalDate since, LocalDate until, ZoneId zone) {
+public record StatementQuery(
+        Optional<String> account, LocalDate since, LocalDate until, ZoneId zone, boolean hasBankDates) {
     private static final int YEAR_MIN = 1970;
     private static final int YEAR_MAX = 2999;
     private static final int YEARS_MAX = 100;
@@ -24,6 +27,15 @@ public record StatementQuery(Optional<String> account, LocalDate since, LocalDat
         Check.argument(until.isBefore(since.plusYears(YEARS_MAX)), "a period has at most %s years", YEARS_MAX);
     }
 
+    /** Each row counts on the day on which it entered the ledger. */
+    public StatementQuery(Optional<String> account, LocalDate since, LocalDate until, ZoneId zone) {
+        this(account, since, until, zone, false);
+    }
+
+    public StatementQuery withBankDates(boolean wanted) {
+        return new StatementQuery(account, since, until, zone, wanted);
+    }
+
     /** A calendar year of the whole club. */
     public static StatementQuery year(int year, ZoneId zone) {
         Check.argument(year >= YEAR_MIN && year <= YEAR_MAX, "a year is between 1970 and 2999");
@@ -32,7 +44,7 @@ public record StatementQuery(Optional<String> account, LocalDate since, LocalDat
 
     /** The same period for one account. */
     public StatementQuery of(String address) {
-        return new StatementQuery(Optional.of(address), since, until, zone);
+        return new StatementQuery(Optional.of(address), since, until, zone, hasBankDates);
     }
 
     /** The first moment of the period, Unix time. */

@@ -1,5 +1,6 @@
 // The statement of a year, drawn from the figures of a peer. Its files are saved, and never opened in this origin.
-import {KindlingError, payloads} from '../kindling/index.js';
+import {KindlingError, listRequests, payloads} from '../kindling/index.js';
+import {asTold} from '../kindling/requests.js';
 import {pause} from '../kindling/waiting.js';
 import {chart} from './chart.js';
 import {KIND_WORDS} from './deeds.js';
@@ -23,14 +24,18 @@ import {download} from './sharing.js';
  * @property {string} since
  * @property {string} until
  * @property {string} [asOf]
+ * @property {string} [bankDatesAsOf]
+ * @property {string} [treasury]
  * @property {number} opening
  * @property {number} closing
  * @property {Row[]} rows
  * @property {(Sum & {rows: number})[]} sums
  * @property {import('./chart.js').Month[]} months
  * @property {{account: Party, opening: number, closing: number}[]} [members]
+ * @property {Record<'income' | 'expenses', Omit<Sum, 'change'>[]>} [summary]
  */
 
+const BANK_DATES = '&dates=bank';
 const READING_ATTEMPTS = 30;
 const READING_PAUSE_MILLIS = 1_000;
 const FILE_MILLIS = 120_000;
@@ -40,7 +45,7 @@ const PRINTED_ROWS_MAX = 20_000;
 /** For more, `files.list` would read the list of all files. */
 const SUBJECTS_AT_ONCE = 256;
 
-/** @param {Sum} sum */
+/** @param {Omit<Sum, 'change'>} sum */
 function kindText({kind, category}) {
   const word = KIND_WORDS[/** @type {readonly string[]} */ (payloads.KINDS).indexOf(kind)];
   return [word ?? t(kind === 'fee' ? 'fee' : 'otherEntry'), category].filter(Boolean).join(' · ');
@@ -67,8 +72,8 @@ const page = (wallet, path, skip) =>
   patiently(wallet, peer =>
     peer.json(`${path}&skip=${skip}&count=${PAGE_ROWS}`).catch(async error => {
       if (!(error instanceof KindlingError) || error.status !== 400) throw error;
-      // An earlier release has no pages.
-      const whole = await peer.json(path);
+      // An earlier release has no bank dates, and may have no pages.
+      const whole = await peer.json(path.replace(BANK_DATES, ''));
       return {...whole, rows: whole.rows.slice(skip)};
     })
   );
@@ -84,6 +89,33 @@ const table = (head, rows) =>
     h('thead', {}, h('tr', {}, ...head.map(cell => h('th', {}, cell)))),
     h('tbody', {}, ...rows.map(tableRow))
   );
+
+/**
+ * Income, expenses and arrears.
+ * @type {(wallet: Wallet, statement: Statement) => Promise<HTMLElement[]>}
+ */
+async function reportTables(wallet, {summary, treasury, members = []}) {
+  if (!summary || !treasury) return [];
+  const dues = await listRequests(wallet.client, treasury, {
+    only: ({purpose}) => payloads.KINDS[purpose.kind] === 'dues'
+  });
+  /** @type {(heading: string, items: [string, number][]) => HTMLElement} */
+  const total = (heading, items) =>
+    table(
+      [heading, wallet.amount(items.reduce((sum, [, units]) => sum + units, 0))],
+      items.map(([label, units]) => [label, wallet.amount(units)])
+    );
+  /** @type {(item: Omit<Sum, 'change'>) => [string, number]} */
+  const line = item => [kindText(item), item.amount];
+  return [
+    total(t('income'), summary.income.map(line)),
+    total(t('expenses'), summary.expenses.map(line)),
+    total(t('arrears'), [
+      [t('unpaidDuesToday'), dues.map(asTold).reduce((sum, request) => sum + request.arrears, 0)],
+      [t('debtsOfMembers'), members.reduce((sum, member) => sum + Math.max(0, -member.closing), 0)]
+    ])
+  ];
+}
 
 /** @type {(wallet: Wallet, isClub: boolean, account?: string) => Promise<Screen>} */
 export async function statementScreen(wallet, isClub, account = wallet.address) {
@@ -101,8 +133,11 @@ export async function statementScreen(wallet, isClub, account = wallet.address) 
 async function yearScreen(wallet, isClub, year, account) {
   const period = {since: `${year}-01-01`, zone: Intl.DateTimeFormat().resolvedOptions().timeZone};
   const query = new URLSearchParams({...period, until: `${year}-12-31`, ...(!isClub && {account})});
-  const path = `/v1/statement?${query}`;
-  const {scope, since, until, asOf, opening, closing, rows, sums, months, members = []} = await page(wallet, path, 0);
+  const path = `/v1/statement?${query}${BANK_DATES}`;
+  const first = await page(wallet, path, 0);
+  const {scope, since, until, asOf, opening, closing, rows, sums, months, members = []} = first;
+  if (first.bankDatesAsOf) query.set('dates', 'bank');
+  const report = isClub ? await reportTables(wallet, first) : [];
   const count = sums.reduce((all, sum) => all + sum.rows, 0);
   const club = wallet.client.charter.rules.name;
   /** A member by the proven name; only the peer names a tab or another ledger. @param {Party | undefined} party */
@@ -173,6 +208,7 @@ async function yearScreen(wallet, isClub, year, account) {
   return {
     title: `${t(isClub ? 'clubStatement' : 'statement')} ${year}`,
     content: [
+      ...report,
       facts([
         [
           t('account'),
@@ -194,7 +230,7 @@ async function yearScreen(wallet, isClub, year, account) {
       p(t('chart'), 'quiet'),
       table(
         [t('kind'), t('amount')],
-        sums.map(sum => [kindText(sum), change(sum)])
+        sums.map(sum => [kindText(sum), report.length ? number(sum.amount) : change(sum)])
       ),
       ...parts,
       withoutFiles,

@@ -14,8 +14,9 @@ import org.kindling.protocol.Unit;
 
 /** Reads the amounts of one table. Its other cells tell whether {@code 1.250} has a separator of thousands. */
 public final class AmountColumn {
-    private static final int CHARACTERS_MAX = 64;
-    private static final Pattern CURRENCY = Pattern.compile("R?\\p{Sc}|(?<!\\p{L})\\p{L}{3}(?!\\p{L})");
+    public static final int CHARACTERS_MAX = 64;
+
+    private static final Pattern CURRENCY = Pattern.compile("R?\\p{Sc}|(?<!\\p{L})(?:\\p{L}{3}|kr|zł)(?!\\p{L})");
     private static final Pattern NEGATIVE = Pattern.compile("[-−–](.+)|\\((.+)\\)|(.*\\d) ?(?:[-−]|S|DR?)");
     private static final Pattern POSITIVE = Pattern.compile("^\\+|(?<=\\d) ?(\\+|H|CR?)$");
     private static final Pattern OPEN = Pattern.compile("[1-9]\\d{0,2}([.,])\\d{3}");

@@ -3,7 +3,10 @@ package org.kindling.cli.list.csv;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/** What a column holds, with its headings in English, German, French and Spanish, the most fitting one first. */
+/**
+ * What a column holds, with its headings in English, German, French and Spanish, the most fitting one first. Marks in
+ * ledgers depend on these headings, so further ones go into {@link BankHeadings}.
+ */
 public enum Column {
     NAME("""
         full name, name, member, member name, recipient, payee, to, mitglied, empfanger, nom complet, nom, membre,
@@ -48,7 +51,13 @@ public enum Column {
     CURRENCY("currency, payment currency, wahrung, waehrung, devise, divisa, moneda"),
     STATUS("status, state, statut, etat, estado, info"),
     KIND("kind, art, buchungsart, nature, tipo"),
-    CATEGORY("category, kategorie, categorie, categoria");
+    CATEGORY("category, kategorie, categorie, categoria"),
+    PAYEE("""
+        zahlungsempfanger in, zahlungsempfanger, payee name, target name, recipient, beneficiary, mottagare, payee,
+        empfanger"""),
+    BALANCE("balance, running balance, kontostand, saldo, solde"),
+    FEE("fee, fees, gebuhr, frais, comision"),
+    ID("transaction id, transaktionscode, transaktions id, n de transaction");
 
     /** What follows a heading in {@code Betrag (EUR)}, {@code Débit euros} or {@code Amount in USD}. */
     private static final Pattern UNIT =

@@ -1,7 +1,6 @@
 package org.kindling.cli.list.csv;
 
 import java.nio.charset.Charset;
-import java.nio.charset.StandardCharsets;
 import java.text.Normalizer;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,9 +11,6 @@ import org.kindling.protocol.Check;
 
 /** Turns the bytes of a CSV file (RFC 4180, with any separator) into rows of cells. */
 final class CsvText {
-    private static final int ROWS_MAX = 10_000;
-    private static final int CELLS_MAX = 1_000;
-    private static final Pattern SPACES = Pattern.compile("[\\s\\p{Z}\\u200b]+");
 
     /** What UTF-8, and the code pages of DOS and the Macintosh, look like when they are read as Windows-1252. */
     private static final Pattern MISREAD =
@@ -25,14 +21,6 @@ final class CsvText {
     private int position;
     private int line = 1;
 
-    /**
-     * A row that is not empty.
-     *
-     * @param line of the file, on which it begins
-     * @param cells each on one line, without white space around it
-     */
-    record Cells(int line, List<String> cells) {}
-
     private CsvText(String text, char separator) {
         this.text = text;
         this.separator = separator;
@@ -40,13 +28,7 @@ final class CsvText {
 
     /** Reads UTF-8, UTF-16 or Windows-1252; all lines then end with a line feed. */
     static String decode(byte[] content) {
-        String start = new String(content, 0, Math.min(content.length, 64), StandardCharsets.ISO_8859_1);
-        Check.argument(
-                !start.startsWith("PK\3\4") && !start.startsWith("\u00d0\u00cf\u0011\u00e0"),
-                "it is a workbook (.xlsx, .xls or .ods); open it, and save the sheet as CSV");
-        Check.argument(
-                !start.matches("(?is)(\u00ef\u00bb\u00bf)?\\s*(%PDF|<\\?xml|<html|<!doctype|OFXHEADER|:20:).*"),
-                "it is PDF, XML, HTML, OFX or MT940; export it as CSV");
+
         try {
             return Normalizer.normalize(TextFile.decode(content), Normalizer.Form.NFC);
         } catch (TextFile.NotText notUnicode) {
@@ -64,29 +46,27 @@ final class CsvText {
         }
     }
 
-    static List<Cells> rows(String text, char separator) {
+    /** The first rows, up to this number. */
+    static List<Grid.Cells> rows(String text, char separator, int count) {
         CsvText reader = new CsvText(text, separator);
-        List<Cells> rows = new ArrayList<>();
-        while (reader.position < text.length()) {
-            Cells row = reader.row();
-            if (!row.cells().stream().allMatch(String::isEmpty)) {
-                rows.add(row);
+        Grid grid = new Grid();
+        while (reader.position < text.length() && grid.rows().size() < count) {
+            if (!reader.take('\n')) {
+                grid.add(reader.line, reader.row());
             }
-            Check.argument(rows.size() <= ROWS_MAX, "it has more than %s rows; divide it", ROWS_MAX);
+            reader.line++;
         }
-        return rows;
+        return grid.rows();
     }
 
-    private Cells row() {
-        int first = line;
+    private List<String> row() {
         List<String> cells = new ArrayList<>();
         do {
-            cells.add(SPACES.matcher(cell()).replaceAll(" ").strip());
-            Check.argument(cells.size() <= CELLS_MAX, "line %s has more than %s cells", first, CELLS_MAX);
+            cells.add(cell());
+            Check.argument(cells.size() <= Grid.COLUMNS_MAX, "line %s has more than %s cells", line, Grid.COLUMNS_MAX);
         } while (take(separator));
         take('\n');
-        line++;
-        return new Cells(first, cells);
+        return cells;
     }
 
     /** As in spreadsheets, a quotation mark is special only at the start of a cell. */

@@ -23,7 +23,7 @@ public final class DateColumn {
             + "|(?<monthFirst>[a-z]+) (?<dayAfter>\\d{1,2})) (?<year>\\d{4}|\\d\\d)");
 
     /** Spreadsheets count days from here on, and save that number where a cell has lost its format. */
-    private static final LocalDate DAY_ZERO = LocalDate.of(1899, 12, 30);
+    static final LocalDate DAY_ZERO = LocalDate.of(1899, 12, 30);
 
     private static final List<String> MONTHS = List.of(
             "jan|january|januar|janv|janvier|ene|enero",

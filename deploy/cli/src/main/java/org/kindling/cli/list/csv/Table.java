@@ -4,6 +4,7 @@ import java.text.Normalizer;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -12,18 +13,30 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.kindling.cli.list.csv.CsvText.Cells;
+import java.util.stream.Stream;
+import org.kindling.cli.list.csv.Grid.Cells;
 import org.kindling.protocol.Check;
 import org.kindling.protocol.Printable;
 import org.kindling.protocol.Slug;
 
-/** The rows of a CSV file below its headings. The separator is the one with which most headings are recognised. */
+/** The rows of a file below its headings. The separator is the one with which most headings are recognised. */
 public final class Table {
     /** The longest file. */
     public static final int BYTES_MAX = 8 << 20;
 
+    /** The most rows, with titles and headings. */
+    public static final int ROWS_MAX = 10_000;
+
+    /** In place of a heading: the file has no such column. */
+    public static final String NONE = "none";
+
+    /** So many rows decide the separator. */
+    private static final int SAMPLE_ROWS = 100;
+
     /** The most rows above the headings. */
     private static final int TITLES_MAX = 50;
+
+    private static final int HEADING_CHARACTERS_MAX = 100;
 
     /** The comma is last, because it also occurs in names and amounts. */
     private static final String SEPARATORS = ";\t|,";
@@ -36,14 +49,29 @@ public final class Table {
     private final List<String> headings;
     private final Map<Column, List<Integer>> positions;
     private final List<Cells> body;
+    private final List<Cells> titles;
+    private final List<String> notes;
 
     /**
      * What a kind of list consists of.
      *
      * @param needed one column of each set must exist
      * @param optional the other columns that are read
+     * @param isOfBank whether the {@link BankHeadings} count, too
      */
-    public record Layout(List<List<Column>> needed, List<Column> optional) {
+    public record Layout(List<List<Column>> needed, List<Column> optional, boolean isOfBank) {
+        public Layout(List<List<Column>> needed, List<Column> optional) {
+            this(needed, optional, false);
+        }
+
+        private List<String> headings(Column column) {
+            return isOfBank ? BankHeadings.of(column) : column.headings();
+        }
+
+        private String key(String heading) {
+            return isOfBank ? BankHeadings.key(heading) : Column.key(heading);
+        }
+
         public List<Column> all() {
             List<Column> all = new ArrayList<>();
             needed.forEach(all::addAll);
@@ -58,60 +86,101 @@ public final class Table {
         }
     }
 
-    private Table(List<String> headings, Map<Column, List<Integer>> positions, List<Cells> body) {
+    private Table(
+            List<String> headings,
+            Map<Column, List<Integer>> positions,
+            List<Cells> titles,
+            List<Cells> body,
+            List<String> notes) {
         this.headings = headings;
         this.positions = positions;
+        this.titles = titles;
         this.body = body;
+        this.notes = notes;
     }
 
-    /** @param chosen for some columns their heading, or their number from 1 on */
+    /** A table in one of several readings. */
+    private record Found(int reading, Table table) {}
+
+    /** @param chosen for some columns their heading, their number from 1 on, or {@link #NONE} */
     public static Table read(byte[] content, Layout layout, Map<Column, String> chosen) {
-        List<List<Cells>> readings = readings(CsvText.decode(content));
-        Check.argument(!readings.get(0).isEmpty(), "it is empty");
-        List<Table> candidates = new ArrayList<>();
-        for (List<Cells> rows : readings) {
+        ListFormat format = ListFormat.of(content);
+        Check.argument(format != ListFormat.CAMT, "it is a bank's CAMT file, which 'kindling import deposits' reads");
+        if (format == ListFormat.XLSX) {
+            Workbook book = Workbook.read(content);
+            Table sheet =
+                    find(Map.of(0, book.rows()), layout, chosen, book.notes()).table();
+            // No separator can have shifted a cell, so one beyond the headings has an empty heading.
+            int width = sheet.hasHeadings() ? sheet.width() : 0;
+            return new Table(
+                    IntStream.range(0, width).mapToObj(sheet::heading).toList(),
+                    sheet.positions,
+                    sheet.titles,
+                    sheet.body,
+                    sheet.notes);
+        }
+        String whole = CsvText.decode(content);
+        Matcher declared = DECLARED.matcher(whole);
+        boolean isDeclared = declared.lookingAt();
+        String text = isDeclared ? whole.substring(declared.end()) : whole;
+        // A tab at the end of a line is gone by now.
+        int separator = isDeclared
+                ? (declared.group(1) + "\t").charAt(0)
+                : find(samples(text), layout, chosen, List.of()).reading();
+        return find(Map.of(0, CsvText.rows(text, (char) separator, Integer.MAX_VALUE)), layout, chosen, List.of())
+                .table();
+    }
+
+    private static Found find(
+            Map<Integer, List<Cells>> readings, Layout layout, Map<Column, String> chosen, List<String> notes) {
+        String noted = notes.stream().map(note -> "; " + note).collect(Collectors.joining());
+        Check.argument(readings.values().stream().noneMatch(List::isEmpty), "it is empty%s", noted);
+        Map<Table, Integer> candidates = new LinkedHashMap<>();
+        readings.forEach((reading, rows) -> {
             for (int i = 0; i < Math.min(rows.size(), TITLES_MAX + 1); i++) {
                 List<String> headings = rows.get(i).cells();
-                candidates.add(
-                        new Table(headings, positions(headings, layout, chosen), rows.subList(i + 1, rows.size())));
+                candidates.put(
+                        new Table(
+                                headings,
+                                positions(headings, layout, chosen),
+                                rows.subList(0, i),
+                                rows.subList(i + 1, rows.size()),
+                                notes),
+                        reading);
             }
-        }
+        });
         Comparator<Table> byFit = Comparator.comparingLong((Table table) -> table.recognised(layout, chosen));
-        Optional<Table> best = candidates.stream()
+        Optional<Found> best = candidates.keySet().stream()
                 .filter(table -> table.recognised(layout, chosen) > 0
                         && table.missing(layout, chosen).isEmpty())
                 .max(byFit.thenComparingInt(table -> table.body.size())
-                        .thenComparingInt(table -> table.headings.size()));
-        return best.or(() -> withoutHeadings(readings, layout, chosen)).orElseThrow(() -> {
-            Table closest = candidates.stream()
+                        .thenComparingInt(table -> table.headings.size()))
+                .map(table -> new Found(candidates.getOrDefault(table, 0), table));
+        return best.or(() -> withoutHeadings(readings, layout, chosen, notes)).orElseThrow(() -> {
+            Table closest = candidates.keySet().stream()
                     .max(byFit.thenComparingInt(table -> table.headings.size()))
                     .orElseThrow();
             String column =
                     Slug.of(closest.missing(layout, chosen).orElse(layout.all().get(0)));
             return new IllegalArgumentException("no column for the " + column + " is among the headings '"
                     + Printable.of(String.join("', '", closest.headings), 200) + "'; name it with --column " + column
-                    + "=HEADING, or with its number, as in --column " + column + "=2");
+                    + "=HEADING, or with its number, as in --column " + column + "=2" + noted);
         });
     }
 
-    /** The rows for each separator that is possible. */
-    private static List<List<Cells>> readings(String text) {
-        Matcher declared = DECLARED.matcher(text);
-        if (declared.lookingAt()) {
-            // A tab at the end of a line is gone by now.
-            return List.of(CsvText.rows(text.substring(declared.end()), (declared.group(1) + "\t").charAt(0)));
-        }
-        List<List<Cells>> readings = new ArrayList<>();
+    /** The first rows for each separator that is possible. */
+    private static Map<Integer, List<Cells>> samples(String text) {
+        Map<Integer, List<Cells>> readings = new LinkedHashMap<>();
         for (int i = 0; i < SEPARATORS.length(); i++) {
             try {
-                readings.add(CsvText.rows(text, SEPARATORS.charAt(i)));
+                readings.put((int) SEPARATORS.charAt(i), CsvText.rows(text, SEPARATORS.charAt(i), SAMPLE_ROWS));
             } catch (IllegalArgumentException unreadable) {
                 if (SEPARATORS.charAt(i) == commonestSeparator(text)) {
                     throw unreadable;
                 }
             }
         }
-        return List.copyOf(readings);
+        return readings;
     }
 
     private static int commonestSeparator(String text) {
@@ -124,20 +193,22 @@ public final class Table {
     }
 
     /** Where the numbers of the columns are given, or a list of names has nothing else. */
-    private static Optional<Table> withoutHeadings(
-            List<List<Cells>> readings, Layout layout, Map<Column, String> chosen) {
-        boolean isOneColumn = readings.stream()
+    private static Optional<Found> withoutHeadings(
+            Map<Integer, List<Cells>> readings, Layout layout, Map<Column, String> chosen, List<String> notes) {
+        boolean isOneColumn = readings.values().stream()
                 .flatMap(List::stream)
                 .allMatch(row -> row.cells().stream().skip(1).allMatch(String::isEmpty));
         Map<Column, String> numbers =
                 chosen.isEmpty() && isOneColumn ? Map.of(layout.all().get(0), "1") : chosen;
         Map<Column, List<Integer>> positions = positions(List.of(), layout, numbers);
         int last = positions.values().stream().flatMap(List::stream).reduce(1, Math::max);
-        return readings.stream()
-                .max(Comparator.comparingLong(rows ->
-                        rows.stream().filter(row -> row.cells().size() > last).count()))
-                .map(rows -> new Table(List.of(), positions, rows))
-                .filter(table -> table.missing(layout, numbers).isEmpty());
+        return readings.entrySet().stream()
+                .max(Comparator.comparingLong(rows -> rows.getValue().stream()
+                        .filter(row -> row.cells().size() > last)
+                        .count()))
+                .map(rows ->
+                        new Found(rows.getKey(), new Table(List.of(), positions, List.of(), rows.getValue(), notes)))
+                .filter(found -> found.table().missing(layout, numbers).isEmpty());
     }
 
     private static Map<Column, List<Integer>> positions(
@@ -149,11 +220,14 @@ public final class Table {
                         ? List.of(Integer.parseInt(text) - 1)
                         : indexes(headings.stream().map(Words::plain).toList(), Words.plain(text))));
         Set<Integer> taken = found.values().stream().flatMap(List::stream).collect(Collectors.toSet());
-        List<String> keys = headings.stream().map(Column::key).toList();
+        List<String> keys = headings.stream()
+                .map(heading -> heading.length() > HEADING_CHARACTERS_MAX ? "" : layout.key(heading))
+                .toList();
         for (Column column : layout.all()) {
             found.putIfAbsent(
                     column,
-                    column.headings().stream()
+                    layout.headings(column).stream()
+                            .filter(keys::contains)
                             .flatMap(heading -> indexes(keys, heading).stream())
                             .filter(index -> !taken.contains(index))
                             .toList());
@@ -175,19 +249,61 @@ public final class Table {
                 .filter(this::has)
                 .filter(column ->
                         !NUMBER.matcher(chosen.getOrDefault(column, "")).matches()
-                                || column.headings().contains(Column.key(heading(column))))
+                                || layout.headings(column).contains(layout.key(heading(column))))
                 .count();
     }
 
     private Optional<Column> missing(Layout layout, Map<Column, String> chosen) {
         return chosen.keySet().stream()
-                .filter(column -> !has(column))
+                .filter(column -> !has(column) && !NONE.equals(chosen.get(column)))
                 .findFirst()
                 .or(() -> layout.missing(positions.keySet()).map(any -> any.get(0)));
     }
 
+    /** The same rows with the columns of another layout. */
+    public Table as(Layout layout, Map<Column, String> chosen) {
+        return with(positions(headings, layout, chosen));
+    }
+
+    /** The same rows with these columns, counted from 0. */
+    public Table with(Map<Column, List<Integer>> others) {
+        return new Table(headings, others, titles, body, notes);
+    }
+
+    /** The most fitting one first. */
+    public List<Integer> positionsOf(Column column) {
+        return positions.getOrDefault(column, List.of());
+    }
+
+    public int width() {
+        return body.stream().mapToInt(row -> row.cells().size()).reduce(headings.size(), Math::max);
+    }
+
+    /** The rows above the headings. */
+    public List<Row> titles() {
+        return titles.stream().map(Row::new).toList();
+    }
+
+    /** Tells the user what is read. */
+    public List<String> description() {
+        String columns = positions.keySet().stream()
+                .filter(this::has)
+                .map(column -> Slug.of(column) + "="
+                        + (heading(column).isEmpty()
+                                ? String.valueOf(positionsOf(column).get(0) + 1)
+                                : "'" + heading(column) + "'"))
+                .collect(Collectors.joining(", ", "columns: ", ""));
+        return Stream.concat(
+                        notes.stream(),
+                        Stream.of(
+                                hasHeadings()
+                                        ? columns
+                                        : "no headings were recognised, so the first line counts as a row; --skip 1 leaves it out"))
+                .toList();
+    }
+
     public boolean has(Column column) {
-        return positions.containsKey(column);
+        return !positionsOf(column).isEmpty();
     }
 
     public boolean hasHeadings() {
@@ -197,6 +313,10 @@ public final class Table {
     /** As the file has it; empty text if there is none. */
     public String heading(Column column) {
         return new Row(new Cells(0, headings)).cell(column);
+    }
+
+    public String heading(int position) {
+        return new Row(new Cells(0, headings)).at(position);
     }
 
     /** Without empty rows and repeated headings. */
@@ -235,16 +355,23 @@ public final class Table {
             return row.line();
         }
 
+        public List<String> all() {
+            return row.cells();
+        }
+
+        /** Empty text beyond the end of the row. */
+        public String at(int position) {
+            return position < row.cells().size() ? row.cells().get(position) : "";
+        }
+
         /** Empty text if the table lacks this column. */
         public String cell(Column column) {
-            return cells(column).stream().findFirst().orElse("");
+            return has(column) ? at(positionsOf(column).get(0)) : "";
         }
 
         /** The cells of all columns whose heading fits, the most fitting one first. */
         public List<String> cells(Column column) {
-            return positions.getOrDefault(column, List.of()).stream()
-                    .map(index -> index < row.cells().size() ? row.cells().get(index) : "")
-                    .toList();
+            return positionsOf(column).stream().map(this::at).toList();
         }
 
         /** From one column, or from those of the first and the last name. */
@@ -277,9 +404,7 @@ public final class Table {
         public void requireAligned() {
             List<String> cells = row.cells();
             if (hasHeadings() && cells.size() > headings.size()) {
-                int amount = positions
-                        .getOrDefault(Column.AMOUNT, List.of(cells.size()))
-                        .get(0);
+                int amount = has(Column.AMOUNT) ? positionsOf(Column.AMOUNT).get(0) : cells.size();
                 boolean isSplit = amount + 1 < cells.size()
                         && cells.get(amount).matches("-?\\d+")
                         && cells.get(amount + 1).matches("\\d{1,3}(\\.\\d+)?");

@@ -22,7 +22,10 @@ public final class Words {
 
     /** The words in lower case and without accents, with one space between them. */
     public static String plain(String text) {
-        return GAPS.matcher(MemberName.plain(text)).replaceAll(" ").strip();
+        boolean isAscii = text.chars().allMatch(letter -> letter >= ' ' && letter <= '~');
+        return GAPS.matcher(isAscii ? text.toLowerCase(Locale.ROOT) : MemberName.plain(text))
+                .replaceAll(" ")
+                .strip();
     }
 
     /** The {@link #plain} words. */

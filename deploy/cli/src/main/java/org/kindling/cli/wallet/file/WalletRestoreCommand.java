@@ -61,6 +61,14 @@ public final class WalletRestoreCommand implements Runnable {
         printer.result(new WalletAddressCommand.Result(address, words.key().publicKey()), address);
     }
 
+    /** From the terminal, or without one from standard input. */
+    public static RecoveryWords typedOrPiped() {
+        return Terminal.isAttached()
+                ? ask()
+                : RecoveryWords.parse(
+                        SecretFile.text(Path.of("-"), TextFile.VALUE_BYTES_MAX, "WALLET", ExitCode.USAGE));
+    }
+
     /** Reads all lines of a pasted text, which would otherwise reach the shell and its history. */
     private static RecoveryWords ask() {
         Terminal terminal = Terminal.open("the 24 words are needed", "--words-file");

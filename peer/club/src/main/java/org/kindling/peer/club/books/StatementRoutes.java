@@ -149,8 +149,13 @@ final class StatementRoutes {
         LocalDate until = parsed(context, "until", LocalDate::parse, "a date such as 2026-12-31")
                 .orElseGet(() -> LocalDate.now(zone));
         LocalDate founded = LocalDate.ofInstant(Instant.ofEpochMilli(spec.genesisTimeMillis()), zone);
+        String dates = Objects.requireNonNullElse(context.queryParams().get("dates"), "ledger");
+        if (!dates.equals("ledger") && !dates.equals("bank")) {
+            throw Parameters.bad("dates", "dates is ledger or bank");
+        }
         try {
-            return new StatementQuery(account, since.orElse(founded.isAfter(until) ? until : founded), until, zone);
+            return new StatementQuery(
+                    account, since.orElse(founded.isAfter(until) ? until : founded), until, zone, dates.equals("bank"));
         } catch (IllegalArgumentException e) {
             throw Parameters.bad("since", String.valueOf(e.getMessage()));
         }

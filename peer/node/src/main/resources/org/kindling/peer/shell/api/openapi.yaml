@@ -710,6 +710,7 @@ paths:
         - {$ref: "#/components/parameters/StatementSince"}
         - {$ref: "#/components/parameters/StatementUntil"}
         - {$ref: "#/components/parameters/StatementZone"}
+        - {$ref: "#/components/parameters/StatementDates"}
         - {name: skip, in: query, description: "rows to leave out at the beginning", schema: {type: integer, minimum: 0, default: 0}}
         - {name: count, in: query, description: "the most rows; all else is that of the whole statement, and the rows of its sums add up to the number of all. Without it, a statement with more than the maximum is refused", schema: {type: integer, minimum: 1, maximum: 20000}}
       responses:
@@ -726,6 +727,7 @@ paths:
         - {$ref: "#/components/parameters/StatementSince"}
         - {$ref: "#/components/parameters/StatementUntil"}
         - {$ref: "#/components/parameters/StatementZone"}
+        - {$ref: "#/components/parameters/StatementDates"}
         - {name: decimal, in: query, description: "the decimal mark of the spreadsheet", schema: {type: string, enum: [point, comma], default: point}}
       responses:
         "200": {description: "UTF-16LE with a byte order mark and tabs", content: {text/csv: {schema: {type: string, format: binary}}}}
@@ -741,6 +743,7 @@ paths:
         - {$ref: "#/components/parameters/StatementSince"}
         - {$ref: "#/components/parameters/StatementUntil"}
         - {$ref: "#/components/parameters/StatementZone"}
+        - {$ref: "#/components/parameters/StatementDates"}
       responses:
         "200": {description: "A journal in UTF-8", content: {text/plain: {schema: {type: string}}}}
         "400": {$ref: "#/components/responses/Problem"}
@@ -800,6 +803,7 @@ components:
     StatementSince: {name: since, in: query, description: "the first day; that of genesis if absent", schema: {type: string, format: date}}
     StatementUntil: {name: until, in: query, description: "the last day; today if absent", schema: {type: string, format: date}}
     StatementZone: {name: zone, in: query, description: "the time zone of all dates, such as Europe/Berlin", schema: {type: string, default: UTC}}
+    StatementDates: {name: dates, in: query, description: "bank: a booking counts on the bank's date, unless that year was closed; a period can then gain rows after its end", schema: {type: string, enum: [ledger, bank], default: ledger}}
     Count: {name: count, in: query, schema: {type: integer, minimum: 1, maximum: 100, default: 20}}
   responses:
     Problem: {description: "RFC 9457", content: {application/problem+json: {schema: {$ref: "#/components/schemas/Problem"}}}}
@@ -980,6 +984,7 @@ components:
       required: [document, transactions]
       properties: {document: {$ref: "#/components/schemas/Hash"}, transactions: {type: array, items: {$ref: "#/components/schemas/Standing"}}}
       additionalProperties: false
+    StatementItem: {type: object, required: [kind, amount], properties: {kind: {$ref: "#/components/schemas/RowKind"}, category: {type: string}, amount: {type: integer, format: int64, description: "after corrections"}}, additionalProperties: false}
     Statement:
       type: object
       required: [network, scope, symbol, decimals, since, until, zone, opening, closing, rows, sums, months, members]
@@ -994,6 +999,19 @@ components:
         until: {type: string, format: date}
         zone: {type: string}
         asOf: {type: string, format: date-time, description: "the time of the last final block, while rows may still follow"}
+        bankDatesAsOf: {type: string, format: date-time, description: "if the bank's dates have moved rows within, into or out of the period: the time of the last one"}
+        summary:
+          type: object
+          description: "of the club and of the treasury"
+          required: [income, expenses, ledgers]
+          properties:
+            income: {type: array, items: {$ref: "#/components/schemas/StatementItem"}}
+            expenses: {type: array, items: {$ref: "#/components/schemas/StatementItem"}}
+            ledgers:
+              type: array
+              description: "what the club owes other ledgers; negative if it is owed"
+              items: {type: object, required: [account, isChild, opening, closing], properties: {account: {$ref: "#/components/schemas/Party"}, isChild: {type: boolean}, opening: {type: integer, format: int64}, closing: {type: integer, format: int64}}, additionalProperties: false}
+          additionalProperties: false
         opening: {type: integer, format: int64, description: "balance less debt; of treasury and club: what the club owes its members"}
         closing: {type: integer, format: int64}
         rows:
@@ -1016,6 +1034,7 @@ components:
               reference: {type: string}
               paysSince: {type: string, format: date, description: "the first day of the collected periods"}
               paysUntil: {type: string, format: date}
+              reverses: {$ref: "#/components/schemas/RowKind"}
               corrects: {$ref: "#/components/schemas/Hash"}
               request: {$ref: "#/components/schemas/Hash"}
               receipts:
@@ -1885,6 +1904,7 @@ components:
         category: {type: string}
         corrects: {type: string, pattern: "^[0-9a-f]{64}$", description: "the transaction that it pays back"}
         request: {type: string, pattern: "^[0-9a-f]{64}$", description: "the request that it pays or answers"}
+        mark: {type: string, pattern: "^[0-9a-f]{64}$", description: "by which a deposit is booked only once"}
       additionalProperties: false
     Books:
       type: object

@@ -676,6 +676,11 @@ export default {
   auditorProof: 'Nachweis für die Kassenprüfung',
   proofHasSecret: 'Dieser Nachweis enthält das Geheimnis des Netzwerks. Gib ihn nur einem Mitglied.',
   chart: 'Balken: Zu- und Abgänge jedes Monats. Linie: der Stand an seinem Ende.',
+  income: 'Einnahmen',
+  expenses: 'Ausgaben',
+  arrears: 'Rückstände',
+  unpaidDuesToday: 'Offene Beiträge, heute',
+  debtsOfMembers: 'Schulden von Mitgliedern',
   clubStatementHow:
     'Beträge in Klammern flossen zwischen Mitgliedern. Die Zahlen kommen vom Computer des Vereins; die ' +
     'Kassenprüfung vergleicht CSV und Nachweis mit „kindling verify“.',

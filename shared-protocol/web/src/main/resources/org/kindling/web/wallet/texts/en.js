@@ -649,6 +649,11 @@ export default {
   auditorProof: 'Proof for the auditor',
   proofHasSecret: 'This proof contains the secret of the network. Give it only to a member.',
   chart: 'Bars: what came and went in each month. Line: the balance at its end.',
+  income: 'Income',
+  expenses: 'Expenses',
+  arrears: 'Arrears',
+  unpaidDuesToday: 'Unpaid dues, today',
+  debtsOfMembers: 'Debts of members',
   clubStatementHow:
     'Amounts in brackets went between members. These figures come from the club’s computer; an auditor checks the ' +
     'CSV against the proof with “kindling verify”.',

@@ -659,6 +659,11 @@ export default {
   auditorProof: 'Prueba para el auditor',
   proofHasSecret: 'Esta prueba contiene el secreto de la red. Dásela solo a un miembro.',
   chart: 'Barras: entradas y salidas de cada mes. Línea: el saldo a su cierre.',
+  income: 'Ingresos',
+  expenses: 'Gastos',
+  arrears: 'Atrasos',
+  unpaidDuesToday: 'Cuotas pendientes, a día de hoy',
+  debtsOfMembers: 'Deudas de los socios',
   clubStatementHow:
     'Los importes entre paréntesis se movieron entre miembros. Las cifras vienen del ordenador del club; un auditor ' +
     'coteja el CSV con la prueba mediante «kindling verify».',

@@ -675,6 +675,11 @@ export default {
   auditorProof: 'Preuve pour le vérificateur',
   proofHasSecret: 'Cette preuve contient le secret du réseau. Ne la donnez qu’à un membre.',
   chart: 'Barres : entrées et sorties de chaque mois. Ligne : le solde à sa fin.',
+  income: 'Recettes',
+  expenses: 'Dépenses',
+  arrears: 'Arriérés',
+  unpaidDuesToday: 'Cotisations impayées, à ce jour',
+  debtsOfMembers: 'Dettes des membres',
   clubStatementHow:
     'Les montants entre parenthèses ont circulé entre membres. Ces chiffres viennent de l’ordinateur du club ; un ' +
     'vérificateur compare le CSV à la preuve avec « kindling verify ».',

@@ -62,12 +62,17 @@ public final class AuditReader {
     public record Audit(Charter charter, Daybook daybook, long startMillis, Set<Address> accounts, boolean isComplete) {
         /** Empty unless the file has all that this statement needs. */
         public Optional<StatementAnswer> statement(StatementQuery query, long asOfMillis) {
+            return statement(query, asOfMillis, asOfMillis);
+        }
+
+        /** @param bankMillis later bookings do not count on the bank's date */
+        public Optional<StatementAnswer> statement(StatementQuery query, long asOfMillis, long bankMillis) {
             String prefix = charter.rules().addressPrefix();
             boolean isKnown = query.account().stream()
                     .allMatch(asked -> accounts.stream()
                             .anyMatch(account -> account.text(prefix).equals(asked)));
             return isKnown && query.beginMillis() > startMillis && asOfMillis <= daybook.timeMillis()
-                    ? Optional.of(daybook.statement(query, asOfMillis))
+                    ? Optional.of(daybook.statement(query, asOfMillis, Daybook.Page.ALL, bankMillis))
                     : Optional.empty();
         }
     }
@@ -159,6 +164,7 @@ public final class AuditReader {
                         naming.isBelow(last)
                                 && (Bookkeeper.givesNames(naming.body())
                                         || !PledgeNames.opened(naming.body()).isEmpty()
+                                        || PledgeNames.adjustsDebt(naming.body())
                                         || ReceiptLog.concerns(naming.body())),
                         Reason.FORGED);
                 given.put(naming.body().id(), naming);

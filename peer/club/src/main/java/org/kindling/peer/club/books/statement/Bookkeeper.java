@@ -28,6 +28,7 @@ import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Amount;
 import org.kindling.protocol.ledger.Block;
 import org.kindling.protocol.ledger.BlockHeader;
+import org.kindling.protocol.ledger.Charge;
 import org.kindling.protocol.ledger.Movement;
 import org.kindling.protocol.ledger.NetworkSpec;
 import org.kindling.protocol.ledger.Payload;
@@ -62,6 +63,7 @@ public final class Bookkeeper {
     private final List<ChainPosition> namings = new ArrayList<>();
     private final PledgeNames pledges = new PledgeNames();
     private final Map<Address, ChainPosition> openings = new HashMap<>();
+    private final List<ChainPosition> adjustments = new ArrayList<>();
     private final ReceiptLog receipts = new ReceiptLog();
     private long renewalMillis = Long.MIN_VALUE;
 
@@ -134,7 +136,10 @@ public final class Bookkeeper {
     /** Notes the names, pledges and receipts of a transaction, also of one before the first block; oldest first. */
     void remember(TransactionBody body, BlockHeader header, int index) {
         names.add(body);
-        pledges.add(body);
+        pledges.add(body, header.timeMillis());
+        if (PledgeNames.adjustsDebt(body)) {
+            adjustments.add(new ChainPosition(header.height(), index));
+        }
         receipts.add(new ReceiptLog.Entry(body, header, index));
         for (Address pledge : PledgeNames.opened(body)) {
             openings.put(pledge, new ChainPosition(header.height(), index));
@@ -221,10 +226,11 @@ public final class Bookkeeper {
     /** Changes the balances, and tells whether the posting is one to keep. */
     private boolean book(Posting posting) {
         posting.addTo(balances, 1);
-        if (posting.timeMillis() >= selection.endMillis()) {
+        boolean isKept = selection.keeps(posting);
+        if (!isKept && posting.timeMillis() >= selection.endMillis()) {
             posting.addTo(later, 1);
         }
-        return selection.keeps(posting);
+        return isKept;
     }
 
     private static Posting.Note note(TransactionBody body, Purpose purpose, int recipients, int index) {
@@ -244,7 +250,11 @@ public final class Bookkeeper {
                 corrected(payload),
                 Payloads.requests(body).stream().findFirst().map(Request::id),
                 recipients,
-                Payloads.pledgeAct(payload).flatMap(act -> act.foreigner(index)));
+                Payloads.pledgeAct(payload).flatMap(act -> act.foreigner(index)),
+                Payloads.requests(body).stream()
+                        .findFirst()
+                        .flatMap(Charge::reversedKind)
+                        .map(kind -> Kind.valueOf(kind.name())));
     }
 
     /** With several signers, a correction is a request that is collected or paid. */
@@ -344,7 +354,7 @@ public final class Bookkeeper {
         Stream<ChainPosition> opened = openings.entrySet().stream()
                 .filter(pledge -> !isEmptyTab(pledge.getKey()))
                 .map(Map.Entry::getValue);
-        return Stream.of(namings.stream(), opened, receipts.positions(subjects).stream())
+        return Stream.of(namings.stream(), opened, adjustments.stream(), receipts.positions(subjects).stream())
                 .flatMap(some -> some)
                 .distinct()
                 .sorted(Comparator.comparing(ChainPosition::height).thenComparingInt(ChainPosition::index))

@@ -21,6 +21,7 @@ import org.kindling.api.books.StatementAnswer.Row;
 import org.kindling.api.books.StatementAnswer.Scope;
 import org.kindling.api.books.StatementQuery;
 import org.kindling.peer.boundary.file.ListedFile;
+import org.kindling.peer.club.books.statement.format.ClubAccounts;
 import org.kindling.protocol.MalformedException;
 import org.kindling.protocol.Printable;
 import org.kindling.protocol.crypto.Hash;
@@ -59,7 +60,20 @@ public final class Daybook {
      *
      * @param isLast whether further rows make the statement {@link TooLarge}
      */
-    public record Page(int skip, int count, boolean isLast) {}
+    public record Page(int skip, int count, boolean isLast) {
+        static final Page ALL = new Page(0, Integer.MAX_VALUE, /* isLast= */ true);
+    }
+
+    /** When postings count: on the bank's date, if they entered the ledger up to this time. */
+    private record Dating(ZoneId zone, long bankMillis) {
+        long millis(Posting posting) {
+            return posting.timeMillis() <= bankMillis ? posting.bankMillis(zone) : posting.timeMillis();
+        }
+
+        LocalDate day(Posting posting) {
+            return LocalDate.ofInstant(Instant.ofEpochMilli(millis(posting)), zone);
+        }
+    }
 
     record Names(Map<Address, String> members, PledgeNames pledges) {}
 
@@ -94,29 +108,30 @@ public final class Daybook {
      * @throws TooLarge if it has more than {@link #ROWS_MAX} members
      */
     public StatementAnswer statement(StatementQuery query, long asOfMillis) {
-        return statement(query, asOfMillis, new Page(0, Integer.MAX_VALUE, /* isLast= */ true));
+        return statement(query, asOfMillis, Page.ALL);
     }
 
     /** The same with some of the rows. All else is that of the whole statement. */
     public StatementAnswer statement(StatementQuery query, long asOfMillis, Page page) {
+        return statement(query, asOfMillis, page, asOfMillis);
+    }
+
+    /** @param bankMillis later bookings do not count on the bank's date */
+    StatementAnswer statement(StatementQuery query, long asOfMillis, Page page, long bankMillis) {
+        Dating dating = new Dating(query.zone(), query.hasBankDates() ? bankMillis : Long.MIN_VALUE);
         Optional<Address> account = query.account().map(this::parsed);
         Scope scope = account.isEmpty() ? Scope.CLUB : account.equals(treasury) ? Scope.TREASURY : Scope.ACCOUNT;
         Predicate<Address> isCounted = scope == Scope.ACCOUNT ? account.orElseThrow()::equals : this::isOfMember;
         long begin = Math.min(query.beginMillis(), asOfMillis + 1);
         long end = Math.min(query.endMillis(), asOfMillis + 1);
+        List<Posting> concerned = concerned(scope, isCounted, begin, end, dating);
         List<Posting> listed = daily(
-                postings.stream()
-                        .filter(posting -> posting.timeMillis() >= begin && posting.timeMillis() < end)
-                        .filter(posting -> scope == Scope.TREASURY
-                                ? posting.change(isCounted) != 0
-                                : scope == Scope.CLUB || posting.accounts().anyMatch(isCounted))
-                        .toList(),
-                query.zone());
+                concerned.stream().filter(each -> dating.millis(each) >= begin).toList(), dating);
         if (page.isLast() && listed.size() - page.skip() > page.count()) {
             throw new TooLarge("the statement has more than " + page.count() + " rows, which are too many for one"
                     + " answer; 'kindling statement' of this release reads it in pages");
         }
-        Map<Address, Long> before = balancesBefore(begin);
+        Map<Address, Long> before = balancesBefore(begin, dating);
         before.keySet().removeIf(isCounted.negate());
         if (scope == Scope.CLUB && before.size() > ROWS_MAX) {
             throw new TooLarge("the statement has more than " + ROWS_MAX + " accounts; choose one of them");
@@ -131,7 +146,7 @@ public final class Daybook {
             long change = posting.change(isCounted);
             balance += change;
             if (at >= page.skip() && rows.size() < page.count()) {
-                rows.add(row(posting, query.zone(), change, balance, receipts(posting, attached, reader)));
+                rows.add(row(posting, dating, change, balance, receipts(posting, attached, reader)));
             }
         }
         return new StatementAnswer(
@@ -149,8 +164,54 @@ public final class Daybook {
                 balance,
                 rows,
                 sums(listed, isCounted),
-                months(query, opening, listed, isCounted),
-                scope == Scope.CLUB ? members(before, listed) : List.of());
+                months(query, dating, opening, listed, isCounted),
+                scope == Scope.CLUB ? members(before, listed) : List.of(),
+                lastMoved(concerned, dating),
+                treasury.filter(any -> scope != Scope.ACCOUNT)
+                        .map(own -> summary(own, listed, dating, ledgers(begin, end, dating))));
+    }
+
+    /** Those of the period, and those that the bank's date moves before it; in the order in which they count. */
+    private List<Posting> concerned(Scope scope, Predicate<Address> isCounted, long begin, long end, Dating dating) {
+        return postings.stream()
+                .filter(posting -> posting.timeMillis() >= begin && dating.millis(posting) < end)
+                .filter(posting -> scope == Scope.TREASURY
+                        ? posting.change(isCounted) != 0
+                        : scope == Scope.CLUB || posting.accounts().anyMatch(isCounted))
+                .sorted(Comparator.comparingLong(
+                        posting -> dating.bankMillis() == Long.MIN_VALUE ? 0 : dating.millis(posting)))
+                .toList();
+    }
+
+    private static Optional<Instant> lastMoved(List<Posting> concerned, Dating dating) {
+        return concerned.stream()
+                .filter(posting -> dating.millis(posting) != posting.timeMillis())
+                .map(posting -> Instant.ofEpochMilli(posting.timeMillis()))
+                .max(Comparator.naturalOrder());
+    }
+
+    private StatementAnswer.Summary summary(
+            Address own, List<Posting> listed, Dating dating, List<StatementAnswer.Ledger> ledgers) {
+        return new ClubAccounts(
+                        text(own),
+                        ledgers,
+                        () -> listed.stream()
+                                .filter(posting -> posting.accounts().anyMatch(own::equals))
+                                .map(posting -> row(posting, dating, 0, 0, List.of())))
+                .summary();
+    }
+
+    /** Without partnerships that begin after the period. */
+    private List<StatementAnswer.Ledger> ledgers(long begin, long end, Dating dating) {
+        Map<Address, Long> before = balancesBefore(begin, dating);
+        Map<Address, Long> after = balancesBefore(end, dating);
+        return pledges.partnerships(end)
+                .map(other -> new StatementAnswer.Ledger(
+                        party(other),
+                        pledges.isChild(other),
+                        pledges.debt(other, before.getOrDefault(other, 0L), begin, treasury),
+                        pledges.debt(other, after.getOrDefault(other, 0L), end, treasury)))
+                .toList();
     }
 
     /** A tab counts, because its units go to one member or another. */
@@ -162,10 +223,10 @@ public final class Daybook {
         return !treasury.equals(Optional.of(account));
     }
 
-    private Map<Address, Long> balancesBefore(long millis) {
+    private Map<Address, Long> balancesBefore(long millis, Dating dating) {
         Map<Address, Long> before = new HashMap<>(balances);
         for (Posting posting : postings) {
-            if (posting.timeMillis() >= millis) {
+            if (dating.millis(posting) >= millis) {
                 posting.addTo(before, -1);
             }
         }
@@ -173,12 +234,12 @@ public final class Daybook {
     }
 
     /** Adds the rewards of an account on one day to the first of them. */
-    private static List<Posting> daily(List<Posting> all, ZoneId zone) {
+    private static List<Posting> daily(List<Posting> all, Dating dating) {
         List<Posting> merged = new ArrayList<>(all.size());
         Map<List<?>, Integer> firsts = new HashMap<>();
         for (Posting posting : all) {
             Integer first = posting.kind() == Kind.REWARD
-                    ? firsts.putIfAbsent(List.of(posting.to(), day(posting, zone)), merged.size())
+                    ? firsts.putIfAbsent(List.of(posting.to(), dating.day(posting)), merged.size())
                     : null;
             if (first == null) {
                 merged.add(posting);
@@ -187,10 +248,6 @@ public final class Daybook {
             }
         }
         return merged;
-    }
-
-    private static LocalDate day(Posting posting, ZoneId zone) {
-        return LocalDate.ofInstant(Instant.ofEpochMilli(posting.timeMillis()), zone);
     }
 
     /** Rationale for the reader: the receipt of a payment to several accounts tells one of them about the others. */
@@ -215,11 +272,11 @@ public final class Daybook {
     }
 
     private Row row(
-            Posting posting, ZoneId zone, long change, long balance, List<StatementAnswer.Attachment> receipts) {
+            Posting posting, Dating dating, long change, long balance, List<StatementAnswer.Attachment> receipts) {
         Posting.Note note = posting.note();
         return new Row(
                 Instant.ofEpochMilli(posting.timeMillis()),
-                day(posting, zone).toString(),
+                dating.day(posting).toString(),
                 posting.id(),
                 posting.part(),
                 posting.kind(),
@@ -234,7 +291,8 @@ public final class Daybook {
                 note.pays().stream().skip(1).findFirst().map(LocalDate::toString),
                 note.corrects(),
                 note.request(),
-                receipts);
+                receipts,
+                note.reverses());
     }
 
     private static List<StatementAnswer.Sum> sums(List<Posting> listed, Predicate<Address> isCounted) {
@@ -260,10 +318,10 @@ public final class Daybook {
     }
 
     private static List<StatementAnswer.Month> months(
-            StatementQuery query, long opening, List<Posting> listed, Predicate<Address> isCounted) {
+            StatementQuery query, Dating dating, long opening, List<Posting> listed, Predicate<Address> isCounted) {
         Map<YearMonth, List<Long>> byMonth = listed.stream()
                 .collect(Collectors.groupingBy(
-                        posting -> YearMonth.from(day(posting, query.zone())),
+                        posting -> YearMonth.from(dating.day(posting)),
                         Collectors.mapping(posting -> posting.change(isCounted), Collectors.toList())));
         List<StatementAnswer.Month> months = new ArrayList<>();
         long balance = opening;

@@ -1,12 +1,15 @@
 package org.kindling.peer.club.books.statement;
 
+import java.time.Instant;
 import java.time.LocalDate;
+import java.time.ZoneId;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.kindling.api.books.StatementAnswer;
+import org.kindling.club.BankDate;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Movement;
@@ -33,6 +36,7 @@ record Posting(
      * @param request the one that it pays
      * @param recipients of all payments of its transaction; 0 for a fee, a stake and a reward
      * @param foreigner the account in another ledger that pays or is paid
+     * @param reverses the kind of the booking that the treasury takes back
      */
     record Note(
             String category,
@@ -41,8 +45,19 @@ record Posting(
             Optional<Hash> corrects,
             Optional<Hash> request,
             int recipients,
-            Optional<PledgeAct.Foreigner> foreigner) {
-        static final Note NONE = new Note("", "", List.of(), Optional.empty(), Optional.empty(), 0, Optional.empty());
+            Optional<PledgeAct.Foreigner> foreigner,
+            Optional<StatementAnswer.Kind> reverses) {
+        static final Note NONE =
+                new Note("", "", List.of(), Optional.empty(), Optional.empty(), 0, Optional.empty(), Optional.empty());
+    }
+
+    /** The beginning of the bank's date, if that is an earlier day of a year that was open; otherwise its time. */
+    long bankMillis(ZoneId zone) {
+        return BankDate.of(kind, note.reference())
+                .filter(date -> date.isOpenAt(Instant.ofEpochMilli(timeMillis)))
+                .filter(date -> date.day().isBefore(LocalDate.ofInstant(Instant.ofEpochMilli(timeMillis), zone)))
+                .map(date -> date.day().atStartOfDay(zone).toInstant().toEpochMilli())
+                .orElse(timeMillis);
     }
 
     /** What it does to the sum of the balances of these accounts. */
@@ -79,6 +94,14 @@ record Posting(
                 from,
                 to,
                 amount,
-                new Note("", text, List.of(), Optional.empty(), Optional.empty(), note.recipients(), Optional.empty()));
+                new Note(
+                        "",
+                        text,
+                        List.of(),
+                        Optional.empty(),
+                        Optional.empty(),
+                        note.recipients(),
+                        Optional.empty(),
+                        Optional.empty()));
     }
 }

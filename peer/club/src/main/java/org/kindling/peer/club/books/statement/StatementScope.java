@@ -1,12 +1,13 @@
 package org.kindling.peer.club.books.statement;
 
+import java.time.ZoneOffset;
 import java.util.Optional;
 import org.kindling.protocol.ledger.Address;
 
 /**
  * Which postings a {@link Bookkeeper} keeps in memory.
  *
- * @param endMillis the first moment after them
+ * @param endMillis the first moment after them; a later one is kept if its bank's date may be before it
  * @param account only those in which it pays or is paid
  */
 @SuppressWarnings("OptionalUsedAsFieldOrParameterType")
@@ -20,7 +21,7 @@ public record StatementScope(long beginMillis, long endMillis, Optional<Address>
 
     boolean keeps(Posting posting) {
         return posting.timeMillis() >= beginMillis
-                && posting.timeMillis() < endMillis
+                && posting.bankMillis(ZoneOffset.MAX) < endMillis
                 && (account.isEmpty() || account.equals(posting.from()) || account.equals(posting.to()));
     }
 

@@ -20,6 +20,7 @@ import org.kindling.protocol.internal.PayloadCases;
 import org.kindling.protocol.internal.Payloads;
 import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Amount;
+import org.kindling.protocol.ledger.BankTransfer;
 import org.kindling.protocol.ledger.Block;
 import org.kindling.protocol.ledger.BlockBytes;
 import org.kindling.protocol.ledger.BlockHeader;
@@ -145,6 +146,9 @@ public final class HistoryLines {
 
         @Override
         public Map<Address, Flow> inscription(Payload.Inscription inscription) {
+            if (BankTransfer.decode(inscription.content()).isPresent()) {
+                return concern(EntryKind.PLEDGES.at());
+            }
             return inscription.content().startsWith(FileRecord.PREFIX) ? concern(FILES) : flows;
         }
 

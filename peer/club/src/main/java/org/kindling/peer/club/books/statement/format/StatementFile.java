@@ -59,7 +59,12 @@ public final class StatementFile {
                                 .flatMap(rows -> Stream.of(
                                         new String(Csv.forSpreadsheets(rows), StandardCharsets.UTF_16LE),
                                         Csv.plain(rows))),
-                        Stream.of(StatementJournal.of(truth), StatementPage.of(truth)))
+                        Stream.<Function<StatementAnswer, String>>of(
+                                        StatementJournal::of,
+                                        StatementJournal::untyped,
+                                        StatementPage::withoutReport,
+                                        same -> StatementPage.of(same, StatementReport.Unpaid.in(text)))
+                                .map(form -> form.apply(truth)))
                 .map(StatementFile::lines)
                 .max(Comparator.comparingLong(form ->
                         form.stream().distinct().filter(present::contains).count()))

@@ -1,39 +1,63 @@
 package org.kindling.peer.club.books.statement.format;
 
-import java.util.ArrayList;
+import static org.kindling.peer.club.books.statement.format.JournalText.segment;
+
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.kindling.api.books.StatementAnswer;
+import org.kindling.api.books.StatementAnswer.Kind;
 import org.kindling.api.books.StatementAnswer.Party;
 import org.kindling.api.books.StatementAnswer.Row;
 import org.kindling.api.books.StatementAnswer.Scope;
-import org.kindling.protocol.Printable;
+import org.kindling.peer.club.books.statement.format.JournalText.Account;
+import org.kindling.peer.club.books.statement.format.JournalText.AccountType;
 import org.kindling.protocol.Slug;
 
 /**
- * A statement as a journal that passes {@code hledger check --strict}. The accounts below {@code members} have the
- * balances of the ledger, which are asserted at both ends; those below {@code club} are the other side, by kind and
- * category, and those below {@code ledgers} the partnerships.
+ * A statement as a journal for hledger. The accounts below {@code members} have the balances of the ledger: as
+ * liabilities in the books of a club, and otherwise as assets. Those below {@code club} and {@code assets} are the
+ * treasury's side, and those below {@code ledgers} the partnerships.
  */
 @SuppressWarnings("OptionalUsedAsFieldOrParameterType")
 public final class StatementJournal {
     private static final String MEMBERS = "members";
-    private static final String OPENING = "equity:opening";
 
     private final StatementAnswer statement;
+    private final boolean isTyped;
+    private final Optional<ClubAccounts> club;
+    private final int sign;
     private final Map<String, Long> bearers;
-    private final Set<String> accounts = new TreeSet<>(List.of(OPENING));
-    private final List<String> lines = new ArrayList<>();
+    private final JournalText journal;
+    private final Map<Account, Long> balances = new LinkedHashMap<>();
+    private final Map<Account, Long> closing = new LinkedHashMap<>();
 
-    private record Asserted(String account, long opening, long closing) {}
-
-    private StatementJournal(StatementAnswer statement) {
+    private StatementJournal(StatementAnswer statement, boolean isTyped) {
         this.statement = statement;
+        this.isTyped = isTyped;
+        this.club = statement
+                .summary()
+                .filter(any -> isTyped)
+                .map(summary -> new ClubAccounts(
+                        statement.treasury().orElseThrow(), summary.ledgers(), statement.rows()::stream));
+        this.sign = club.isPresent() ? -1 : 1;
+        this.journal =
+                club.isPresent() ? JournalText.ofClub(statement.unit()) : new JournalText(statement.unit(), isTyped);
+        if (isTyped && club.isEmpty()) {
+            journal.declare(AccountType.ASSET, MEMBERS, "network:stakes");
+            journal.declare(
+                    AccountType.EXPENSE,
+                    "others",
+                    "ledgers",
+                    "club:dues",
+                    "club:payment",
+                    "club:fee",
+                    "club:expense",
+                    "club:write-off");
+        }
         this.bearers = Stream.concat(
                         statement.members().stream().map(StatementAnswer.Member::account),
                         statement.rows().stream().flatMap(row -> Stream.concat(row.from().stream(), row.to().stream())))
@@ -41,97 +65,142 @@ public final class StatementJournal {
                 .collect(Collectors.groupingBy(party -> segment(party.label()), Collectors.counting()));
     }
 
+    /** An earlier peer sends too little for the books of a club, which then are {@link #untyped}. */
     public static String of(StatementAnswer statement) {
-        return new StatementJournal(statement).text();
+        return new StatementJournal(
+                        statement,
+                        statement.summary().isPresent()
+                                || statement.treasury().isEmpty()
+                                || statement.scope() == Scope.ACCOUNT)
+                .text();
+    }
+
+    /** As a34d8bc wrote it: without types of accounts, and with the signs of the ledger. */
+    public static String untyped(StatementAnswer statement) {
+        return new StatementJournal(statement, /* isTyped= */ false).text();
     }
 
     private String text() {
-        List<Asserted> asserted = statement.scope() == Scope.CLUB
-                ? statement.members().stream()
-                        .map(member -> new Asserted(member(member.account()), member.opening(), member.closing()))
-                        .toList()
-                : List.of(new Asserted(
-                        member(statement.account().orElseThrow()), statement.opening(), statement.closing()));
-        begin(statement.since() + " Opening balances");
-        asserted.forEach(each -> post(each.account(), amount(each.opening()) + " = " + amount(each.opening())));
-        post(OPENING, amount(-statement.opening()));
+        open();
         for (Row row : statement.rows()) {
-            begin(row.date() + " "
-                    + plain(StatementWords.sentence(statement, row)
-                            .substring(row.date().length())) + "  ; id:" + StatementWords.rowId(row));
-            post(account(row.to(), row), amount(row.amount()));
-            post(account(row.from(), row), amount(-row.amount()));
+            if (club.filter(own -> own.concerns(row) && own.place(row).group() == ClubAccounts.Group.NONE)
+                    .isEmpty()) {
+                journal.begin(
+                        row.date(),
+                        StatementWords.sentence(statement, row)
+                                .substring(row.date().length()),
+                        (isTyped && ClubAccounts.isLate(row) ? "the year of the bank's date was closed, " : "") + "id:"
+                                + StatementWords.rowId(row));
+                post(account(row.to(), row), sign * row.amount());
+                post(account(row.from(), row), -sign * row.amount());
+            }
         }
-        begin(statement.until() + " Closing balances");
-        asserted.forEach(each -> post(each.account(), amount(0) + " = " + amount(each.closing())));
-
-        List<String> all = new ArrayList<>(List.of(
-                "; " + plain(StatementWords.title(statement)),
-                "",
-                "decimal-mark .",
-                "commodity 1000." + "0".repeat(statement.decimals()) + symbol(),
-                ""));
-        accounts.forEach(account -> all.add("account " + account));
-        all.addAll(lines);
-        all.addAll(List.of("", "; " + StatementWords.subject(statement), ""));
-        return String.join("\n", all);
+        ledgers().map(other -> ledger(other.account())).distinct().forEach(other -> {
+            long settled = closing.getOrDefault(other, 0L) - balances.getOrDefault(other, 0L);
+            if (settled != 0) {
+                journal.begin(statement.until(), ClubAccounts.SETTLED + " outside the partnership", "");
+                post(other, settled);
+                post(JournalText.CASH, -settled);
+            }
+        });
+        journal.begin(statement.until(), "Closing balances", "");
+        closing.forEach((account, units) -> journal.post(account, journal.amount(0) + " = " + journal.amount(units)));
+        return journal.text(StatementWords.title(statement), StatementWords.subject(statement));
     }
 
-    private void begin(String transaction) {
-        lines.add("");
-        lines.add(transaction);
+    private void open() {
+        statement.members().forEach(each -> carry(member(each.account()), each.opening(), each.closing()));
+        statement.account().ifPresent(own -> carry(member(own), statement.opening(), statement.closing()));
+        ledgers().forEach(other -> carry(ledger(other.account()), other.opening(), other.closing()));
+        journal.begin(statement.since(), "Opening balances", "");
+        if (isTyped) {
+            balances.forEach(journal::assign);
+            journal.post(JournalText.OPENING, "");
+        } else {
+            balances.forEach(
+                    (account, units) -> journal.post(account, journal.amount(units) + " = " + journal.amount(units)));
+            journal.post(JournalText.OPENING, -statement.opening());
+        }
     }
 
-    private void post(String account, String amount) {
-        accounts.add(account);
-        lines.add("    " + account + "  " + amount);
+    /** The statement of the treasury lacks its own payments to them. */
+    private Stream<StatementAnswer.Ledger> ledgers() {
+        return statement.summary().filter(any -> isTyped && statement.scope() == Scope.CLUB).stream()
+                .flatMap(summary -> summary.ledgers().stream());
     }
 
-    private String account(Optional<Party> party, Row row) {
+    private void carry(Account account, long before, long after) {
+        balances.merge(account, sign * before, Long::sum);
+        closing.merge(account, sign * after, Long::sum);
+    }
+
+    private void post(Account account, long units) {
+        balances.merge(account, units, Long::sum);
+        journal.post(account, units);
+    }
+
+    private Account account(Optional<Party> party, Row row) {
         if (party.isEmpty()) {
-            return row.kind() == StatementAnswer.Kind.REWARD ? "network:rewards" : "network:stakes";
+            return row.kind() == Kind.REWARD
+                    ? new Account("network:rewards", club.isPresent() ? AccountType.EQUITY : AccountType.REVENUE)
+                    : new Account("network:stakes", held());
         }
         if (party.map(Party::address).equals(statement.treasury())) {
-            return "club:" + Slug.of(row.kind())
-                    + row.category().map(text -> ":" + segment(text)).orElse("");
+            boolean isMoney =
+                    List.of(Kind.DEPOSIT, Kind.WITHDRAWAL, Kind.CORRECTION).contains(row.kind());
+            return club.map(own -> ofTreasury(own.place(row)))
+                    .orElseGet(() -> ofKind(
+                            "club:", row.kind(), row.category(), isMoney ? AccountType.EQUITY : AccountType.EXPENSE));
         }
         if (party.get().ledger().isPresent()) {
             return statement
                     .account()
                     .filter(own -> own.address().equals(party.get().address()))
                     .map(this::member)
-                    .orElse("ledgers:" + party.get().ledger().get());
+                    .orElse(ledger(party.get()));
         }
         return statement.scope() == Scope.ACCOUNT && !party.equals(statement.account())
-                ? "others:" + name(party.get())
+                ? new Account("others:" + name(party.get()), AccountType.EXPENSE)
                 : member(party.get());
     }
 
+    private static Account ofTreasury(ClubAccounts.Place place) {
+        boolean isOneWay = place.kind() == Kind.EXPENSE || place.kind() == Kind.WRITE_OFF;
+        return switch (place.group()) {
+            case BANK -> JournalText.BANK;
+            case CASH -> JournalText.CASH;
+            case INCOME -> ofKind("club:", place.kind(), place.category(), AccountType.REVENUE);
+            case EXPENSE ->
+                ofKind(isOneWay ? "club:" : "club:outgoing:", place.kind(), place.category(), AccountType.EXPENSE);
+            case UNKNOWN, NONE -> ofKind("club:", place.kind(), place.category(), AccountType.EQUITY);
+        };
+    }
+
+    private static Account ofKind(String prefix, Kind kind, Optional<String> category, AccountType type) {
+        return new Account(
+                prefix
+                        + Slug.of(kind)
+                        + category.map(text -> ":" + segment(text)).orElse(""),
+                type);
+    }
+
+    private Account ledger(Party party) {
+        return new Account(
+                "ledgers:" + party.ledger().orElseThrow(),
+                club.isPresent() ? AccountType.LIABILITY : AccountType.EXPENSE);
+    }
+
     /** The statement of the treasury knows only the sum of the members' balances. */
-    private String member(Party party) {
-        return statement.scope() == Scope.TREASURY ? MEMBERS : MEMBERS + ":" + name(party);
+    private Account member(Party party) {
+        return new Account(statement.scope() == Scope.TREASURY ? MEMBERS : MEMBERS + ":" + name(party), held());
+    }
+
+    private AccountType held() {
+        return club.isPresent() ? AccountType.LIABILITY : AccountType.ASSET;
     }
 
     private String name(Party party) {
         String name = segment(party.label());
         return bearers.getOrDefault(name, 0L) > 1 ? name + ":" + party.address() : name;
-    }
-
-    private String amount(long units) {
-        return statement.unit().number(units) + symbol();
-    }
-
-    private String symbol() {
-        String symbol = statement.symbol();
-        return symbol.isEmpty() ? "" : symbol.matches("[A-Za-z]+") ? " " + symbol : " \"" + symbol + "\"";
-    }
-
-    /** A journal has no escapes: a semicolon begins a comment, and two spaces end the name of an account. */
-    private static String plain(String text) {
-        return Printable.line(text).replace(';', '；').replaceAll("\\p{Z}+", " ").strip();
-    }
-
-    private static String segment(String text) {
-        return plain(text).isEmpty() ? "_" : plain(text).replace(':', '：');
     }
 }

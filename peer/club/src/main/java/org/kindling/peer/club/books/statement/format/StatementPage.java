@@ -3,6 +3,7 @@ package org.kindling.peer.club.books.statement.format;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.LongUnaryOperator;
@@ -44,6 +45,14 @@ public final class StatementPage {
             @media print { body { margin: 0; padding: 0; } section { overflow: visible; } }
             </style>""";
 
+    private static final String REPORT_STYLE = """
+            <style>
+            .report { font-size: 10pt; margin: 1em 0; }
+            .report th:first-child { font-size: 12pt; }
+            .report td::first-letter { text-transform: uppercase; }
+            .report tbody tr:last-child, .report + p { font-weight: bold; }
+            </style>""";
+
     private static final Set<String> NUMBERS =
             Set.of("rows", "amount", "change", "balance", "opening", "received", "paid", "closing");
     private static final Set<String> FIXED = Set.of("date", "kind", "id");
@@ -62,20 +71,43 @@ public final class StatementPage {
         this.statement = statement;
     }
 
-    public static String of(StatementAnswer statement) {
-        return new StatementPage(statement).text();
+    public static String of(StatementAnswer statement, Optional<StatementReport.Unpaid> unpaid) {
+        return new StatementPage(statement).text(StatementReport.tables(statement, unpaid));
     }
 
-    private String text() {
+    /** As a34d8bc wrote it. */
+    static String withoutReport(StatementAnswer statement) {
+        return new StatementPage(statement).text(List.of());
+    }
+
+    private void report(List<List<List<String>>> tables) {
+        lines.add(REPORT_STYLE);
+        for (List<List<String>> table : tables) {
+            List<String> columns = table.get(0);
+            lines.add("<table class=\"report\"><thead><tr>" + cells("th", columns, columns) + "</tr></thead><tbody>");
+            table.stream().skip(1).forEach(row -> lines.add("<tr>" + cells("td", columns, row) + "</tr>"));
+            lines.add("</tbody></table>");
+        }
+        StatementReport.notes(statement).forEach(note -> lines.add("<p>" + escaped(note) + "</p>"));
+        lines.add("<h2>The members' accounts</h2>");
+    }
+
+    private String text(List<List<List<String>>> report) {
         String title = escaped(StatementWords.title(statement));
         lines.add("<title>" + title + "</title>");
         lines.add("<h1>" + title + "</h1>");
         lines.add("<p>" + escaped(StatementWords.period(statement)) + "</p>");
+        if (!report.isEmpty()) {
+            report(report);
+        }
         lines.add("<p>" + StatementWords.balance(statement) + ": opening <b>"
                 + escaped(statement.unit().text(statement.opening())) + "</b>, closing <b>"
                 + escaped(statement.unit().text(statement.closing())) + "</b></p>");
         chart();
-        table("Sums", StatementWords.sums(statement, this::number), List.of());
+        table(
+                "Sums",
+                report.isEmpty() ? StatementWords.sums(statement, this::number) : StatementReport.sums(statement),
+                List.of());
         if (!statement.members().isEmpty()) {
             table("Members", StatementWords.members(statement, this::number), List.of());
         }

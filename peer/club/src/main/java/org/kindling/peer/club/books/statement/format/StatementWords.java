@@ -27,10 +27,11 @@ public final class StatementWords {
 
     private static final String CLUB = "the club";
     private static final Pattern SUBJECT = Pattern.compile("Kindling statement of (" + CLUB
-            + "|[a-z0-9]{1,90}) from ([0-9-]{10}) to ([0-9-]{10}) in ([\\w/+:-]{1,64})(?: as of ([0-9TZ:.-]{20,24}))?");
+            + "|[a-z0-9]{1,90}) from ([0-9-]{10}) to ([0-9-]{10}) in ([\\w/+:-]{1,64})(?: as of ([0-9TZ:.-]{20,24}))?"
+            + "(?: with bank dates as of ([0-9TZ:.-]{20,24}))?");
 
-    /** @param asOf as in {@link StatementAnswer} */
-    public record Subject(StatementQuery query, Optional<Instant> asOf) {}
+    /** The times are those of the {@link StatementAnswer}. */
+    public record Subject(StatementQuery query, Optional<Instant> asOf, Optional<Instant> bankDatesAsOf) {}
 
     private StatementWords() {}
 
@@ -39,7 +40,11 @@ public final class StatementWords {
         return "Kindling statement of "
                 + statement.account().map(Party::address).orElse(CLUB) + " from "
                 + statement.since() + " to " + statement.until() + " in " + statement.zone()
-                + statement.asOf().map(time -> " as of " + time).orElse("");
+                + statement.asOf().map(time -> " as of " + time).orElse("")
+                + statement
+                        .bankDatesAsOf()
+                        .map(time -> " with bank dates as of " + time)
+                        .orElse("");
     }
 
     /** The last such line in a file; empty if there is none, or if it is invalid. */
@@ -53,8 +58,10 @@ public final class StatementWords {
                                     Optional.of(found.group(1)).filter(account -> !account.equals(CLUB)),
                                     LocalDate.parse(found.group(2)),
                                     LocalDate.parse(found.group(3)),
-                                    ZoneId.of(found.group(4))),
-                            Optional.ofNullable(found.group(5)).map(Instant::parse)));
+                                    ZoneId.of(found.group(4)),
+                                    found.group(6) != null),
+                            Optional.ofNullable(found.group(5)).map(Instant::parse),
+                            Optional.ofNullable(found.group(6)).map(Instant::parse)));
         } catch (DateTimeException | IllegalArgumentException e) {
             return Optional.empty();
         }

@@ -1,0 +1,135 @@
+package org.kindling.cli.list;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.kindling.cli.list.bank.BankFile;
+import org.kindling.cli.list.bank.BankRow;
+import org.kindling.cli.option.LedgerArguments;
+import org.kindling.cli.support.CommandFailed;
+import org.kindling.cli.support.ExitCode;
+import org.kindling.cli.support.Printer;
+import org.kindling.cli.support.ShellWord;
+import org.kindling.cli.transaction.Club;
+import org.kindling.protocol.ledger.Address;
+
+/** Finds the member of each transfer: by {@code --assign}, or else by its name. */
+final class Assignments {
+    private static final String LINE = "[1-9]\\d{0,5}";
+    private static final int NAMED_MAX = 4;
+
+    private final Map<String, Address> assigned = new LinkedHashMap<>();
+    private final Payers payers;
+    private final String prefix;
+
+    /** @param question why there is no member, if the row may have one; otherwise empty text */
+    record Assignment(Optional<Address> member, String question) {
+        static Assignment asking(String question) {
+            return new Assignment(Optional.empty(), question);
+        }
+    }
+
+    /** @param prefix of addresses */
+    Assignments(Payers payers, String prefix) {
+        this.payers = payers;
+        this.prefix = prefix;
+    }
+
+    /** @param text a value of {@code --assign} */
+    void add(String text, BankFile file, Club club, Printer printer) {
+        String[] parts = text.split("=", 2);
+        if (parts.length < 2) {
+            throw new CommandFailed(ExitCode.USAGE, "--assign is '" + text + "'; write it as in 7=Anna");
+        }
+        String rows = parts[0].strip();
+        Address member = club.words().accounts().recipient(parts[1].strip());
+        if (member.equals(Address.of(club.treasury().key()))) {
+            throw new CommandFailed(ExitCode.USAGE, "--assign is '" + text + "', but the treasury gets no deposit");
+        }
+        if (file.rows().stream().noneMatch(row -> row.transfer().isPresent() && isMeant(rows, row))) {
+            String cause = "--assign '" + text + "' fits no transfer";
+            if (rows.matches(LINE)) {
+                throw new CommandFailed(ExitCode.USAGE, cause + "; nothing was changed");
+            }
+            printer.message("warning: " + cause);
+        }
+        assigned.put(rows, member);
+    }
+
+    boolean hasLine(int line) {
+        return assigned.containsKey(Integer.toString(line));
+    }
+
+    private static boolean isMeant(String rows, BankRow row) {
+        return rows.matches(LINE) ? Integer.parseInt(rows) == row.line() : Payers.contains(row.subject(), rows);
+    }
+
+    Assignment of(BankRow row) {
+        List<Address> chosen = Optional.ofNullable(assigned.get(Integer.toString(row.line())))
+                .map(List::of)
+                .orElseGet(() -> assigned.entrySet().stream()
+                        .filter(each -> isMeant(each.getKey(), row))
+                        .map(Map.Entry::getValue)
+                        .distinct()
+                        .toList());
+        if (chosen.isEmpty()) {
+            return byName(row, row.transfer().orElseThrow());
+        }
+        return chosen.size() == 1
+                ? new Assignment(Optional.of(chosen.get(0)), "")
+                : Assignment.asking("--assign gives it to several members");
+    }
+
+    private Assignment byName(BankRow row, BankRow.Transfer transfer) {
+        String party = row.texts().party();
+        // What the club pays a stranger may name a member, and is no refund.
+        boolean isPayment = transfer.units() <= 0 && !transfer.isReturn();
+        Payers.Found found = payers.find(
+                party, isPayment && !party.isEmpty() ? "" : row.texts().text());
+        if (isPayment && !(found.isSure() && !found.members().get(0).address().isEmpty())) {
+            return Assignment.asking("");
+        }
+        for (Map.Entry<Integer, String> other : isPayment
+                ? Set.<Map.Entry<Integer, String>>of()
+                : row.texts().others().entrySet()) {
+            for (Payers.Member member : payers.meant("", other.getValue())) {
+                if (!found.isSure() || !found.members().contains(member)) {
+                    return Assignment.asking("column " + other.getKey() + " names " + member.name()
+                            + "; if that is the payer, add --column "
+                            + (Payers.isGuess(member, other.getValue(), "") ? "reference=" : "payer=")
+                            + other.getKey());
+                }
+            }
+        }
+        if (found.members().size() != 1) {
+            return Assignment.asking(
+                    found.members().isEmpty()
+                            ? (transfer.units() < 0 ? "a return that names no member" : "")
+                            : found.members().stream()
+                                    .limit(NAMED_MAX)
+                                    .map(Payers.Member::name)
+                                    .collect(Collectors.joining(
+                                            " or ", "", found.members().size() > NAMED_MAX ? " or another?" : "?")));
+        }
+        Payers.Member member = found.members().get(0);
+        if (member.address().isEmpty()) {
+            return Assignment.asking(
+                    member.name() + " is invited, and has no account yet; repeat the command after the join");
+        }
+        if (!member.isPresent() && (transfer.units() > 0 || !found.isSure())) {
+            return Assignment.asking(member.name() + " is no longer a member; its address: " + member.address());
+        }
+        boolean hasComeBack = transfer.isReturn() && transfer.units() > 0;
+        if (!found.isSure() || hasComeBack) {
+            boolean hasWords =
+                    !hasComeBack && !party.contains("=") && party.codePoints().anyMatch(Character::isLetter);
+            return Assignment.asking((hasComeBack ? "a payment has come back; is it a deposit of " : "") + member.name()
+                    + "? If so, add --assign "
+                    + ShellWord.of((hasWords ? party : Integer.toString(row.line())) + "=" + member.name()));
+        }
+        return new Assignment(Optional.of(LedgerArguments.parse(prefix, member.address())), "");
+    }
+}

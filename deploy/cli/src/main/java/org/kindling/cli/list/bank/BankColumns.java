@@ -1,0 +1,259 @@
+package org.kindling.cli.list.bank;
+
+import java.util.Comparator;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.IntPredicate;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.kindling.cli.list.csv.AmountColumn;
+import org.kindling.cli.list.csv.Column;
+import org.kindling.cli.list.csv.DateColumn;
+import org.kindling.cli.list.csv.Table;
+import org.kindling.protocol.Check;
+import org.kindling.protocol.Printable;
+import org.kindling.protocol.Slug;
+
+/** Judges the columns of a bank's table by their values as well as their headings. The user's choice stands. */
+final class BankColumns {
+    private static final Pattern NAME = Pattern.compile("(?<![\\p{L}\\d])\\p{L}{2,}(?![\\p{L}\\d])");
+    private static final Pattern IBAN = Pattern.compile("[A-Z]{2}\\d\\d[ A-Z\\d]{6,}");
+    private static final Pattern DAY = Pattern.compile("\\d{1,4}([-./])\\d\\d?\\1\\d{1,4}( .*|T.*)?");
+    private static final Pattern CODE = Pattern.compile("[A-Z]{3}|\\p{Sc}");
+    private static final Pattern WORD = Pattern.compile("\\p{L}{1,14}");
+
+    private final Table headed;
+    private final Map<Column, String> chosen;
+    private final Map<String, Boolean> words;
+    private final List<Table.Row> dated;
+    private final int width;
+    private final Map<Column, List<Integer>> found = new EnumMap<>(Column.class);
+
+    /**
+     * @param isSigned whether the amounts tell the direction by themselves
+     * @param currencies columns of currencies under unknown headings
+     * @param others columns of unknown meaning that may have names
+     */
+    record Judged(Table table, boolean isSigned, List<Integer> currencies, List<Integer> others) {}
+
+    BankColumns(Table headed, Map<Column, String> chosen, Map<String, Boolean> words, List<Table.Row> dated) {
+        this.headed = headed;
+        this.chosen = chosen;
+        this.words = words;
+        this.dated = dated;
+        this.width = headed.width();
+        BankFile.LAYOUT.all().forEach(column -> found.put(column, headed.positionsOf(column)));
+    }
+
+    Judged judged() {
+        for (Column column : List.of(Column.AMOUNT, Column.CREDIT, Column.DEBIT)) {
+            keep(column, at -> !BankWords.FOREIGN.isIn(headed.heading(at)) && !all(at, DAY.asMatchPredicate()));
+            requireOne(column);
+        }
+        date();
+        payer();
+        keep(Column.STATUS, at -> any(at, BankColumns::isState) || (!isVague(at) && any(at, cell -> true)));
+        if (of(Column.STATUS).isEmpty()) {
+            add(
+                    Column.STATUS,
+                    at -> isFree(at) ? any(at, BankColumns::isState) : isText(at) && all(at, BankWords.UNSETTLED::is));
+        }
+        keep(Column.CURRENCY, at -> any(at, cell -> true));
+        List<Integer> currencies = chosen.containsKey(Column.CURRENCY)
+                ? List.of()
+                : such(at -> !isText(at)
+                        && !BankWords.FOREIGN.isIn(headed.heading(at))
+                        && all(
+                                at,
+                                cell -> CODE.matcher(cell).matches()
+                                        && AmountColumn.currencyIn(cell).isPresent()));
+        boolean isSigned = of(Column.CREDIT).stream()
+                        .anyMatch(at ->
+                                !of(Column.DEBIT).isEmpty() || of(Column.AMOUNT).isEmpty())
+                || of(Column.AMOUNT).stream().anyMatch(at -> any(at, BankColumns::isNegative));
+        directions(isSigned, currencies);
+        List<Integer> others = such(at -> isFree(at)
+                && !currencies.contains(at)
+                && any(at, BankColumns::isName)
+                && (of(Column.PAYER).isEmpty()
+                        || dated.size() == 1
+                        || dated.stream().map(row -> row.at(at)).distinct().count() > 1));
+        return new Judged(headed.with(found), isSigned, currencies, others);
+    }
+
+    private void requireOne(Column column) {
+        List<Integer> filled =
+                of(column).stream().filter(at -> any(at, cell -> true)).toList();
+        for (int at : filled) {
+            Check.argument(
+                    dated.stream().allMatch(row -> row.at(at).equals(row.at(filled.get(0)))),
+                    "both %s and %s may be the %s; choose one, as in --column %s=%s",
+                    name(filled.get(0)),
+                    name(at),
+                    Slug.of(column),
+                    Slug.of(column),
+                    filled.get(0) + 1);
+        }
+    }
+
+    /** The day from which interest counts stands for the day of the booking only if the file has no other. */
+    private void date() {
+        keep(Column.DATE, at -> dated.isEmpty() || any(at, DateColumn::mayBeDate));
+        found.put(
+                Column.DATE,
+                of(Column.DATE).stream()
+                        .sorted(Comparator.comparing(at -> BankWords.VALUE_DATE.is(headed.heading(at))))
+                        .toList());
+        int date = of(Column.DATE).get(0);
+        if (!chosen.containsKey(Column.DATE) && BankWords.VALUE_DATE.is(headed.heading(date))) {
+            for (int at : such(other -> isFree(other) && any(other, DAY.asMatchPredicate()))) {
+                Check.argument(
+                        dated.stream().allMatch(row -> row.at(at).equals(row.at(date))),
+                        "%s or %s is the day of the booking; choose one, as in --column date=%s",
+                        name(at),
+                        name(date),
+                        at + 1);
+            }
+        }
+    }
+
+    /** Under "Counterparty" some banks have account numbers, and under "Name" the holder of the account. */
+    private void payer() {
+        for (Column column : List.of(Column.PAYER, Column.PAYEE)) {
+            keep(column, at -> !all(at, cell -> !isName(cell)));
+            found.put(
+                    column,
+                    of(column).stream()
+                            .sorted(Comparator.comparing(this::isVague))
+                            .limit(1)
+                            .toList());
+        }
+        Check.argument(
+                !of(Column.PAYER).isEmpty() || !of(Column.REFERENCE).isEmpty(),
+                "the column '%s' has no names; choose that of the payer with --column payer=HEADING or its number",
+                headed.heading(Column.PAYER));
+    }
+
+    /** Without signs, each column that may hold the direction must be understood. */
+    private void directions(boolean isSigned, List<Integer> currencies) {
+        Predicate<String> isKnown = cell -> isIncoming(cell).isPresent();
+        if (isSigned) {
+            keep(Column.DIRECTION, at -> any(at, isKnown));
+            add(
+                    Column.DIRECTION,
+                    at -> isFree(at)
+                            && isFilled(at)
+                            && all(at, isKnown)
+                            && values(at).count() > 1);
+            return;
+        }
+        keep(Column.DIRECTION, at -> !isVague(at) || all(at, isKnown));
+        add(
+                Column.DIRECTION,
+                at -> all(at, isKnown)
+                        && (isFree(at) || (isFilled(at) && values(at).count() > 1))
+                        && any(at, cell -> !cell.equals("-")));
+        if (of(Column.DIRECTION).isEmpty()) {
+            add(
+                    Column.DIRECTION,
+                    at -> isFree(at) && !currencies.contains(at) && (any(at, isKnown) || mayBeDirection(at)));
+        }
+    }
+
+    private boolean mayBeDirection(int at) {
+        long count = values(at).count();
+        return (headed.positionsOf(Column.DIRECTION).contains(at) && (count > 1 || any(at, BankWords.OUTGOING::isIn)))
+                || (count == 2 && isFilled(at) && !any(at, BankColumns::isState) && all(at, WORD.asMatchPredicate()))
+                || (count == 1 && all(at, cell -> cell.length() == 1 && Character.isLetter(cell.charAt(0))));
+    }
+
+    /** Empty for a word that tells no direction. */
+    Optional<Boolean> isIncoming(String cell) {
+        boolean isIncoming = cell.equals("+") || BankWords.INCOMING.is(cell);
+        return Optional.ofNullable(words.get(cell))
+                .or(() -> Optional.of(isIncoming)
+                        .filter(any -> isIncoming || cell.equals("-") || BankWords.OUTGOING.is(cell)));
+    }
+
+    /** As messages name a column. */
+    String name(int at) {
+        return "column " + (at + 1)
+                + (headed.heading(at).isEmpty() ? "" : " ('" + Printable.of(headed.heading(at), 40) + "')");
+    }
+
+    static boolean isNegative(String cell) {
+        return cell.length() <= AmountColumn.CHARACTERS_MAX
+                && AmountColumn.Written.of(cell).isNegative()
+                && !AmountColumn.Written.of(cell).isZero();
+    }
+
+    private static boolean isName(String cell) {
+        return !IBAN.matcher(cell).matches()
+                && (NAME.matcher(cell).find() || WORD.matcher(cell).matches());
+    }
+
+    private static boolean isState(String cell) {
+        return BankWords.SETTLED.is(cell) || BankWords.UNSETTLED.is(cell);
+    }
+
+    private boolean isVague(int at) {
+        return BankWords.VAGUE.is(headed.heading(at));
+    }
+
+    private boolean isFree(int at) {
+        return found.values().stream().noneMatch(taken -> taken.contains(at))
+                && !BankWords.OWN_ACCOUNT.is(headed.heading(at));
+    }
+
+    private boolean isText(int at) {
+        return of(Column.REFERENCE).contains(at) || of(Column.PAYER).contains(at);
+    }
+
+    private boolean isFilled(int at) {
+        return dated.stream().noneMatch(row -> row.at(at).isEmpty());
+    }
+
+    private Stream<String> values(int at) {
+        return dated.stream()
+                .map(row -> row.at(at))
+                .filter(cell -> !cell.isEmpty())
+                .distinct();
+    }
+
+    private boolean any(int at, Predicate<String> test) {
+        return values(at).anyMatch(test);
+    }
+
+    /** False for an empty column. */
+    private boolean all(int at, Predicate<String> test) {
+        return values(at).findAny().isPresent() && values(at).allMatch(test);
+    }
+
+    private List<Integer> of(Column column) {
+        return found.getOrDefault(column, List.of());
+    }
+
+    private List<Integer> such(IntPredicate test) {
+        return IntStream.range(0, width).filter(test).boxed().toList();
+    }
+
+    private void keep(Column column, IntPredicate test) {
+        if (!chosen.containsKey(column)) {
+            found.put(column, of(column).stream().filter(test::test).toList());
+        }
+    }
+
+    private void add(Column column, IntPredicate test) {
+        if (!chosen.containsKey(column)) {
+            found.put(
+                    column,
+                    Stream.concat(of(column).stream(), such(test).stream())
+                            .distinct()
+                            .toList());
+        }
+    }
+}

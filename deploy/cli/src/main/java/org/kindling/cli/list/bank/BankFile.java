@@ -1,0 +1,68 @@
+package org.kindling.cli.list.bank;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.kindling.cli.list.csv.AmountColumn;
+import org.kindling.cli.list.csv.Column;
+import org.kindling.cli.list.csv.DateColumn;
+import org.kindling.cli.list.csv.ListFormat;
+import org.kindling.cli.list.csv.Table;
+import org.kindling.protocol.Unit;
+
+/**
+ * The export of a bank account.
+ *
+ * @param opening the balance before the first row, if the file has balances; they add up
+ * @param idSource where the ids come from; those of different sources cannot be compared
+ * @param notes tell the user how it was read
+ */
+public record BankFile(List<BankRow> rows, Optional<Long> opening, String idSource, List<String> notes) {
+    public static final Table.Layout LAYOUT = new Table.Layout(
+            List.of(
+                    List.of(Column.DATE),
+                    List.of(Column.AMOUNT, Column.CREDIT),
+                    List.of(Column.PAYER, Column.REFERENCE)),
+            List.of(
+                    Column.DEBIT,
+                    Column.DIRECTION,
+                    Column.CURRENCY,
+                    Column.STATUS,
+                    Column.PAYEE,
+                    Column.BALANCE,
+                    Column.FEE,
+                    Column.ID),
+            /* isOfBank= */ true);
+
+    /**
+     * @param currency of the rows that are booked
+     * @param directions further words of the column of directions; true for incoming money
+     */
+    public record Terms(
+            Unit unit, String currency, Optional<DateColumn.Order> order, Map<String, Boolean> directions) {}
+
+    /** Reads as much as it can before the terms of the network are known. */
+    public static Function<Terms, BankFile> open(byte[] content, Map<Column, String> chosen) {
+        if (ListFormat.of(content) == ListFormat.CAMT) {
+            return terms -> Camt.read(content, terms);
+        }
+        Table table = Table.read(content, LAYOUT, chosen);
+        return terms -> BankTable.read(table, chosen, terms);
+    }
+
+    /** Whether this is the code or the sign of one. */
+    public static boolean isCurrency(String word) {
+        return AmountColumn.currencyIn(word).filter(word::equals).isPresent();
+    }
+
+    public Stream<BankRow.Transfer> transfers() {
+        return rows.stream().flatMap(row -> row.transfer().stream());
+    }
+
+    public Optional<Long> closing() {
+        return opening.map(
+                units -> units + transfers().mapToLong(BankRow.Transfer::change).sum());
+    }
+}

@@ -1,0 +1,387 @@
+package org.kindling.cli.list.bank;
+
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.LongUnaryOperator;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.kindling.cli.list.csv.AmountColumn;
+import org.kindling.cli.list.csv.AmountColumn.Written;
+import org.kindling.cli.list.csv.Column;
+import org.kindling.cli.list.csv.DateColumn;
+import org.kindling.cli.list.csv.Table;
+import org.kindling.cli.list.csv.Words;
+import org.kindling.cli.support.ShellWord;
+import org.kindling.protocol.Check;
+import org.kindling.protocol.Printable;
+
+/** Reads a bank's table. A row is a transfer only if its date, state, currency and direction are established. */
+final class BankTable {
+    private static final Table.Layout RELEASED = new Table.Layout(List.of(), List.of(Column.PAYER, Column.REFERENCE));
+    private static final List<Column> MONEY = List.of(Column.AMOUNT, Column.CREDIT, Column.DEBIT);
+    private static final String UNCHECKED =
+            "; export all rows of one account, or add --column balance=none if some are left out on purpose";
+    private static final Pattern NUMBER = Pattern.compile("[^\\d]{0,6}\\d[\\d.,' ’]*[^\\d]{0,6}");
+    private static final Pattern STATED_CURRENCY =
+            Pattern.compile("(?:^|\\d ?|: ?|\\()([A-Z]{3}|\\p{Sc})(?:\\)|$| ?-?\\d+[.,'])");
+
+    private final BankFile.Terms terms;
+    private final BankColumns columns;
+    private final BankColumns.Judged judged;
+    private final Table table;
+    private final Table released;
+    private final List<Table.Row> rows;
+    private final Set<Integer> balanceLines;
+    private final AmountColumn amounts;
+    private final DateColumn dates;
+    private final List<String> statedCurrencies;
+    private final boolean areDebitsNegative;
+    private final boolean marksCredits;
+    private boolean isComplete = true;
+
+    private BankTable(Table headed, Map<Column, String> chosen, BankFile.Terms terms) {
+        this.terms = terms;
+        this.balanceLines = headed.rows().stream()
+                .filter(row -> row.cell(Column.PAYER).isEmpty() || isBalance(row.cell(Column.PAYER)))
+                .filter(row -> row.all().stream().anyMatch(BankTable::isBalance))
+                .map(Table.Row::line)
+                .collect(Collectors.toSet());
+        List<Table.Row> dated = headed.rows().stream()
+                .filter(row -> hasAmount(row)
+                        && !balanceLines.contains(row.line())
+                        && row.cells(Column.DATE).stream().anyMatch(DateColumn::mayBeDate))
+                .toList();
+        this.columns = new BankColumns(headed, chosen, terms.directions(), dated);
+        this.judged = columns.judged();
+        this.table = judged.table();
+        this.released = headed.as(RELEASED, chosen);
+        this.rows = table.rows();
+        this.amounts = new AmountColumn(
+                terms.unit(),
+                MONEY.stream().flatMap(column -> table.cells(column).stream()).toList());
+        this.dates = new DateColumn(table.cells(Column.DATE), terms.order());
+        this.statedCurrencies = Stream.concat(
+                        Stream.of(table.heading(Column.BALANCE).replace(" ", ": ")),
+                        table.titles().stream().flatMap(row -> row.all().stream()))
+                .filter(any -> !chosen.containsKey(Column.CURRENCY))
+                .flatMap(cell -> STATED_CURRENCY.matcher(cell).results())
+                .flatMap(code -> AmountColumn.currencyIn(code.group(1)).stream())
+                .distinct()
+                .toList();
+        this.areDebitsNegative = table.cells(Column.DEBIT).stream()
+                        .filter(cell -> cell.matches(".*[1-9].*"))
+                        .mapToInt(cell -> BankColumns.isNegative(cell) ? 1 : -1)
+                        .sum()
+                > 0;
+        this.marksCredits = !judged.isSigned()
+                && !table.has(Column.DIRECTION)
+                && !chosen.containsKey(Column.DIRECTION)
+                && dated.stream().anyMatch(BankTable::isMarkedAsCredit);
+    }
+
+    static BankFile read(Table headed, Map<Column, String> chosen, BankFile.Terms terms) {
+        return new BankTable(headed, chosen, terms).file(!Table.NONE.equals(chosen.get(Column.BALANCE)));
+    }
+
+    private BankFile file(boolean checksBalances) {
+        List<BankRow> written =
+                IntStream.range(0, rows.size()).mapToObj(this::row).toList();
+        List<BankRow> read = withFees(written, Math::abs);
+        List<String> notes = new ArrayList<>(table.description());
+        Optional<Long> opening = Optional.empty();
+        Check.argument(
+                rows.stream()
+                                .noneMatch(row ->
+                                        hasAmount(row) && !balanceLines.contains(row.line()) && !row.isSumOrComment())
+                        || table.cells(Column.DATE).stream().anyMatch(cell -> !cell.isEmpty())
+                        || table.has(Column.STATUS),
+                "the column '%s' has no dates; choose another with --column date=HEADING",
+                table.heading(Column.DATE));
+        if (checksBalances && isComplete) {
+            // A fee has either sign, or is a part of the amount already.
+            read = Stream.<LongUnaryOperator>of(Math::abs, fee -> -fee, fee -> 0)
+                    .filter(any -> table.has(Column.FEE))
+                    .map(taken -> withFees(written, taken))
+                    .filter(each ->
+                            steps(each).flatMap(RunningBalances::opening).isPresent())
+                    .findFirst()
+                    .orElse(read);
+            opening = opening(read);
+        }
+        if (!judged.isSigned() && !table.has(Column.DIRECTION)) {
+            notes.add("no amount is negative and no column tells a direction, so all rows count as incoming");
+        }
+        return new BankFile(read, opening, Words.stable(table.heading(Column.ID)), notes);
+    }
+
+    private static List<BankRow> withFees(List<BankRow> written, LongUnaryOperator taken) {
+        return written.stream()
+                .map(row -> row.transfer()
+                        .filter(known -> known.fee() != 0)
+                        .map(known -> BankRow.of(
+                                row.line(),
+                                row.texts(),
+                                new BankRow.Transfer(
+                                        known.date(),
+                                        known.units(),
+                                        taken.applyAsLong(known.fee()),
+                                        known.id(),
+                                        known.isReturn())))
+                        .orElse(row))
+                .toList();
+    }
+
+    private Optional<Long> opening(List<BankRow> read) {
+        Optional<Long> running = steps(read)
+                .map(steps -> RunningBalances.opening(steps)
+                        .orElseThrow(() -> new IllegalArgumentException("the balance in line "
+                                + RunningBalances.breach(steps) + " does not follow from the amounts" + UNCHECKED)));
+        Optional<Long> first = stated(BankWords.OPENING);
+        Optional<Long> last = stated(BankWords.CLOSING);
+        if (first.isEmpty()
+                || last.isEmpty()
+                || read.stream().allMatch(row -> row.transfer().isEmpty())) {
+            return running;
+        }
+        long reached = first.get()
+                + read.stream()
+                        .flatMap(row -> row.transfer().stream())
+                        .mapToLong(BankRow.Transfer::change)
+                        .sum();
+        Check.argument(
+                reached == last.get(),
+                "the opening balance and the rows give %s, but the closing balance is %s%s",
+                terms.unit().text(reached),
+                terms.unit().text(last.get()),
+                UNCHECKED);
+        return first;
+    }
+
+    /** Empty if none has a balance. */
+    private Optional<List<RunningBalances.Step>> steps(List<BankRow> read) {
+        List<RunningBalances.Step> steps = IntStream.range(0, rows.size())
+                .boxed()
+                .flatMap(at -> read.get(at).transfer().stream()
+                        .map(known -> new RunningBalances.Step(
+                                rows.get(at).line(),
+                                known.date(),
+                                known.change(),
+                                balance(rows.get(at).cell(Column.BALANCE)))))
+                .toList();
+        return Optional.of(steps)
+                .filter(all -> all.stream().anyMatch(step -> step.balance().isPresent()));
+    }
+
+    /** The balance in the rows with these words, if they agree. */
+    private Optional<Long> stated(BankWords label) {
+        List<Long> found = Stream.concat(
+                        table.titles().stream(), rows.stream().filter(row -> balanceLines.contains(row.line())))
+                .filter(row -> row.all().stream().anyMatch(label::is))
+                .flatMap(row -> row.all().stream()
+                        .flatMap(cell -> balance(cell).stream())
+                        .reduce((earlier, later) -> later)
+                        .map(units -> row.all().stream().anyMatch(BankWords.OUTGOING::is) ? -Math.abs(units) : units)
+                        .stream())
+                .distinct()
+                .toList();
+        return found.stream().filter(any -> found.size() == 1).findFirst();
+    }
+
+    private Optional<Long> balance(String cell) {
+        try {
+            return Optional.of(cell).filter(NUMBER.asMatchPredicate()).map(this::signed);
+        } catch (IllegalArgumentException noAmount) {
+            return Optional.empty();
+        }
+    }
+
+    private BankRow row(int index) {
+        Table.Row row = rows.get(index);
+        BankRow.Texts texts = texts(index, Column.PAYER);
+        String date = row.cell(Column.DATE);
+        boolean isDated = DateColumn.mayBeDate(date);
+        if (row.cells(Column.STATUS).stream().anyMatch(BankWords.UNSETTLED::isIn)
+                || (!isDated && BankWords.UNSETTLED.isIn(date))) {
+            return BankRow.unsettled(row.line(), texts);
+        }
+        if (balanceLines.contains(row.line())
+                || (!isDated && (!hasAmount(row) || row.isSumOrComment() || BankWords.BALANCE.isIn(date)))) {
+            return BankRow.ignored(row.line(), texts, "no transaction");
+        }
+        if (date.isEmpty()) {
+            return BankRow.ignored(
+                    row.line(),
+                    texts,
+                    (texts.party() + texts.text()).isEmpty() ? "a sum" : "without a date, so not booked by the bank");
+        }
+        try {
+            return transfer(index, texts);
+        } catch (IllegalArgumentException e) {
+            isComplete = false;
+            return BankRow.bad(row.line(), texts, e);
+        }
+    }
+
+    private BankRow transfer(int index, BankRow.Texts texts) {
+        Table.Row row = rows.get(index);
+        row.requireAligned();
+        if (!hasAmount(row) && BankWords.BALANCE.isIn(texts.text())) {
+            return BankRow.ignored(row.line(), texts, "no transaction");
+        }
+        Check.argument(
+                hasAmount(row),
+                "no amount; if another column has it, name that with --column debit=NUMBER or credit=NUMBER");
+        for (int at : table.positionsOf(Column.STATUS)) {
+            Check.argument(
+                    row.at(at).isEmpty() || BankWords.SETTLED.is(row.at(at)),
+                    "the state '%s' in %s is unknown; if the bank has booked all rows, add --column status=none",
+                    Printable.of(row.at(at), 40),
+                    columns.name(at));
+        }
+        Column money = money(row);
+        String currency = currency(row, money);
+        if (!isOwn(currency)) {
+            return BankRow.foreign(row.line(), texts, currency, terms);
+        }
+        Written amount = Written.of(row.cell(money));
+        boolean isAgainstColumn =
+                money != Column.AMOUNT && amount.isNegative() != (money == Column.DEBIT && areDebitsNegative);
+        boolean isIncoming =
+                amount.isZero() || isIncoming(row, money == Column.DEBIT ? isAgainstColumn : !amount.isNegative());
+        if (!isIncoming
+                && terms.unit().decimals() < 2
+                && balance(row.cell(money)).isEmpty()) {
+            isComplete = false;
+            return BankRow.ignored(row.line(), texts, "outgoing, with more decimals than the network has");
+        }
+        long units = Math.abs(signed(row.cell(money)));
+        boolean isReturn = isAgainstColumn
+                || BankWords.RETURN.isIn(
+                        texts.text() + " " + String.join(" ", texts.others().values()));
+        return BankRow.of(
+                row.line(),
+                isIncoming || row.cell(Column.PAYEE).isEmpty() || isReturn ? texts : texts(index, Column.PAYEE),
+                new BankRow.Transfer(
+                        dates.date(row.cell(Column.DATE)),
+                        isIncoming ? units : -units,
+                        balance(row.cell(Column.FEE)).orElse(0L),
+                        BankWords.id(row.cell(Column.ID)),
+                        isReturn));
+    }
+
+    /** Some banks have all three columns, and fill the amount also for a debit. */
+    private Column money(Table.Row row) {
+        List<Column> filled = Stream.of(Column.CREDIT, Column.DEBIT)
+                .filter(column -> !Written.of(row.cell(column)).isZero())
+                .toList();
+        Check.argument(filled.size() < 2, "it has both a credit and a debit");
+        Written amount = Written.of(row.cell(Column.AMOUNT));
+        Check.argument(
+                !filled.isEmpty() || !table.has(Column.CREDIT) || amount.isZero() || amount.isNegative(),
+                "its amount is neither a credit nor a debit; name their columns with --column, or add --column credit=none");
+        return filled.isEmpty() ? Column.AMOUNT : filled.get(0);
+    }
+
+    private String currency(Table.Row row, Column money) {
+        String named = table.currency(row, money);
+        if (!named.isEmpty()) {
+            Check.argument(
+                    isOwn(named) || BankFile.isCurrency(named) || named.matches("[A-Z]{3,4}"),
+                    "'%s' is no known currency; add --currency with that word, or choose the column with --column currency=NUMBER",
+                    Printable.of(named, 40));
+            return named;
+        }
+        for (int at : judged.currencies()) {
+            Check.argument(
+                    row.at(at).isEmpty() || isOwn(row.at(at)),
+                    "%s says %s; if that is the currency of the amount, add --column currency=%s, and otherwise --column currency=none",
+                    columns.name(at),
+                    row.at(at),
+                    at + 1);
+        }
+        return statedCurrencies.isEmpty() || statedCurrencies.stream().anyMatch(this::isOwn)
+                ? terms.currency()
+                : statedCurrencies.get(0);
+    }
+
+    private boolean isOwn(String currency) {
+        return AmountColumn.isSameCurrency(currency, terms.currency());
+    }
+
+    private boolean isIncoming(Table.Row row, boolean bySign) {
+        Check.argument(
+                !marksCredits || isMarkedAsCredit(row),
+                "other amounts are marked as credits, and this one is not; if all are incoming, add --column direction=none");
+        Set<Boolean> told = new HashSet<>(judged.isSigned() ? Set.of(bySign) : Set.of());
+        for (int at : table.positionsOf(Column.DIRECTION)) {
+            Optional<Boolean> word = columns.isIncoming(row.at(at));
+            if (word.isEmpty() && !judged.isSigned()) {
+                String cell = ShellWord.of(Printable.of(row.at(at), 60));
+                throw new IllegalArgumentException(columns.name(at) + " may tell the direction; add --incoming " + cell
+                        + " or --outgoing " + cell + ", or --column direction=none if all rows are incoming");
+            }
+            word.ifPresent(told::add);
+        }
+        Check.argument(
+                told.size() < 2,
+                "its sign and its columns tell different directions; if the sign is right, add --column direction=none");
+        return !told.contains(false);
+    }
+
+    private BankRow.Texts texts(int index, Column party) {
+        Table.Row row = rows.get(index);
+        List<String> references = new ArrayList<>(row.cells(Column.REFERENCE));
+        Map<Integer, String> others = new TreeMap<>();
+        judged.others().stream().filter(at -> !row.at(at).isEmpty()).forEach(at -> others.put(at + 1, row.at(at)));
+        // One further row goes on with the text. Several may be the parts of a batch.
+        if (hasAmount(row) && isContinuation(index + 1) && !isContinuation(index + 2)) {
+            references.addAll(rows.get(index + 1).cells(Column.REFERENCE));
+        }
+        return new BankRow.Texts(
+                row.cell(party),
+                references,
+                others,
+                List.of(
+                        released.positionsOf(Column.PAYER).stream()
+                                .findFirst()
+                                .map(row::at)
+                                .map(Words::stable)
+                                .orElse(""),
+                        released.positionsOf(Column.REFERENCE).stream()
+                                .map(row::at)
+                                .map(Words::stable)
+                                .sorted()
+                                .collect(Collectors.joining())));
+    }
+
+    private boolean isContinuation(int index) {
+        return index < rows.size()
+                && rows.get(index).cell(Column.DATE).isEmpty()
+                && !hasAmount(rows.get(index))
+                && !balanceLines.contains(rows.get(index).line());
+    }
+
+    private long signed(String cell) {
+        Written amount = Written.of(cell);
+        return amount.isZero() ? 0 : (amount.isNegative() ? -1 : 1) * amounts.units(amount);
+    }
+
+    private static boolean isMarkedAsCredit(Table.Row row) {
+        return row.cell(Column.AMOUNT).matches(".*(\\+.*|\\d ?(H|CR?))");
+    }
+
+    private static boolean hasAmount(Table.Row row) {
+        return MONEY.stream().anyMatch(column -> !row.cell(column).isEmpty());
+    }
+
+    private static boolean isBalance(String cell) {
+        return BankWords.OPENING.is(cell) || BankWords.CLOSING.is(cell) || BankWords.TURNOVER.is(cell);
+    }
+}

@@ -1,0 +1,75 @@
+package org.kindling.cli.list.bank;
+
+import java.util.regex.Pattern;
+import org.kindling.cli.list.csv.Words;
+
+/** What banks write into cells and headings, as patterns for {@link Words#plain} text. */
+enum BankWords {
+    INCOMING("""
+            h, c, k, cr, crdt, credit, credito, kredit, haben, eingang, einnahme, gutschrift, haber, abono,
+            ingreso, bij, in, incoming, inflow, income, received, deposit, entrata, avere, accredito, recette"""),
+    OUTGOING("""
+            s, d, dr, db, dbit, debit, debet, debito, soll, ausgang, ausgabe, belastung, debe, cargo, gasto, af,
+            out, outgoing, outflow, expenses?, sent, withdrawal, uscita, dare, addebito, depense"""),
+    SETTLED("""
+            (umsatz )?gebucht, book(ed)?, completed?, posted, cleared, settled, executed, processed, paid,
+            success(ful)?, succeeded, done, ok, approved, reconciled, abgeschlossen, ausgefuhrt, genehmigt,
+            bezahlt, terminee?, effectuee?, executee?, acceptee?, comptabilisee?, completad[oa], realizad[oa],
+            contabilizad[oa], voltooid, geaccepteerd, completat[oa], contabilizzat[oa], eseguit[oa], utford,
+            udfort"""),
+    UNSETTLED("""
+            pending, pdng, processing, reverted, reversed, declined, denied, failed, rejected, scheduled,
+            cancell?ed, (umsatz )?vorgemerkt, offen, ausstehend, storniert, abgelehnt, en attente, a venir,
+            en cours, annulee?, refusee?, pendiente, retenid[oa], anulad[oa], rechazad[oa], in behandeling,
+            geweigerd, in sospeso, reserverat, venter"""),
+    RETURN("""
+            rue?ck(lastschr|belastung|buchung)[a-z]*, (ls|lastschrift) ?rue?ckgabe, rue?ckgabe lastschrift,
+            retoure, storno, stornering, terugboeking, chargeback, reversal,
+            (returned|unpaid) (direct debit|debit|dd|payment|item|cheque|check),
+            (ach|debit|payment) return(ed)?, rejet, impaye, recibo devuelto, devolucion (de )?recibo, insoluto"""),
+    OPENING("""
+            (anfangssaldo|alter (kontostand|saldo)|saldovortrag|beginsaldo|saldo (iniziale|inicial|anterior))( [
+            0-9 ]+)?, (opening|beginning) balance( as of)?[0-9 ]*, solde initial, ancien solde, likutis pradziai"""),
+    CLOSING("""
+            (endsaldo|schlusssaldo|neuer (kontostand|saldo)|eindsaldo|saldo finale?)( [0-9 ]+)?,
+            (closing|ending) balance( as of)?[0-9 ]*, solde final, nouveau solde, likutis pabaigai"""),
+    TURNOVER("turnover, umsatztotal, apyvarta"),
+    BALANCE("[a-z]*(kontostand|saldo), solde, balance, keine umsatze, no transactions"),
+    /** In the heading of what was paid before an exchange. */
+    FOREIGN("fremd[a-z]*, foreign, origin[a-z]*, ursprung[a-z]*, local, oorspr, etrangere, extranjera"),
+    /** Headings of what tells nothing about the other party. */
+    OWN_ACCOUNT("""
+            account ?(name|label|holder), kontoname, kontoinhaber, bezeichnung auftragskonto,
+            auftraggeber zahlungsempfanger, nazev uctu, created by, product, produit, time ?zone, zeitzone"""),
+    /** Headings that banks use for several things. */
+    VAGUE("""
+            name, nom, nombre, naam, namn, navn, nome, from, payee, empfanger, beneficiaire, beneficiario,
+            (transaction )?type, typ, tipo, info, state"""),
+    VALUE_DATE("value date, wertstellung, valuta(datum)?, date (de )?valeur, f(echa)? valor");
+
+    private static final int CHARACTERS_MAX = 60;
+
+    private final Pattern pattern;
+
+    BankWords(String words) {
+        this.pattern = Pattern.compile("\\b(" + words.replaceAll(",\\s+", "|") + ")\\b");
+    }
+
+    /** Whether a cell has one of them, and nothing else. */
+    boolean is(String cell) {
+        return !cell.isEmpty()
+                && cell.length() <= CHARACTERS_MAX
+                && !Character.isDigit(cell.charAt(0))
+                && pattern.matcher(Words.plain(cell)).matches();
+    }
+
+    boolean isIn(String text) {
+        return !text.isEmpty() && pattern.matcher(Words.plain(text)).find();
+    }
+
+    /** Empty text for a placeholder, the number of a row, and a long number that a spreadsheet may have rounded. */
+    static String id(String cell) {
+        String id = Words.stable(cell);
+        return id.length() < 6 || id.matches("\\D*|\\d{15,}0|\\d+e\\d\\d") ? "" : id;
+    }
+}

@@ -1,0 +1,189 @@
+package org.kindling.cli.list.bank;
+
+import java.math.BigDecimal;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.kindling.cli.list.csv.AmountColumn;
+import org.kindling.cli.list.csv.DateColumn;
+import org.kindling.cli.list.csv.Table;
+import org.kindling.protocol.Check;
+import org.kindling.protocol.Printable;
+
+/** Reads a bank's statement (ISO 20022 camt.053), report (052) or notification (054), in any of their versions. */
+final class Camt {
+    private final BankFile.Terms terms;
+    private final List<BankRow> rows = new ArrayList<>();
+
+    /** The latest balance of each account. */
+    private final Map<String, Long> balances = new HashMap<>();
+
+    /** Of all accounts together; empty once a statement has none, or does not continue the one before. */
+    private Optional<Long> opening = Optional.of(0L);
+
+    private Camt(BankFile.Terms terms) {
+        this.terms = terms;
+    }
+
+    static BankFile read(byte[] content, BankFile.Terms terms) {
+        List<XmlElement> statements = XmlElement.parse(content)
+                .all(
+                        "Document/BkToCstmrStmt/Stmt",
+                        "Document/BkToCstmrAcctRpt/Rpt",
+                        "Document/BkToCstmrDbtCdtNtfctn/Ntfctn");
+        Check.argument(!statements.isEmpty(), "it is CAMT without a statement; export CAMT.053 or CSV at the bank");
+        Camt reader = new Camt(terms);
+        statements.forEach(reader::statement);
+        return new BankFile(
+                reader.rows,
+                reader.opening,
+                statements.get(0).name(),
+                List.of("CAMT: the number of a transaction stands for its line"));
+    }
+
+    private void statement(XmlElement statement) {
+        int first = rows.size();
+        for (XmlElement entry : statement.all("Ntry")) {
+            try {
+                rows.addAll(entry(entry));
+            } catch (IllegalArgumentException e) {
+                rows.add(BankRow.bad(rows.size() + 1, texts(entry, entry, ""), e));
+            }
+            Check.argument(
+                    rows.size() <= Table.ROWS_MAX, "it has more than %s rows; export a shorter period", Table.ROWS_MAX);
+        }
+        List<BankRow> own = rows.subList(first, rows.size());
+        Optional<Long> before = balance(statement, "OPBD").or(() -> balance(statement, "PRCD"));
+        Optional<Long> after = balance(statement, "CLBD");
+        if (before.isEmpty() || after.isEmpty() || own.stream().anyMatch(BankRow::isBad)) {
+            opening = Optional.empty();
+            return;
+        }
+        long reached = before.get()
+                + own.stream()
+                        .flatMap(row -> row.transfer().stream())
+                        .mapToLong(BankRow.Transfer::change)
+                        .sum();
+        Check.argument(
+                reached == after.get(),
+                "the opening balance and the entries of statement '%s' give %s, but its closing balance is %s; download it from the bank again, without a filter",
+                Printable.of(statement.text("Id"), 40),
+                terms.unit().text(reached),
+                terms.unit().text(after.get()));
+        Long earlier = balances.put(statement.text("Acct/Id/IBAN", "Acct/Id/Othr/Id"), reached);
+        opening = earlier == null
+                ? opening.map(sum -> sum + before.get())
+                : opening.filter(any -> earlier.equals(before.get()));
+    }
+
+    private Optional<Long> balance(XmlElement statement, String code) {
+        return statement.all("Bal").stream()
+                .filter(balance -> balance.text("Tp/CdOrPrtry/Cd").equals(code))
+                .findFirst()
+                .flatMap(balance -> units(balance, "Amt").map(units -> sign(balance) * units));
+    }
+
+    /** A batch is a row for each of its transactions. */
+    private List<BankRow> entry(XmlElement entry) {
+        int line = rows.size() + 1;
+        List<XmlElement> parts = entry.all("NtryDtls/TxDtls");
+        XmlElement only = parts.size() == 1 ? parts.get(0) : entry;
+        String state = entry.text("Sts/Cd", "Sts/Prtry", "Sts");
+        if (List.of("PDNG", "INFO", "FUTR").contains(state)) {
+            return List.of(BankRow.unsettled(line, texts(entry, only, "Dbtr")));
+        }
+        Check.argument(state.equals("BOOK"), "the state '%s' is unknown", Printable.of(state, 40));
+        Optional<Long> total = units(entry, "Amt").map(units -> sign(entry) * units);
+        if (total.isEmpty()) {
+            String currency = entry.all("Amt").stream()
+                    .map(XmlElement::currency)
+                    .findFirst()
+                    .orElse("");
+            Check.argument(!currency.isEmpty(), "no amount with a currency");
+            return List.of(BankRow.foreign(line, texts(entry, only, "Dbtr"), currency, terms));
+        }
+        if (parts.size() < 2) {
+            return List.of(row(line, entry, only, total.get()));
+        }
+        List<BankRow> batch = new ArrayList<>();
+        long sum = 0;
+        for (XmlElement part : parts) {
+            long units = sign(part.text("CdtDbtInd").isEmpty() ? entry : part)
+                    * units(part, "Amt", "AmtDtls/TxAmt/Amt", "AmtDtls/InstdAmt/Amt")
+                            .orElse(0L);
+            sum += units;
+            batch.add(row(line + batch.size(), entry, part, units));
+        }
+        Check.argument(
+                sum == total.get(),
+                "the parts of this batch give %s, and not %s; book them by hand",
+                terms.unit().text(sum),
+                terms.unit().text(total.get()));
+        return batch;
+    }
+
+    private BankRow row(int line, XmlElement entry, XmlElement part, long units) {
+        boolean isReturn = List.of("true", "1").contains(entry.text("RvslInd"))
+                || !part.all("RtrInf").isEmpty()
+                || List.of("UPDD", "RRTN").contains(entry.text("BkTxCd/Domn/Fmly/SubFmlyCd"));
+        // A return keeps the roles of its original at some banks, and swaps them at others.
+        BankRow.Texts texts = texts(entry, part, isReturn ? "Dbtr Cdtr" : units > 0 ? "Dbtr" : "Cdtr");
+        long fee = units(part, "AmtDtls/InstdAmt/Amt")
+                .filter(original -> isReturn && original > 0 && original < -units)
+                .map(original -> -units - original)
+                .orElse(0L);
+        String day = entry.text("BookgDt/Dt", "BookgDt/DtTm");
+        LocalDate date = new DateColumn(List.of(), Optional.empty()).date(day.substring(0, Math.min(10, day.length())));
+        return BankRow.of(
+                line,
+                texts,
+                new BankRow.Transfer(date, units + fee, fee, BankWords.id(entry.text("AcctSvcrRef")), isReturn));
+    }
+
+    private static BankRow.Texts texts(XmlElement entry, XmlElement part, String roles) {
+        String party = Stream.of(roles.split(" ", -1))
+                .flatMap(role -> Stream.of(role, "Ultmt" + role))
+                .flatMap(role -> part.texts("RltdPties/" + role + "/Nm", "RltdPties/" + role + "/Pty/Nm").stream())
+                .distinct()
+                .collect(Collectors.joining(" / "));
+        List<String> own =
+                part.texts("RmtInf/Ustrd", "RmtInf/Strd/CdtrRefInf/Ref", "RmtInf/Strd/AddtlRmtInf", "AddtlTxInf");
+        boolean needsMore = party.isEmpty() && entry.all("NtryDtls/TxDtls").size() < 2;
+        return new BankRow.Texts(
+                party,
+                Stream.concat(own.stream(), needsMore ? entry.texts("AddtlNtryInf").stream() : Stream.empty())
+                        .toList(),
+                Map.of(),
+                List.of());
+    }
+
+    private static int sign(XmlElement element) {
+        String direction = element.text("CdtDbtInd");
+        Check.argument(
+                direction.equals("CRDT") || direction.equals("DBIT"), "an amount is neither a credit nor a debit");
+        return direction.equals("CRDT") ? 1 : -1;
+    }
+
+    /** The first amount in the currency of the network. */
+    private Optional<Long> units(XmlElement parent, String... paths) {
+        return parent.all(paths).stream()
+                .filter(amount -> !amount.currency().isEmpty()
+                        && AmountColumn.isSameCurrency(amount.currency(), terms.currency()))
+                .findFirst()
+                .map(amount -> {
+                    Check.argument(
+                            amount.content().matches("\\d{1,18}\\.?|\\d{0,18}\\.\\d{1,5}"),
+                            "'%s' is not an amount",
+                            Printable.of(amount.content(), 40));
+                    return terms.unit()
+                            .parse(new BigDecimal(amount.content())
+                                    .stripTrailingZeros()
+                                    .toPlainString());
+                });
+    }
+}

@@ -1,0 +1,244 @@
+package org.kindling.cli.list;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.kindling.cli.list.Lists.utf8;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.kindling.cli.list.bank.BankFile;
+import org.kindling.cli.list.bank.BankRow;
+import org.kindling.cli.list.csv.Column;
+import org.kindling.protocol.crypto.Hash;
+
+/** What is refused of a bank's table, and the formats other than CSV. */
+final class BankFilesTest {
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+        # further headings | two rows     | refusal                  | remedy         | amounts
+        Irany        | 5;be / 7;ki        | --incoming be            | DIRECTION=none | 500 700
+        Type         | 5;Deposit / 7;Card | --outgoing Card          | DIRECTION=none | 500 700
+        ""           | 5;CR / 7;          | may tell the direction   | DIRECTION=none | 500 700
+        Memo         | 5 CR;a / 7;b       | marked as credits        | DIRECTION=none | 500 700
+        Dr/Cr        | -5;CR / 7;DR       | different directions     | DIRECTION=none | -500 700
+        Status       | 5;Posted / 7;Held  | state 'Held'             | STATUS=none    | 500 700
+        Penznem      | 5;EUR / 7;HUF      | --column currency=4      | CURRENCY=4     | 500
+        Balance      | 5;15 / 7;8         | balance in line 3        | BALANCE=none   | 500 700
+        Amount (USD) | 5;6 / 7;8          | --column amount=3        | AMOUNT=3       | 500 700
+        """)
+    void whatIsNotUnderstoodIsRefusedWithARemedy(
+            String heading, String rows, String refusal, String remedy, String amounts) {
+        byte[] file =
+                utf8("Date;Name;Amount;" + heading + "\n2021-01-13;Anna;" + rows.replace(" / ", "\n2021-01-14;Ben;"));
+        String[] column = remedy.split("=", 2);
+
+        assertThat(told(file, Map.of())).contains(refusal);
+        assertThat(told(file, Map.of(Column.valueOf(column[0]), column[1]))).isEqualTo(amounts);
+    }
+
+    @Test
+    void aFileWithoutHeadingsNeedsTheNumbersOfItsColumns() {
+        byte[] file = utf8(
+                "AT001;Von Ben Ott;13.01.2021;13.01.2021;+1.025,50;EUR\nAT001;Miete;14.01.2021;14.01.2021;-80,00;EUR");
+
+        assertThat(told(file, Map.of())).contains("--column date=");
+        assertThat(told(file, Map.of(Column.DATE, "3", Column.AMOUNT, "5", Column.REFERENCE, "2")))
+                .isEqualTo("102550 -8000");
+    }
+
+    @Test
+    void theRowsAroundTheTableCount() {
+        String table = "Date;Text;Amount\n2021-01-13;Anna;5\n";
+
+        assertThat(told(utf8("Currency:;CHF\n" + table), Map.of())).isEmpty();
+        assertThat(told(utf8("Opening balance;1\n" + table + "Closing balance;;7"), Map.of()))
+                .contains("give 6.00 EUR");
+    }
+
+    @Test
+    void aRowKeepsItsReleasedMarkIfOtherColumnsAreReadNow() {
+        byte[] file = utf8(
+                "Date;Amount;Counterparty;Name;Memo;Memo 2;Transaction ID\n2021-01-13;5;NL00TEST01;Anna;a;b;X12345");
+
+        assertThat(BankList.read(Lists.bank(file, Map.of()), "").get(0).marks())
+                .hasSize(3)
+                .contains(
+                        Hash.sha256(utf8("kindling-import-1\ndeposit\n2021-01-13\n500\nnl00test01\na\n1")),
+                        Hash.sha256(utf8("kindling-import-1\ntransfer\n2021-01-13\n500\nanna\nab\n1")));
+    }
+
+    @Test
+    void otherFormatsAreRefusedByTheirNames() {
+        Map.of(
+                        "BEGIN:VCARD\nFN:Anna",
+                        "vCard",
+                        "TESTNL2A\n940\n:20:1\n:25:2\n",
+                        "MT940",
+                        "<?xml version='1.0'?><?OFX ?>",
+                        "OFX",
+                        "!Type:Bank",
+                        "QIF",
+                        "a\n".repeat(20_000),
+                        "more than 10000 rows")
+                .forEach((file, name) ->
+                        assertThatThrownBy(() -> Lists.members(utf8(file))).hasMessageContaining(name));
+    }
+
+    @Test
+    void camtHasBatchesReturnsAndBalances() {
+        String entries = entry(
+                        "30",
+                        "CRDT",
+                        "<Cd>BOOK</Cd>",
+                        part("<Amt Ccy='EUR'>10</Amt>", "Anna") + part("<Amt Ccy='EUR'>20.00</Amt>", "Ben"))
+                + entry(
+                        "23",
+                        "DBIT",
+                        "BOOK",
+                        part("<AmtDtls><InstdAmt><Amt Ccy='EUR'>20</Amt></InstdAmt></AmtDtls><RtrInf/>", "Ben"))
+                + entry("9", "CRDT", "PDNG", "");
+
+        BankFile file = Lists.bank(utf8(camt(entries, 700)), Map.of());
+
+        assertThat(file.rows().stream()
+                        .map(row -> row.subject()
+                                + row.transfer()
+                                        .map(money -> " " + money.units() + " " + money.fee() + " " + money.isReturn())
+                                        .orElse(row.cause())))
+                .containsExactly("Anna 1000 0 false", "Ben 2000 0 false", "Ben -2000 300 true", "pending or cancelled");
+        assertThat(file.closing()).contains(700L);
+        assertThat(told(utf8(camt(entries, 800)), Map.of())).contains("closing balance is 8.00 EUR");
+        assertThat(told(utf8(camt(entries.replace(">10<", ">11<"), 700)), Map.of()))
+                .contains("parts of this batch");
+        assertThat(told(utf8(camt(entries, 700).replace("EUR", "CHF")), Map.of()))
+                .isEmpty();
+        assertThat(told(utf8("<!DOCTYPE a [<!ENTITY b 'c'>]>" + camt("&b;", 0)), Map.of()))
+                .contains("DOCTYPE");
+    }
+
+    @Test
+    void allFormatsGiveTheSameTransfersAndSurviveDamage() throws IOException {
+        Random random = new Random(69);
+        for (int round = 0; round < 30; round++) {
+            long cents = random.nextInt(2_000_000) - 500_000;
+            String camt = camt(
+                    entry(Lists.EUROS.number(Math.abs(cents)), cents < 0 ? "DBIT" : "CRDT", "BOOK", part("", "Anna")),
+                    cents);
+            boolean is1904 = random.nextBoolean();
+            String row = "<c s='1'><v>%s.75</v></c><c t='s'><v>0</v></c><c><f>1+1</f><v>%s</v></c>"
+                    .replaceFirst("%s", is1904 ? "42747" : "44209")
+                    .replace("%s", Double.toString(Math.nextUp(cents / 100.0)));
+
+            for (byte[] file : List.of(utf8(camt), workbook(utf8(row), is1904))) {
+                assertThat(Lists.bank(file, Map.of()).transfers())
+                        .containsExactly(new BankRow.Transfer(LocalDate.of(2021, 1, 13), cents, 0, "", false));
+                file[random.nextInt(file.length)] ^= (byte) (1 << random.nextInt(8));
+                ListFuzzTest.check(file);
+            }
+        }
+    }
+
+    @Test
+    void aWorkbookIsMeasuredFirstAndItsCurrencyCounts() throws IOException {
+        String start = "<c s='1'><v>44209</v></c><c t='s'><v>0</v></c>";
+
+        assertThat(Lists.members(workbook(utf8(start), false)).get(0).name()).isEqualTo("Anna");
+        assertThat(Lists.payments(workbook(utf8(start + "<c s='2'><v>5</v></c>"), false))
+                        .get(0)
+                        .note())
+                .contains("it is in USD");
+        assertThat(told(workbook(utf8(start + "<c><v>1.255</v></c>"), false), Map.of()))
+                .contains("too many decimals");
+        for (String row :
+                List.of("<c r='ZZZZZZ2'/>", "<c/>".repeat(20_000), " ".repeat(1 << 20), "\0".repeat(33 << 20))) {
+            assertThat(told(workbook(utf8(row), false), Map.of())).contains("too large when unpacked");
+        }
+    }
+
+    /** The amounts and the refusals. */
+    private static String told(byte[] file, Map<Column, String> columns) {
+        try {
+            return Lists.bank(file, columns).rows().stream()
+                    .filter(row -> row.isBad() || row.transfer().isPresent())
+                    .map(row -> row.transfer()
+                            .map(money -> Long.toString(money.units()))
+                            .orElse(row.cause()))
+                    .collect(Collectors.joining(" "));
+        } catch (IllegalArgumentException refused) {
+            return refused.getMessage();
+        }
+    }
+
+    static String camt(String entries, long closing) {
+        return "<Document xmlns='urn:iso:std:iso:20022:tech:xsd:camt.053.001.08'><BkToCstmrStmt><Stmt>"
+                + balance("OPBD", 0) + balance("CLBD", closing) + entries + "</Stmt></BkToCstmrStmt></Document>";
+    }
+
+    private static String balance(String code, long cents) {
+        return "<Bal><Tp><CdOrPrtry><Cd>" + code + "</Cd></CdOrPrtry></Tp><Amt Ccy='EUR'>"
+                + Lists.EUROS.number(Math.abs(cents)) + "</Amt><CdtDbtInd>" + (cents < 0 ? "DBIT" : "CRDT")
+                + "</CdtDbtInd></Bal>";
+    }
+
+    private static String entry(String amount, String direction, String state, String parts) {
+        return "<Ntry><Amt Ccy='EUR'>" + amount + "</Amt><CdtDbtInd>" + direction + "</CdtDbtInd><Sts>" + state
+                + "</Sts><BookgDt><Dt>2021-01-13</Dt></BookgDt><NtryDtls>" + parts + "</NtryDtls></Ntry>";
+    }
+
+    private static String part(String details, String debtor) {
+        return "<TxDtls>" + details + "<RltdPties><Dbtr><Pty><Nm>" + debtor + "</Nm></Pty></Dbtr></RltdPties></TxDtls>";
+    }
+
+    /** With headings and one row. Style 1 is a date, and style 2 has dollars. */
+    static byte[] workbook(byte[] row, boolean is1904) throws IOException {
+        Map<String, String> parts = new TreeMap<>();
+        parts.put(
+                "[Content_Types].xml",
+                Stream.of("styles", "sharedStrings")
+                        .map(part ->
+                                "<Override PartName='/xl/" + part + ".xml' ContentType='application/vnd.openxmlformats-"
+                                        + "officedocument.spreadsheetml." + part + "+xml'/>")
+                        .collect(Collectors.joining("", "<Types>", "</Types>")));
+        parts.put(
+                "xl/workbook.xml",
+                "<workbook xmlns:r='http://schemas.openxmlformats.org/officeDocument/2006/relationships'>"
+                        + "<workbookPr date1904='" + (is1904 ? 1 : 0)
+                        + "'/><sheets><sheet name='A' sheetId='1' r:id='a'/></sheets></workbook>");
+        parts.put("xl/_rels/workbook.xml.rels", "<Relationships><Relationship Id='a' Target='a.xml'/></Relationships>");
+        parts.put("xl/sharedStrings.xml", "<sst><si><t>Anna</t></si></sst>");
+        parts.put(
+                "xl/styles.xml",
+                "<styleSheet><numFmts><numFmt numFmtId='164' formatCode='0.00 [$USD-409]'/></numFmts><cellXfs>"
+                        + "<xf numFmtId='0'/><xf numFmtId='14'/><xf numFmtId='164'/></cellXfs></styleSheet>");
+        parts.put(
+                "xl/a.xml",
+                Stream.of("Date", "Name", "Amount")
+                                .map(heading -> "<c t='inlineStr'><is><t>" + heading + "</t></is></c>")
+                                .collect(Collectors.joining(
+                                        "", "<worksheet><sheetData><row r='1'>", "</row><row r='2'>"))
+                        + new String(row, StandardCharsets.UTF_8) + "</row></sheetData></worksheet>");
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        try (ZipOutputStream zip = new ZipOutputStream(bytes)) {
+            for (Map.Entry<String, String> part : parts.entrySet()) {
+                ZipEntry entry = new ZipEntry(part.getKey());
+                entry.setTimeLocal(LocalDate.of(2021, 1, 1).atStartOfDay());
+                zip.putNextEntry(entry);
+                zip.write(utf8(part.getValue()));
+            }
+        }
+        return bytes.toByteArray();
+    }
+}

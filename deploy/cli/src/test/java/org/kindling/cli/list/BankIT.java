@@ -1,0 +1,207 @@
+package org.kindling.cli.list;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.kindling.cli.CommandOutput;
+import org.kindling.cli.TestNetwork;
+import org.kindling.cli.books.Clubs;
+
+/** A bank's file is matched with the ledger, and both journals together have the bank's balance. */
+final class BankIT {
+    private static final String IMPORT = "me$ import deposits ~/bank.csv ~/club/founder.wallet --yes --wait final";
+    private static final String HEADINGS = "Date,Name,Reference,Amount,Transaction ID,Balance\n";
+
+    private final LocalDate day = LocalDate.now(ZoneOffset.UTC).minusDays(3);
+
+    @TempDir
+    private Path directory;
+
+    @Test
+    void eachRowHasItsPlace() throws IOException {
+        try (TestNetwork club = Clubs.found(directory, "")) {
+            keepBooks(club);
+            String fingerprint =
+                    club.me().read("/v1/network").path("fingerprint").asText();
+
+            assertThat(directory.resolve("bank.journal"))
+                    .content()
+                    .contains(
+                            "Hall ｜ Gym",
+                            "expenses:other  40.00",
+                            "income:other  -25.00",
+                            "expenses:bank fees  3.00",
+                            "assets:cash  -30.00")
+                    .doesNotContain("Anna");
+            club.play("""
+                    me$ statement --since %1$s --until %1$s --file ~/day.html --with-proof
+                    err: closing 40.00 EUR
+                    $ verify ~/day.html.proof ~/day.html --fingerprint %2$s
+                    no err: differ
+                    me$ statement --since %1$s --until %1$s --file ~/old.journal --format untyped
+                    err: closing 0.00 EUR
+                    $ verify ~/day.html.proof ~/old.journal --fingerprint %2$s
+                    err: on the bank's dates, the balances differ
+                    me$ statement --since %1$s --until %1$s --json
+                    no out: deposit
+                    me$ statement --since %1$s
+                    out: income … dues … 15.00 … expenses … 2.50 … arrears … Surplus: 12.50 EUR
+                    """.formatted(day, fingerprint));
+            aRowOfAClosedYearGoesToTheWrongMember(club);
+        }
+    }
+
+    @Test
+    @Tag("interop")
+    void hledgerFindsTheSurplusAndTheBanksBalanceInTwoPeriods() throws Exception {
+        try (TestNetwork club = Clubs.found(directory, "")) {
+            keepBooks(club);
+            club.play("""
+                    me$ statement --since %1$s --until %1$s --file ~/first.journal
+                    me$ statement --since %2$s --file ~/second.journal
+                    """.formatted(day, day.plusDays(1)));
+        }
+        Files.writeString(
+                directory.resolve("all.journal"),
+                "include first.journal\ninclude second.journal\ninclude bank.journal\n");
+
+        assertThat(hledger("balancesheet"))
+                .containsSubsequence("Assets", "assets:bank,152.00 EUR", "Liabilities", "members:Anna,25.00 EUR")
+                .doesNotContain("cash");
+        assertThat(hledger("incomestatement"))
+                .containsSubsequence("club:dues,15.00", "Expenses", "club:expense,2.50", "Net:,-5.50 EUR");
+    }
+
+    @Test
+    @Tag("processes")
+    void twoSignersReverseAReturnedDebit() throws IOException {
+        try (TestNetwork club = Clubs.found(directory, "")) {
+            Clubs.admit(club);
+            bank("Cleo,Dues,9,,9", "Cleo,Returned debit,-9,,0");
+
+            club.play("""
+                    me$ treasury signers ~/club/founder.wallet Anna Ben --needed 2 --wait available:1
+                    me$ import deposits ~/bank.csv ~/club/founder.wallet --yes
+                    err: 2 of Anna, Ben … 24 words
+                    exit: 4
+                    me$ import deposits ~/bank.csv ~/anna.wallet --yes
+                    err: 2 begun
+                    me$ import deposits ~/bank.csv ~/ben.wallet --yes
+                    err: 1 booked, 1 begun
+                    me$ import deposits ~/bank.csv ~/anna.wallet --yes
+                    err: 1 booked before, 1 reversed
+                    """);
+
+            Clubs.awaitBalance(club, "Cleo", "0.00 EUR");
+        }
+    }
+
+    @Test
+    @Tag("processes")
+    void underVersion3TheMemberBooksAReturnAndARefund() throws IOException {
+        try (TestNetwork club = Clubs.found(directory, "--rules 3")) {
+            Clubs.admit(club);
+            bank("Cleo,Dues,9,,9", "Cleo,Returned debit,-9,,0", "Ben,Dues,5,,5", "Ben,Rest,-2,,3");
+
+            club.play("""
+                    %1$s
+                    out: cannot reverse … wallet send WALLET %2$s … wallet send WALLET %3$s
+                    exit: 1
+                    me$ wallet send ~/cleo.wallet %2$s --wait available:1
+                    me$ wallet send ~/ben.wallet %3$s --wait available:1
+                    %1$s --journal ~/bank.journal
+                    out: it is the correction … it is the withdrawal
+                    """.formatted(
+                            IMPORT,
+                            "--to treasury=9.00 --kind correction --reference 'Bank return of " + day + "'",
+                            "--to treasury=2.00 --kind withdrawal --reference 'Bank transfer of " + day + "'"));
+
+            assertThat(directory.resolve("bank.journal")).content().doesNotContain("Cleo", "Ben");
+        }
+    }
+
+    private void keepBooks(TestNetwork club) throws IOException {
+        Clubs.admit(club);
+        String mistyped = club.me()
+                .run("treasury deposit ~/club/founder.wallet --to Cleo=300 --wait available:1")
+                .text();
+        club.play("me$ treasury reverse ~/club/founder.wallet %s --amount 270 --wait available:1", mistyped);
+        for (String row : List.of("Anna,Dues,20,AB1001,120", "Anna,Dues,20,AB1002,140")) {
+            bank(row);
+            club.play(IMPORT + "\nerr: 1 booked");
+        }
+        bank(
+                "Anna,Dues,20,AB1001,120",
+                "Anna,Dues,20,AB1002,140",
+                "Ben,Dues,60,AB1003,200",
+                "Ben,Returned debit,-63,AB1004,137",
+                "Cleo,Dues,30,AB1005,167",
+                "Hall | Gym,Rent,-40,AB1006,127",
+                "Eva Gast,Gift,25,AB1007,152");
+        club.play("""
+                me$ wallet send ~/anna.wallet --to treasury=15 --kind dues
+                me$ treasury expense ~/club/founder.wallet --to Cleo=2.50
+                %1$s --currency CHF
+                exit: 2
+                %1$s
+                out: does it return 60.00 EUR … 5=Ben … booked by hand? If so, add --same 6
+                err: 1 booked, 2 booked before … left out … lines 5,6;
+                exit: 1
+                %1$s --assign 5=Ben --same 6
+                err: 1 reversed
+                %1$s --same 6 --journal ~/bank.journal
+                err: nothing was booked … ends at 152.00 EUR
+                """.formatted(IMPORT));
+    }
+
+    private void aRowOfAClosedYearGoesToTheWrongMember(TestNetwork club) throws IOException {
+        Files.writeString(
+                directory.resolve("bank.csv"),
+                "Date,Name,Amount,Irany\n2019-12-30,Family,7,be\n2019-12-30,Hall,1,ki\n");
+        String line = IMPORT + " --incoming be --outgoing ki";
+        CommandOutput first = club.me().run(line.substring("me$ ".length()) + " --assign 2=Anna --json");
+
+        assertThat(first.err()).contains("a year is closed");
+        club.play("""
+                %1$s --assign 2=Ben
+                out: Anna got it … treasury reverse WALLET %2$s
+                exit: 1
+                me$ treasury reverse ~/club/founder.wallet %2$s --wait available:1
+                %1$s --assign 2=Ben
+                err: 1 booked,
+                %1$s --assign 2=Ben
+                out: booked before … Ben
+                me$ statement --since %3$s
+                out: was closed: 1
+                """.formatted(line, first.json().at("/rows/0/transaction").asText(), day));
+        Clubs.awaitBalance(club, "Ben", "7.00 EUR");
+    }
+
+    private void bank(String... rows) throws IOException {
+        Files.writeString(
+                directory.resolve("bank.csv"),
+                Stream.of(rows).map(row -> day + "," + row).collect(Collectors.joining("\n", HEADINGS, "")));
+    }
+
+    private String hledger(String report) throws Exception {
+        ProcessBuilder builder = new ProcessBuilder("hledger", "-f", "all.journal", report, "--strict", "-O", "csv")
+                .directory(directory.toFile())
+                .redirectErrorStream(true);
+        builder.environment().put("LC_ALL", "C.UTF-8");
+        Process process = builder.start();
+        String printed = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        assertThat(process.waitFor()).as(printed).isZero();
+        return printed.replace("\"", "");
+    }
+}

@@ -1,0 +1,110 @@
+package org.kindling.club;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.kindling.protocol.Slug;
+import org.kindling.protocol.crypto.Hash;
+import org.kindling.protocol.ledger.Purpose;
+
+/**
+ * A row reads {@code day:member:amount:mark}, with {@code r} for a return, and {@code !} or {@code =} for the user's
+ * choice. An entry has {@code hand} or {@code back} in place of a mark; a debit corrects the first one.
+ */
+final class BankMatchingTest {
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        # ledger                      | file                          | findings
+        5:Ben:9:a                     | 5:Ben:9:b 5:Ben:9:a           | new marked
+        5:Ben:9:a                     | 5:Ben:9:b 5:Ben:9:c           | maybe-same new
+        5:Ben:9:id1                   | 5:Ben:9:id2                   | second
+        5:Ben:9:a                     | 5:Ben:9:id2                   | maybe-same
+        5:Ben:9:a                     | 5:?:9:b 5:?:8:c               | maybe-same no-member
+        5:Ben:9:a                     | 5:Anna:9:a!                   | with-other-member
+        5:Ben:9:a 6:Ben:-9:hand       | 5:Anna:9:a!                   | to-rebook
+        5:Ben:9:a 6:Ben:-9:back       | 5:Anna:9:a!                   | with-other-member
+        36:Ben:9:hand                 | 5:Ben:9:a 35:Ben:9:b          | new maybe-same
+        36:Ben:9:hand                 | 5:Ben:9:a= 35:Ben:9:b         | same new
+        36:Ben:9:hand                 | 35:Ben:9:a! 65:Ben:9:b        | new new
+        6:Ben:90:hand 7:Ben:-81:hand  | 5:Ben:9:a                     | maybe-same
+        6:Ben:9:hand 8:Ben:-9:back    | 5:Ben:9:a= 8:Ben:-9:r         | same same
+        5:Ben:9:a                     | 8:Ben:-9:r 9:Ben:-9:r         | to-reverse return-without-deposit
+        5:Ben:9:a                     | 8:Ben:-12:r                   | maybe-return
+        5:Ben:9:a                     | 8:Ben:-12:r!                  | to-reverse
+        5:Ben:9:a                     | 8:Ben:-9:b 9:Ben:-4:c         | maybe-return refund
+        5:Ben:9:a                     | 4:Ben:-9:r 99:Ben:-9:b        | return-without-deposit refund
+        5:Ben:9:a 8:Ben:-9:back       | 1:Ben:9:b 8:Ben:-12:r         | new same
+        5:Ben:9:a 9:Ben:-9:hand       | 1:Ben:9:b 8:Ben:-9:r          | new same
+        """)
+    void aBookingExplainsOneTransfer(String ledger, String file, String findings) {
+        List<BankMatching.Entry> entries = new ArrayList<>();
+        for (String text : ledger.split(" ", -1)) {
+            BankMatching.Transfer row = row(0, text);
+            boolean isDeposit = row.units() > 0;
+            BankDate date = new BankDate(row.date());
+            String reference =
+                    text.endsWith("hand") ? "" : isDeposit ? date.transferReference() : date.returnReference();
+            entries.add(new BankMatching.Entry(
+                    hash(text),
+                    0,
+                    row.date().atStartOfDay(ZoneOffset.UTC).toInstant(),
+                    row.member().orElseThrow(),
+                    Math.abs(row.units()),
+                    Purpose.of(isDeposit ? Purpose.Kind.DEPOSIT : Purpose.Kind.CORRECTION, reference),
+                    entries.stream().findFirst().map(BankMatching.Entry::id),
+                    row.marks().stream().findFirst()));
+        }
+        String[] rows = file.split(" ", -1);
+
+        Map<Integer, BankMatching.Match> matches = BankMatching.of(
+                IntStream.range(0, rows.length)
+                        .mapToObj(line -> row(line, rows[line]))
+                        .toList(),
+                entries,
+                mark -> false);
+
+        assertThat(new TreeMap<>(matches).values().stream().map(match -> Slug.of(match.finding())))
+                .containsExactly(findings.split(" ", -1));
+    }
+
+    @Test
+    void aYearIsClosedAfterTheFollowingMarch() {
+        BankDate date = new BankDate(LocalDate.of(2020, 12, 30));
+
+        assertThat(date.isOpenAt(Instant.parse("2021-03-31T23:59:59Z"))).isTrue();
+        assertThat(date.isOpenAt(Instant.parse("2021-04-01T00:00:00Z"))).isFalse();
+    }
+
+    private static BankMatching.Transfer row(int line, String text) {
+        String[] cells = text.split("[:!=]", -1);
+        return new BankMatching.Transfer(
+                line,
+                LocalDate.ofYearDay(2021, Integer.parseInt(cells[0])),
+                Long.parseLong(cells[2]),
+                cells[3].equals("r"),
+                List.of(
+                        cells[3].startsWith("id")
+                                ? BankMatching.markWithSource(hash(cells[3]), Hash.ZERO)
+                                : hash(cells[3])),
+                Optional.of(cells[1]).filter(name -> !name.equals("?")).map(ExampleClub::address),
+                text.endsWith("!")
+                        ? BankMatching.Choice.ASSIGNED
+                        : text.endsWith("=") ? BankMatching.Choice.SAME : BankMatching.Choice.NONE);
+    }
+
+    private static Hash hash(String text) {
+        return Hash.sha256(text.getBytes(StandardCharsets.UTF_8));
+    }
+}

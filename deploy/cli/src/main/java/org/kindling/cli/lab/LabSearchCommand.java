@@ -58,6 +58,9 @@ final class LabSearchCommand implements Callable<Integer> {
     @Option(names = "--all", description = "Run all sequences of the basic events; the stall rules take turns.")
     private boolean isAll;
 
+    @Option(names = "--of-keys", description = "With --all: take the events that concern keys, roles and orders.")
+    private boolean isOfKeys;
+
     @Option(names = "--length", paramLabel = "N", description = "Events in a sequence (default: 12, with --all 3).")
     private @Nullable Integer length;
 
@@ -141,6 +144,7 @@ final class LabSearchCommand implements Callable<Integer> {
                 !validators.isEmpty()
                         && validators.stream().allMatch(count -> count >= 1 && count <= ClubHistory.VALIDATORS_MAX),
                 "--validators is " + validators + "; each number must be from 1 to " + ClubHistory.VALIDATORS_MAX);
+        require(isAll || !isOfKeys, "--of-keys chooses the events of --all; add that");
         require(!stalls.isEmpty(), "--when-stalled is empty; name wait, leak or operators");
         List<Voting.Stall> rules = stalls.stream().map(LabSearchCommand::stall).toList();
         SeedRange range = SeedRange.parse(seeds);
@@ -157,7 +161,13 @@ final class LabSearchCommand implements Callable<Integer> {
 
     private Stream<ClubHistory> histories(List<Voting.Stall> rules, long seed) {
         if (isAll) {
-            return validators.stream().flatMap(count -> ClubSearch.all(length(3, ALL_LENGTH_MAX), count, rules, seed));
+            return validators.stream()
+                    .flatMap(count -> ClubSearch.all(
+                            isOfKeys ? ClubEvent.ofKeys() : ClubEvent.basic(),
+                            length(3, ALL_LENGTH_MAX),
+                            count,
+                            rules,
+                            seed));
         }
         if (events.isEmpty()) {
             return Stream.of(ClubSearch.random(length(12, LENGTH_MAX), validators, rules, seed));

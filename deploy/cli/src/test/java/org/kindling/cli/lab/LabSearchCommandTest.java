@@ -35,6 +35,7 @@ final class LabSearchCommandTest {
     @CsvSource({
         "nap, renew-secret",
         "pay --all, not both",
+        "--of-keys, --all",
         "--validators 5, 1 to 4",
         "--when-stalled never, operators",
         "--all --length 5, 1 to 4",

@@ -9,6 +9,7 @@ import org.kindling.peer.lab.invariant.Invariants.NewTips;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.SignatureRule;
 import org.kindling.protocol.ledger.Block;
+import org.kindling.protocol.ledger.BlockHeader;
 import org.kindling.protocol.ledger.Transaction;
 
 /** INV-004: every transaction in every block of a best chain has a valid signature of its sender. */
@@ -32,6 +33,13 @@ final class EveryTransactionSigned implements Invariant {
         Hash at = view.head().block();
         while (!at.equals(Hash.ZERO) && checkedBlocks.add(at)) {
             Optional<Block> block = view.block(at);
+            if (block.isEmpty()
+                    && view.history().hasGap()
+                    && view.headerAt(view.history().base()).map(BlockHeader::id).equals(Optional.of(at))) {
+                // The block of a snapshot arrives with the history.
+                checkedBlocks.remove(at);
+                break;
+            }
             if (block.isEmpty()) {
                 return Optional.of("has block " + at.shortHex() + " on its best chain without its body");
             }

@@ -5,6 +5,7 @@ import static org.kindling.peer.lab.scenario.membership.LabClub.view;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.kindling.peer.boundary.KeyStatus;
 import org.kindling.peer.boundary.PeerView;
@@ -16,6 +17,7 @@ import org.kindling.peer.lab.scenario.rules.LabTreasurer;
 import org.kindling.peer.lab.scenario.rules.LedgerAudit;
 import org.kindling.protocol.crypto.KeyPair;
 import org.kindling.protocol.crypto.PublicKey;
+import org.kindling.protocol.internal.Feature;
 import org.kindling.protocol.ledger.AccountKeys;
 import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Payload;
@@ -71,9 +73,9 @@ final class BooksCheck {
                 || staff.successors().isEmpty()) {
             return;
         }
-        LedgerAudit audit = audit(at);
+        LedgerAudit audit = club.audit(at);
         for (KeyPair key : staff.successors()) {
-            if (audit.isBarred(key.publicKey())) {
+            if (audit.powers().isBarred(key.publicKey())) {
                 club.count("other-key-barred");
                 if (ReadAccess.fault(view, Founding.FOUNDER.publicKey(), key.publicKey(), Optional.empty())
                         .isEmpty()) {
@@ -108,9 +110,8 @@ final class BooksCheck {
                 new PayloadV2.RecoverKeys(new KeyRecovery(
                         content, LabClub.approvals(club.founding().admins(), content::sign))));
         boolean isSound = club.await(() -> hasRecovery(at, account), SETTLE_SLOTS)
-                && club.isWhole()
-                && club.isLinked()
-                && club.running().stream().allMatch(any -> view(any).remedies().isEmpty() && !club.hasWrongClock(any));
+                && club.isSound()
+                && Feature.PAUSES.isIn(view(at).rules().active());
         List<LabPeer> others =
                 club.running().stream().filter(other -> !other.equals(at)).toList();
         others.forEach(club::suspend);
@@ -131,8 +132,12 @@ final class BooksCheck {
         return view(at).keys(account).flatMap(KeyStatus::recovery).isPresent();
     }
 
-    /** In a club whose peers agree: short recoveries end, what is due is collected, and the audit finds nothing. */
-    void finish(LabPeer at) {
+    /**
+     * In a club whose peers agree: short recoveries end, what is due is collected, and the audit finds nothing.
+     *
+     * @param passWeeks outlasts the days in which a stop could arrive from a lost machine; false if peers disagree then
+     */
+    void finish(LabPeer at, BooleanSupplier passWeeks) {
         Address treasury = Founding.addressOf(Founding.FOUNDER);
         boolean isShort = view(at).keys(treasury)
                 .filter(status -> status.keys().recoveryMillis() > 0)
@@ -144,21 +149,22 @@ final class BooksCheck {
             return;
         }
         long now = club.simulation().now().toEpochMilli();
-        collect();
-        if (!audit(at).uncollected(now).isEmpty()
-                && !club.await(() -> audit(at).uncollected(now).isEmpty(), END_SLOTS)) {
+        BooleanSupplier collects = () -> isCollected(at, now) || club.await(() -> isCollected(at, now), END_SLOTS);
+        boolean missesPeer = club.machines().size() < club.founding().machines()
+                && club.audit(at).powers().areBounded();
+        if (!collects.getAsBoolean() && (!missesPeer || passWeeks.getAsBoolean() && !collects.getAsBoolean())) {
             club.fail(ClubProperty.BOOKS, "a due period is not collected, although the payer has the funds");
         }
-        LedgerAudit audit = audit(at);
+        LedgerAudit audit = club.audit(at);
         audit.findings(view(at)).forEach(finding -> club.fail(ClubProperty.BOOKS, finding));
         if (audit.paid() > 0) {
             club.count("request-paid");
         }
     }
 
-    private LedgerAudit audit(LabPeer at) {
-        LedgerAudit audit = new LedgerAudit(club.spec(), club.simulation().peers());
-        audit.read(view(at), view(at).head().height());
-        return audit;
+    /** Validators hold a period back for some seconds after an outage, and the lab has no timer for that. */
+    private boolean isCollected(LabPeer at, long millis) {
+        collect();
+        return club.audit(at).uncollected(millis).isEmpty();
     }
 }

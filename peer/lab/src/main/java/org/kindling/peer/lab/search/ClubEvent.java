@@ -2,6 +2,7 @@ package org.kindling.peer.lab.search;
 
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -21,12 +22,13 @@ public record ClubEvent(Kind kind, int machine) {
 
     private static final int FOUNDER = 0;
     private static final int SECOND = 1;
-    private static final Pattern TEXT = Pattern.compile("([a-z-]+)(?::([0-3]))?");
+    private static final Pattern TEXT = Pattern.compile("([a-z0-9-]+)(?::([0-3]))?");
 
     private static final List<Kind> GENERAL = List.copyOf(EnumSet.range(Kind.SLEEP, Kind.HEAL));
     private static final List<Kind> OF_BOOKS = List.copyOf(EnumSet.range(Kind.ADOPT, Kind.OBJECT));
     private static final List<Kind> OF_FILES = List.copyOf(EnumSet.range(Kind.ADD_FILE, Kind.POWER_CUT));
     private static final List<Kind> OF_PLANS = List.copyOf(EnumSet.range(Kind.SET_DUES, Kind.IMPORT));
+    private static final List<Kind> OF_POWERS = List.copyOf(EnumSet.range(Kind.COPY_KEY, Kind.SNAPSHOT));
 
     /** Rationale for the repetitions: after the last three kinds, little more can happen between the ledgers. */
     private static final List<Kind> OF_PLEDGES = Stream.of(
@@ -159,12 +161,34 @@ public record ClubEvent(Kind kind, int machine) {
         FORGIVE(FOUNDER),
         /** The same with a removal. */
         SEE_OFF(FOUNDER),
-        /** The treasury goes to a successor. */
+        /** The treasury goes to a new member or, at the other machines, to an earlier one. */
         PASS_ON(FOUNDER),
         /** A bank's row is imported again, also in other words. */
         IMPORT(FOUNDER),
         /** The owner of the files pays their holders, and repeats the command. */
-        RENT(FOUNDER);
+        RENT(FOUNDER),
+
+        /** A copy of a key begins an order that is dated 20 years back. The key is replaced, and a deposit follows. */
+        COPY_KEY(FOUNDER),
+        /** The first and the present key of a member are promoted. Here and below, the machine also chooses a variant. */
+        PROMOTE(FOUNDER),
+        /** The treasury needs two of two or three people. */
+        SIGNERS(FOUNDER),
+        /** Each administrator and signer tries many sequences of payloads against such a treasury. */
+        OVERREACH(FOUNDER),
+        /** An order is stopped three days early while the other machines are off. Weeks later, those start first. */
+        STOP_IN_OUTAGE(SECOND),
+        /** A member pays a request and then another amount while the others are off; there the request is withdrawn. */
+        HOLD_UP(SECOND),
+        REVERSE(FOUNDER),
+        CLOSE_ACCOUNT(FOUNDER),
+        KEEP_ACCOUNT(FOUNDER),
+        /** The treasury books one with each partner that it has or had. */
+        BANK_TRANSFER(FOUNDER),
+        SNAPSHOT(SECOND),
+        /** The club was founded with version 3 of the rules, and changes to the latest only now. */
+        UPGRADE_FROM_3(FOUNDER),
+        UPGRADE_FROM_2(FOUNDER);
 
         private final int usualMachine;
 
@@ -174,10 +198,36 @@ public record ClubEvent(Kind kind, int machine) {
     }
 
     /** The events of which all short sequences are explored. */
-    static List<ClubEvent> basic() {
-        return EnumSet.range(Kind.SLEEP, Kind.FORK).stream()
+    public static List<ClubEvent> basic() {
+        return usual(EnumSet.range(Kind.SLEEP, Kind.FORK));
+    }
+
+    /** The same for those that concern keys, roles and orders. */
+    public static List<ClubEvent> ofKeys() {
+        return usual(EnumSet.of(
+                Kind.CHANGE_KEY,
+                Kind.RECOVER_KEY,
+                Kind.COPY_KEY,
+                Kind.OTHER_KEY,
+                Kind.PROMOTE,
+                Kind.DISMISS,
+                Kind.EXPEL,
+                Kind.SIGNERS,
+                Kind.PASS_ON,
+                Kind.RECOVER_TREASURY,
+                Kind.DUES,
+                Kind.STOP,
+                Kind.UPGRADE_FROM_3));
+    }
+
+    private static List<ClubEvent> usual(Set<Kind> kinds) {
+        return kinds.stream()
                 .map(kind -> new ClubEvent(kind, kind.usualMachine))
                 .toList();
+    }
+
+    static ClubEvent drawOfPowers(SplittableRandom random) {
+        return new ClubEvent(OF_POWERS.get(random.nextInt(OF_POWERS.size())), random.nextInt(MACHINES_MAX));
     }
 
     /** Any operation of the books at any machine. */

@@ -5,6 +5,8 @@ import java.util.List;
 import java.util.stream.Collectors;
 import org.kindling.protocol.Check;
 import org.kindling.protocol.Slug;
+import org.kindling.protocol.internal.Feature;
+import org.kindling.protocol.ledger.RuleSet;
 import org.kindling.protocol.ledger.Voting;
 
 /**
@@ -28,6 +30,15 @@ public record ClubHistory(int validators, Voting.Stall stall, long seed, List<Cl
     /** The stall rule as {@code --when-stalled} names it. */
     public static String wordOf(Voting.Stall stall) {
         return stall == Voting.Stall.OPERATOR ? "operators" : Slug.of(stall);
+    }
+
+    /** The version of the rules with which the club is founded. */
+    int firstVersion() {
+        List<ClubEvent.Kind> kinds = events.stream().map(ClubEvent::kind).toList();
+        if (kinds.contains(ClubEvent.Kind.UPGRADE_FROM_2)) {
+            return RuleSet.SECOND_VERSION;
+        }
+        return kinds.contains(ClubEvent.Kind.UPGRADE_FROM_3) ? Feature.BOOKS.firstVersion() : RuleSet.LATEST_VERSION;
     }
 
     /** The histories with one event less, and then the one with a validator less. */

@@ -21,18 +21,20 @@ import org.kindling.peer.lab.scenario.pledge.PledgeTrace;
 import org.kindling.peer.lab.scenario.pledge.SimulatedLedger;
 import org.kindling.peer.lab.scenario.rules.LabTreasurer;
 import org.kindling.peer.lab.scenario.rules.LedgerAudit;
-import org.kindling.peer.lab.scenario.rules.RuleCommands;
+import org.kindling.peer.lab.scenario.rules.Powers;
 import org.kindling.protocol.crypto.Hash;
+import org.kindling.protocol.crypto.PublicKey;
+import org.kindling.protocol.internal.Payloads;
 import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Block;
 import org.kindling.protocol.ledger.Height;
 import org.kindling.protocol.ledger.Payload;
 import org.kindling.protocol.ledger.Pledge;
-import org.kindling.protocol.ledger.RuleSet;
+import org.kindling.protocol.ledger.PledgeAct;
+import org.kindling.protocol.ledger.Tab;
 
 /** A small club as one of two ledgers. It may lie, lose its validators, or move to a fork. */
 final class ClubLedger {
-    private static final int UPGRADE_SLOTS = 60;
 
     private final HistoryRun run;
     private final SmallClub club;
@@ -125,8 +127,20 @@ final class ClubLedger {
         } else if (payload.isFree()) {
             office(at).sendAlone(Founding.FOUNDER, payload);
         } else {
-            office(at).send(Founding.FOUNDER.publicKey(), payload);
+            office(at).send(senderOf(at, payload), payload);
         }
+    }
+
+    /** The founder's account is the treasury. While that lacks signers, the payer of a tab or a member steps in. */
+    private PublicKey senderOf(LabPeer at, Payload payload) {
+        PublicKey founder = Founding.FOUNDER.publicKey();
+        Powers powers = club.audit(at).powers();
+        return powers.suffice(powers.able(founder), founder)
+                ? founder
+                : Payloads.pledgeAct(payload)
+                        .flatMap(PledgeAct::tabConcerned)
+                        .map(Tab::payer)
+                        .orElse(Founding.EVE.publicKey());
     }
 
     /** The final blocks, with those before a fork. */
@@ -147,15 +161,7 @@ final class ClubLedger {
 
     /** Changes to the latest version of the rules, with another length of rests. */
     void upgrade(LabPeer at) {
-        RuleSet present = view(at).rules().active();
-        RuleSet next = new RuleSet(RuleSet.LATEST_VERSION, present.idleMillis() + 1_000, present.quotaBytes());
-        club.people().stream()
-                .filter(key -> view(at).mayApproveRules(key.publicKey()))
-                .forEach(key -> RuleCommands.approve(at, key, next, Height.GENESIS));
-        if (club.await(() -> view(at).rules().active().equals(next), isSound() ? UPGRADE_SLOTS : 1)) {
-            club.count("rules-upgraded");
-        }
-        club.awaitRest(UPGRADE_SLOTS / 4);
+        run.commands().upgrade(at, isSound());
     }
 
     LyingValidators lie(SplittableRandom random) {

@@ -34,5 +34,15 @@ public enum ClubProperty {
     /** A repeated wish charges and books nothing twice, a write-off is no gift, and a handover completes. */
     PLANS,
     /** A day's audits are paid at most once and within the budget, and a holder that keeps its disk gets that. */
-    RENT
+    RENT,
+    /** After a change of keys, a removal or a handover, the old key signs and decides nothing. */
+    FORMER_KEYS,
+    /** A stop that a peer has acknowledged before a period began counts, also across an outage. */
+    STOPS,
+    /** Where the treasury needs several signatures, one key neither raises credit nor takes the treasury. */
+    TWO_SIGNATURES,
+    /** The treasury can reverse, close, keep accounts, book bank transfers and be recovered, and takes nothing else. */
+    TREASURY,
+    /** A snapshot survives a restart, and the history follows. */
+    SNAPSHOT
 }

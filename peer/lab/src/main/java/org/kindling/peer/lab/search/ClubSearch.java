@@ -8,6 +8,7 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.kindling.peer.lab.model.RandomStreams;
@@ -19,9 +20,6 @@ public final class ClubSearch {
 
     /** For each property. Rationale: one fault fails thousands of histories, and shrinking one takes many runs. */
     public static final int FINDINGS_MAX = 5;
-
-    /** Rationale: lower seeds keep their histories, some of which have found faults. */
-    static final long RENT_SEED_MIN = 1_000_000;
 
     private static final int BATCH = 256;
 
@@ -44,7 +42,12 @@ public final class ClubSearch {
      * as many consecutive seeds as there are rules give each sequence with each rule.
      */
     public static Stream<ClubHistory> all(int length, int validators, List<Voting.Stall> stalls, long seed) {
-        List<ClubEvent> basic = ClubEvent.basic();
+        return all(ClubEvent.basic(), length, validators, stalls, seed);
+    }
+
+    /** The same with other events. */
+    public static Stream<ClubHistory> all(
+            List<ClubEvent> basic, int length, int validators, List<Voting.Stall> stalls, long seed) {
         return IntStream.range(0, (int) Math.pow(basic.size(), length)).mapToObj(number -> {
             List<ClubEvent> events = new ArrayList<>();
             long turn = seed + validators;
@@ -61,7 +64,7 @@ public final class ClubSearch {
      *
      * @param length its events, besides an operation of the books before two of three; one of files follows a quarter
      *     of all, and with every fourth seed one of pledges precedes a quarter; with another fourth, a plan precedes an
-     *     eighth; from seed 1,000,000 on, rent precedes a sixth
+     *     eighth; rent precedes a sixth, and an event of powers an eighth. Two clubs of five are upgraded on the way
      */
     public static ClubHistory random(int length, List<Integer> validators, List<Voting.Stall> stalls, long seed) {
         SplittableRandom random = new RandomStreams(seed).stream("history");
@@ -70,29 +73,35 @@ public final class ClubSearch {
         SplittableRandom pledges = new RandomStreams(seed).stream("operations of pledges");
         SplittableRandom plans = new RandomStreams(seed).stream("plans");
         SplittableRandom rent = new RandomStreams(seed).stream("rent");
-        return new ClubHistory(
-                validators.get(random.nextInt(validators.size())),
-                stalls.get(random.nextInt(stalls.size())),
-                seed,
-                Stream.generate(() -> ClubEvent.draw(random))
-                        .limit(length)
-                        .flatMap(event -> books.nextInt(3) > 0
-                                ? Stream.of(ClubEvent.drawOfBooks(books), event)
-                                : Stream.of(event))
-                        .flatMap(event -> files.nextInt(4) == 0
-                                ? Stream.of(event, ClubEvent.drawOfFiles(files))
-                                : Stream.of(event))
-                        .flatMap(event -> Math.floorMod(seed, 4) == 1 && pledges.nextInt(4) == 0
-                                ? Stream.of(ClubEvent.drawOfPledges(pledges), event)
-                                : Stream.of(event))
-                        .flatMap(event -> Math.floorMod(seed, 4) == 3 && plans.nextInt(8) == 0
-                                ? Stream.of(ClubEvent.drawOfPlans(plans), event)
-                                : Stream.of(event))
-                        .flatMap(event -> seed >= RENT_SEED_MIN && rent.nextInt(6) == 0
-                                ? Stream.of(
-                                        new ClubEvent(ClubEvent.Kind.RENT, rent.nextInt(ClubEvent.MACHINES_MAX)), event)
-                                : Stream.of(event))
-                        .toList());
+        SplittableRandom powers = new RandomStreams(seed).stream("powers");
+        int size = validators.get(random.nextInt(validators.size()));
+        Voting.Stall stall = stalls.get(random.nextInt(stalls.size()));
+        List<ClubEvent> events = Stream.generate(() -> ClubEvent.draw(random))
+                .limit(length)
+                .flatMap(event ->
+                        books.nextInt(3) > 0 ? Stream.of(ClubEvent.drawOfBooks(books), event) : Stream.of(event))
+                .flatMap(event ->
+                        files.nextInt(4) == 0 ? Stream.of(event, ClubEvent.drawOfFiles(files)) : Stream.of(event))
+                .flatMap(event -> Math.floorMod(seed, 4) == 1 && pledges.nextInt(4) == 0
+                        ? Stream.of(ClubEvent.drawOfPledges(pledges), event)
+                        : Stream.of(event))
+                .flatMap(event -> Math.floorMod(seed, 4) == 3 && plans.nextInt(8) == 0
+                        ? Stream.of(ClubEvent.drawOfPlans(plans), event)
+                        : Stream.of(event))
+                .flatMap(event -> rent.nextInt(6) == 0
+                        ? Stream.of(new ClubEvent(ClubEvent.Kind.RENT, rent.nextInt(ClubEvent.MACHINES_MAX)), event)
+                        : Stream.of(event))
+                .flatMap(event ->
+                        powers.nextInt(8) == 0 ? Stream.of(ClubEvent.drawOfPowers(powers), event) : Stream.of(event))
+                .collect(Collectors.toCollection(ArrayList::new));
+        int place = powers.nextInt(events.size() + 1);
+        if (Math.floorMod(seed, 5) == 3) {
+            events.add(place, new ClubEvent(ClubEvent.Kind.UPGRADE_FROM_3, 0));
+        } else if (Math.floorMod(seed, 5) == 2) {
+            // Early, because version 2 has no books.
+            events.add(place / 4, new ClubEvent(ClubEvent.Kind.UPGRADE_FROM_2, 0));
+        }
+        return new ClubHistory(size, stall, seed, events);
     }
 
     /** Runs one history on this thread. */

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import org.kindling.peer.boundary.Fact;
+import org.kindling.peer.boundary.SnapshotFact;
 import org.kindling.peer.boundary.VotingFact;
 import org.kindling.peer.lab.engine.InvariantViolation;
 import org.kindling.peer.lab.engine.LabPeer;
@@ -105,6 +106,8 @@ final class FinalBlocks implements StepListener {
     public void reported(ObservedStep step, Fact fact) {
         if (fact instanceof VotingFact.Finalised finalised) {
             judge(step.peer(), finalised);
+        } else if (fact instanceof SnapshotFact) {
+            extend(step.peer(), view(step.peer()).finality().lastHeight());
         } else if (fact instanceof Fact.TipChanged && club.founding().stall() == Voting.Stall.LEAK) {
             club.machines().forEach(this::noteLinks);
             hasLeaked = hasLeaked
@@ -164,7 +167,7 @@ final class FinalBlocks implements StepListener {
 
     private void extend(LabPeer machine, Height last) {
         List<Hash> chain = Objects.requireNonNull(chains.get(machine));
-        while (chain.size() <= last.value()) {
+        while (chain.size() <= last.value() && !view(machine).history().hasGap()) {
             chain.add(view(machine)
                     .headerAt(Height.of(chain.size()))
                     .orElseThrow()

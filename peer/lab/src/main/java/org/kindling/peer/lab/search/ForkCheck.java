@@ -17,6 +17,7 @@ import org.kindling.peer.core.chain.Fork;
 import org.kindling.peer.core.chain.ForkState;
 import org.kindling.peer.core.chain.entry.Pauses;
 import org.kindling.peer.core.chain.entry.StateView;
+import org.kindling.peer.core.chain.state.ActiveRules;
 import org.kindling.peer.lab.engine.LabPeer;
 import org.kindling.peer.lab.engine.Simulation;
 import org.kindling.peer.lab.model.NetworkConditions;
@@ -26,6 +27,7 @@ import org.kindling.protocol.Check;
 import org.kindling.protocol.crypto.KeyPair;
 import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.internal.PayloadKind;
+import org.kindling.protocol.ledger.AccountKeys;
 import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Block;
 import org.kindling.protocol.ledger.Height;
@@ -33,6 +35,7 @@ import org.kindling.protocol.ledger.Inheritance;
 import org.kindling.protocol.ledger.NetworkSpec;
 import org.kindling.protocol.ledger.Payload;
 import org.kindling.protocol.ledger.PayloadV2;
+import org.kindling.protocol.ledger.RuleSet;
 import org.kindling.protocol.ledger.Transaction;
 import org.kindling.protocol.ledger.TransactionBody;
 import org.kindling.protocol.membership.KeyRecovery;
@@ -80,12 +83,21 @@ final class ForkCheck {
         PeerView next = view(peer);
         club.count("fork-compared");
         check.expect("the number of unexplained entries", 0L, fork.unexplained());
-        check.expect("the rules", view(at).rules().active(), next.rules().active());
+        check.expect("the rules", check.finalRules(), next.rules().active());
         check.expectNoEarlyRecovery(next);
         LedgerAudit audit = check.audit(next);
         check.expectNothingUnexplainedInItsFork(next);
         check.compare(next, /* isClockRight= */ !club.hasWrongClock(at) && view(at).pausedUntilMillis() == 0);
         return Optional.of(new Forked(peer, check.finalBlocks, audit));
+    }
+
+    /** Those of the last final block, in the latest version. */
+    private RuleSet finalRules() {
+        RuleSet last = finalBlocks.stream()
+                .flatMap(block -> block.votes().ruleChange().stream())
+                .map(change -> change.content().rules())
+                .reduce(club.spec().firstRules(), (earlier, later) -> later);
+        return new RuleSet(RuleSet.LATEST_VERSION, last.idleMillis(), last.quotaBytes());
     }
 
     private Fork found() {
@@ -166,12 +178,18 @@ final class ForkCheck {
                     && areFinal(PayloadV2.SetKeys.class)
                     && areFinal(PayloadV2.RecoverKeys.class)
                     && !isRecoveredInUnfinalBlock(key)) {
-                expect(
-                        "the keys" + whose,
-                        old.keys(address).map(KeyStatus::keys),
-                        next.keys(address).map(KeyStatus::keys));
+                expect("the keys" + whose, namedKeys(old, address), namedKeys(next, address));
             }
         }
+    }
+
+    /** The audit compares the present signers, which differ from these after a change of the version. */
+    private Optional<AccountKeys> namedKeys(PeerView view, Address account) {
+        return Pauses.at(
+                        view::account,
+                        ActiveRules.clockAt(view.spec(), club.simulation().now().toEpochMilli()))
+                .storedKeys(account)
+                .map(KeyStatus::keys);
     }
 
     /** A block in the future completes a recovery in the old network, and must not do so in the fork. */
@@ -218,6 +236,7 @@ final class ForkCheck {
         audit.read(old, Height.of(finalBlocks.size()));
         audit.continueIn(next.spec(), List.of());
         audit.findings(next).forEach(finding -> club.fail(ClubProperty.FORK, "in a fork, " + finding));
+        new FormerKeys(club, audit, any -> true).check(next);
         return audit;
     }
 

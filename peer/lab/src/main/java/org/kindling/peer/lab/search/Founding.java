@@ -17,6 +17,7 @@ import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.identity.Door;
 import org.kindling.protocol.identity.Endpoint;
 import org.kindling.protocol.identity.NodeId;
+import org.kindling.protocol.internal.Feature;
 import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Amount;
 import org.kindling.protocol.ledger.Height;
@@ -34,8 +35,10 @@ import org.kindling.protocol.membership.MembershipRules;
  *
  * <p>With the stall rule {@code operators} two of three administrators must agree, and the club has yet to adopt a
  * treasury; otherwise one decides.
+ *
+ * @param version of its first rules
  */
-record Founding(int validators, Voting.Stall stall, Kind kind) {
+record Founding(int validators, Voting.Stall stall, Kind kind, int version) {
 
     /** Each has another network; all have the same people. */
     enum Kind {
@@ -68,6 +71,25 @@ record Founding(int validators, Voting.Stall stall, Kind kind) {
 
     static final Amount UNITS = Amount.of(1_000_000_000);
     private static final int PORT = 7_000;
+
+    Founding(int validators, Voting.Stall stall, Kind kind) {
+        this(validators, stall, kind, kind == Kind.OLD_PARTNER ? RuleSet.SECOND_VERSION : RuleSet.LATEST_VERSION);
+    }
+
+    /** With version 3 if the other club began with that, so that one side is upgraded first. */
+    Founding asOldAs(Founding other) {
+        return new Founding(
+                validators,
+                stall,
+                kind,
+                Feature.PLEDGES.isIn(other.version) ? Math.min(version, other.version) : version);
+    }
+
+    static Optional<String> nameOf(PublicKey key) {
+        return KEYS.keySet().stream()
+                .filter(name -> key(name).publicKey().equals(key))
+                .findAny();
+    }
 
     static KeyPair key(String name) {
         return KEYS.computeIfAbsent(name, any -> LabClub.key(name).remembering(SIGNATURES_MAX));
@@ -129,10 +151,7 @@ record Founding(int validators, Voting.Stall stall, Kind kind) {
                                 key("secret").seed(),
                                 admins().size(),
                                 sorted(admins())))
-                .with(new RuleSet(
-                        kind == Kind.OLD_PARTNER ? RuleSet.SECOND_VERSION : RuleSet.LATEST_VERSION,
-                        Duration.ofHours(1).toMillis(),
-                        /* quotaBytes= */ 1 << 20));
+                .with(new RuleSet(version, Duration.ofHours(1).toMillis(), /* quotaBytes= */ 1 << 20));
     }
 
     private List<NetworkSpec.Allocation> allocations() {

@@ -23,6 +23,7 @@ import org.kindling.peer.lab.engine.Simulation;
 import org.kindling.peer.lab.model.PeerPlan;
 import org.kindling.peer.lab.scenario.membership.LabClub;
 import org.kindling.peer.lab.scenario.rules.LabTreasurer;
+import org.kindling.peer.lab.scenario.rules.Powers;
 import org.kindling.protocol.Check;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.KeyPair;
@@ -67,6 +68,7 @@ final class HistoryRun {
     private final Verifiers verifiers;
     private final BooksCheck books;
     private final FilesCheck files;
+    private final PowersCheck powers;
 
     /** From the first event of pledges on. */
     private Optional<PledgesCheck> pledges = Optional.empty();
@@ -75,7 +77,7 @@ final class HistoryRun {
     private Optional<RentCheck> rent = Optional.empty();
 
     HistoryRun(ClubHistory history) {
-        this(history, new Founding(history.validators(), history.stall(), Founding.Kind.CLUB));
+        this(history, new Founding(history.validators(), history.stall(), Founding.Kind.CLUB, history.firstVersion()));
     }
 
     /** The second ledger of a club; its machines are off. */
@@ -95,12 +97,13 @@ final class HistoryRun {
         this.history = history;
         this.club = new SmallClub(founding, founded.plans(), history.seed());
         this.submissions = new Submissions(club);
-        this.commands = new MemberCommands(club, submissions);
+        this.commands = new MemberCommands(club, submissions, key -> books().keyOf(key));
         this.finals = new FinalBlocks(club);
         this.operator = new ClubOperator(club, commands, finals);
         this.verifiers = new Verifiers(club);
         this.books = new BooksCheck(club, submissions, commands, finals);
         this.files = new FilesCheck(club, submissions);
+        this.powers = new PowersCheck(club, commands, books);
         club.simulation().addListener(submissions);
         club.simulation().addListener(finals);
         club.machines()
@@ -114,7 +117,7 @@ final class HistoryRun {
                 .toList();
         SmallClub club = new SmallClub(founding, plans, /* seed= */ 0);
         Submissions submissions = new Submissions(club);
-        MemberCommands commands = new MemberCommands(club, submissions);
+        MemberCommands commands = new MemberCommands(club, submissions, key -> Founding.FOUNDER);
         LabPeer first = club.machines().get(0);
         club.simulation().addListener(submissions);
         club.heal();
@@ -169,6 +172,10 @@ final class HistoryRun {
                 .toList();
     }
 
+    MemberCommands commands() {
+        return commands;
+    }
+
     BooksCheck books() {
         return books;
     }
@@ -220,10 +227,11 @@ final class HistoryRun {
         }
         club.running().forEach(this::checkReaders);
         club.running().forEach(books::checkOtherKeys);
+        club.running().forEach(powers::look);
         files.look();
     }
 
-    /** A key reads exactly if it could sign for the account, now or after its recovery, and is not removed. */
+    /** A key reads exactly if it signs for the account, now or after its recovery, or has a present role. */
     private void checkReaders(LabPeer machine) {
         PeerView view = view(machine);
         PublicKey account = Founding.ANNA.publicKey();
@@ -231,17 +239,20 @@ final class HistoryRun {
             Set<PublicKey> present = new HashSet<>(status.keys().signers().keys());
             status.recovery()
                     .ifPresent(pending -> present.addAll(pending.signers().keys()));
-            for (KeyPair key : commands.keysOfAnna()) {
-                expectReader(view, key, present.contains(key.publicKey()), "key of an account");
+            Powers audited = club.audit(machine).powers();
+            for (KeyPair pair : Stream.concat(commands.keysOfAnna().stream(), Stream.of(Founding.BOB))
+                    .toList()) {
+                PublicKey key = pair.publicKey();
+                boolean signs = present.contains(key)
+                        || view.memberKey(key).role().isPresent()
+                                && view.keys(Address.of(key)).isEmpty();
+                boolean isFormer = audited.isReplaced(key) || audited.isBarred(key);
+                expectReader(
+                        view,
+                        pair,
+                        (signs || audited.isAdmin(key)) && !isFormer,
+                        pair.equals(Founding.BOB) ? "member" : "key of an account");
             }
-            expectReader(
-                    view,
-                    Founding.BOB,
-                    view.memberKey(Founding.BOB.publicKey()).role().isPresent()
-                            && (present.contains(Founding.BOB.publicKey())
-                                    || view.keys(Founding.addressOf(Founding.BOB))
-                                            .isEmpty()),
-                    "member");
         });
     }
 
@@ -262,7 +273,7 @@ final class HistoryRun {
         List<LabPeer> order = club.from(event.machine());
         LabPeer machine = order.get(0);
         Optional<LabPeer> place = order.stream().filter(SmallClub::runs).findFirst();
-        Optional<LabTreasurer> office = place.map(books::at);
+        Runnable command = () -> place.ifPresent(at -> command(at, event));
         return switch (event.kind()) {
             case SLEEP -> () -> sleepOrWake(machine);
             case OFF -> () -> off(machine);
@@ -286,27 +297,8 @@ final class HistoryRun {
             case LINGER -> () -> club.awaitRest(LINGER_SLOTS);
             case ADVICE -> this::advise;
             case HEAL -> club::heal;
-            case ADOPT -> () -> office.ifPresent(LabTreasurer::adopt);
-            case DEPOSIT -> () -> office.ifPresent(LabTreasurer::deposit);
-            case SPEND -> () -> office.ifPresent(LabTreasurer::spend);
-            case LIMIT -> () -> office.ifPresent(LabTreasurer::limit);
-            case ASK -> () -> office.ifPresent(LabTreasurer::ask);
-            case SPLIT_BILL -> () -> office.ifPresent(LabTreasurer::splitBill);
-            case PAY_REQUEST -> () -> office.ifPresent(LabTreasurer::payRequest);
-            case DECLINE -> () -> office.ifPresent(LabTreasurer::decline);
-            case WITHDRAW -> () -> office.ifPresent(LabTreasurer::withdraw);
-            case ORDER -> () -> office.ifPresent(LabTreasurer::order);
-            case DUES -> () -> office.ifPresent(LabTreasurer::dues);
-            case STOP -> () -> office.ifPresent(LabTreasurer::stop);
-            case COSIGN -> () -> office.ifPresent(LabTreasurer::cosign);
-            case PAY_BACK -> () -> office.ifPresent(LabTreasurer::payBack);
-            case WRITE_OFF -> () -> office.ifPresent(LabTreasurer::writeOff);
-            case CONFIGURE -> () -> office.ifPresent(LabTreasurer::configure);
-            case HAND_OVER -> () -> office.ifPresent(LabTreasurer::handOver);
-            case RECOVER_TREASURY -> () -> office.ifPresent(LabTreasurer::recoverTreasury);
-            case OTHER_KEY -> () -> office.ifPresent(LabTreasurer::useOtherKey);
             case DISMISS -> () -> place.ifPresent(commands::dismissOrRecall);
-            case CHOOSE_STALL -> () -> office.ifPresent(at -> at.chooseStall(BooksCheck.PERIOD.toMillis()));
+            case CHOOSE_STALL -> () -> place.ifPresent(at -> books.at(at).chooseStall(BooksCheck.PERIOD.toMillis()));
             case OBJECT -> () -> place.ifPresent(books::objectDuringSleep);
             case ADD_FILE -> () -> place.ifPresent(files::add);
             case REMOVE_FILE, RESTORE_FILE, ERASE_FILE -> () -> place.ifPresent(at -> files.change(at, event));
@@ -315,7 +307,13 @@ final class HistoryRun {
             case POWER_CUT -> () -> place.ifPresent(files::cutPower);
             case TAB, PARTNER, CHILD, ELSEWHERE, NEW_VALIDATORS, UPGRADE, CUT, END, BETRAY, VANISH, MOVE ->
                 () -> pledges().perform(event);
-            case SET_DUES, FORGIVE, SEE_OFF, PASS_ON, IMPORT, RENT -> () -> place.ifPresent(at -> plan(at, event));
+            case ADOPT, DEPOSIT, SPEND, LIMIT, ASK, SPLIT_BILL, PAY_REQUEST, DECLINE, WITHDRAW, ORDER -> command;
+            case DUES, STOP, COSIGN, PAY_BACK, WRITE_OFF, CONFIGURE -> command;
+            case HAND_OVER, RECOVER_TREASURY, OTHER_KEY -> command;
+            case SET_DUES, FORGIVE, SEE_OFF, PASS_ON, IMPORT, RENT -> command;
+            case COPY_KEY, PROMOTE, SIGNERS, OVERREACH, STOP_IN_OUTAGE, HOLD_UP -> command;
+            case REVERSE, CLOSE_ACCOUNT, KEEP_ACCOUNT, BANK_TRANSFER -> command;
+            case SNAPSHOT, UPGRADE_FROM_3, UPGRADE_FROM_2 -> command;
         };
     }
 
@@ -325,16 +323,49 @@ final class HistoryRun {
         rent.orElseThrow().pay(at, books.at(at));
     }
 
-    private void plan(LabPeer at, ClubEvent event) {
-        PlansCheck treasurer = new PlansCheck(club, commands, at, books.at(at));
+    private void command(LabPeer at, ClubEvent event) {
+        LabTreasurer office = books.at(at);
+        TreasuryCheck treasury = new TreasuryCheck(club, commands, books, at);
+        PlansCheck treasurer = new PlansCheck(club, commands, at, office);
         switch (event.kind()) {
+            case ADOPT -> office.adopt();
+            case DEPOSIT -> office.deposit();
+            case SPEND -> office.spend();
+            case LIMIT -> office.limit();
+            case ASK -> office.ask();
+            case SPLIT_BILL -> office.splitBill();
+            case PAY_REQUEST -> office.payRequest();
+            case DECLINE -> office.decline();
+            case WITHDRAW -> office.withdraw();
+            case ORDER -> office.order();
+            case DUES -> office.dues();
+            case STOP -> office.stop();
+            case COSIGN -> office.cosign();
+            case PAY_BACK -> office.payBack();
+            case WRITE_OFF -> office.writeOff();
+            case CONFIGURE -> office.configure();
+            case HAND_OVER -> office.handOver();
+            case RECOVER_TREASURY -> office.recoverTreasury();
+            case OTHER_KEY -> office.useOtherKey();
             case SET_DUES -> treasurer.setDues(books::collect);
             case FORGIVE -> treasurer.forgive();
             case SEE_OFF -> treasurer.seeOff();
-            case PASS_ON -> treasurer.passOn();
+            case PASS_ON -> treasurer.passOn(event.machine());
             case IMPORT -> treasurer.importDeposits();
             case RENT -> payRent(at);
-            default -> throw new IllegalArgumentException(event + " has no plan");
+            case COPY_KEY -> powers.copyKey(at);
+            case PROMOTE -> commands.promote(at, (event.machine() % 2 == 0 ? Founding.ANNA : Founding.BOB).publicKey());
+            case SIGNERS -> powers.share(at, event.machine());
+            case OVERREACH -> powers.overreach(at, event.machine());
+            case STOP_IN_OUTAGE -> powers.stopInOutage(at, this::followAdvice);
+            case HOLD_UP -> powers.holdUp(at);
+            case REVERSE -> treasury.reverse();
+            case CLOSE_ACCOUNT -> treasury.close();
+            case KEEP_ACCOUNT -> treasury.keep(/* isTakenOver= */ event.machine() % 2 == 0);
+            case BANK_TRANSFER -> treasury.bookBankTransfers();
+            case SNAPSHOT -> SnapshotCheck.run(club, event.machine());
+            case UPGRADE_FROM_3, UPGRADE_FROM_2 -> commands.upgrade(at, club.isSound());
+            default -> throw new IllegalArgumentException(event + " has no effect");
         }
     }
 
@@ -456,8 +487,10 @@ final class HistoryRun {
         } else if (converges()) {
             if (!finals.hasDiverged()) {
                 verifiers.finish(last);
+                submissions.expectNoneRevived(view(last));
             }
-            books.finish(club.from(-1).get(0));
+            books.finish(club.from(-1).get(0), this::passWeeks);
+            powers.finish(club.from(-1).get(0));
             files.finish();
             rent.ifPresent(this::settleRent);
         }
@@ -465,12 +498,16 @@ final class HistoryRun {
 
     /** Holders settle after a week, and from their disks: no cheque is sent again. */
     private void settleRent(RentCheck check) {
+        if (passWeeks()) {
+            check.finish();
+            books.finish(club.machines().get(0), this::passWeeks);
+        }
+    }
+
+    private boolean passWeeks() {
         club.pauseForWeeks();
         club.heal();
-        if (converges()) {
-            check.finish();
-            books.finish(club.machines().get(0));
-        }
+        return converges();
     }
 
     private boolean converges() {

@@ -8,22 +8,30 @@ import static org.kindling.peer.lab.search.Founding.FOUNDER;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Stream;
 import org.kindling.peer.boundary.Forecast;
 import org.kindling.peer.boundary.KeyStatus;
 import org.kindling.peer.core.chain.entry.StateView;
+import org.kindling.peer.core.chain.payload.TreasuryGuard;
 import org.kindling.peer.lab.engine.LabPeer;
 import org.kindling.peer.lab.scenario.membership.LabClub;
+import org.kindling.peer.lab.scenario.rules.RuleCommands;
 import org.kindling.protocol.crypto.KeyPair;
 import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.internal.MemberEntry;
 import org.kindling.protocol.ledger.AccountKeys;
 import org.kindling.protocol.ledger.Amount;
+import org.kindling.protocol.ledger.Height;
 import org.kindling.protocol.ledger.PartlySigned;
 import org.kindling.protocol.ledger.Payload;
 import org.kindling.protocol.ledger.PayloadV2;
 import org.kindling.protocol.ledger.Recovery;
+import org.kindling.protocol.ledger.RuleSet;
 import org.kindling.protocol.ledger.Signers;
 import org.kindling.protocol.ledger.TransactionBody;
 import org.kindling.protocol.membership.KeyRecovery;
@@ -36,14 +44,19 @@ final class MemberCommands {
 
     private static final long RECOVERY_MILLIS = Duration.ofDays(14).toMillis();
 
+    private static final int UPGRADE_SLOTS = 60;
+
     private final SmallClub club;
     private final Submissions submissions;
+    private final Function<PublicKey, KeyPair> pairs;
     private final List<KeyPair> keysOfAnna = new ArrayList<>(List.of(ANNA));
     private int renames;
     private int secrets;
     private int exclusions;
 
-    MemberCommands(SmallClub club, Submissions submissions) {
+    /** @param pairs of the signers of the treasury */
+    MemberCommands(SmallClub club, Submissions submissions, Function<PublicKey, KeyPair> pairs) {
+        this.pairs = pairs;
         this.club = club;
         this.submissions = submissions;
     }
@@ -79,10 +92,46 @@ final class MemberCommands {
         // If all disks were lost, only the founder has units.
         boolean hasUnits =
                 !view(at).account(Founding.addressOf(at.plan().key())).balance().isZero();
-        return submissions.submit(
-                at,
-                hasUnits ? at.plan().key() : FOUNDER,
-                Payload.Transfer.to(Founding.addressOf(ANNA), Amount.of(1 + at.index())));
+        Payload payment = Payload.Transfer.to(Founding.addressOf(ANNA), Amount.of(1 + at.index()));
+        Optional<Signers> signers = view(at).keys(Founding.addressOf(FOUNDER))
+                .map(status -> status.keys().signers());
+        if (hasUnits || signers.isEmpty()) {
+            return submissions.submit(at, hasUnits ? at.plan().key() : FOUNDER, payment);
+        }
+        PartlySigned signed = new PartlySigned(submissions.body(at, FOUNDER, payment, signers), List.of());
+        for (PublicKey signer : signers.get().keys()) {
+            signed = signed.signedBy(pairs.apply(signer));
+        }
+        return submissions.submit(at, signed.complete());
+    }
+
+    /** A new member, without waiting for its block. */
+    KeyPair admit(LabPeer at) {
+        KeyPair member = club.newcomer();
+        decide(at, member.publicKey(), Optional.of(MemberRole.MEMBER));
+        return member;
+    }
+
+    /** The first key, as earlier releases did, and then the only present one. */
+    void promote(LabPeer at, PublicKey member) {
+        decide(at, member, Optional.of(MemberRole.ADMIN));
+        List<PublicKey> present = club.audit(at).powers().signers(member).keys();
+        if (present.size() == 1 && !present.contains(member)) {
+            decide(at, present.get(0), Optional.of(MemberRole.ADMIN));
+        }
+    }
+
+    /** Changes to the latest version of the rules, with another length of rests. */
+    void upgrade(LabPeer at, boolean waits) {
+        RuleSet present = view(at).rules().active();
+        RuleSet next = new RuleSet(RuleSet.LATEST_VERSION, present.idleMillis() + 1_000, present.quotaBytes());
+        club.people().stream()
+                .filter(key -> view(at).mayApproveRules(key.publicKey()))
+                .forEach(key -> RuleCommands.approve(at, key, next, Height.GENESIS));
+        if (club.await(() -> view(at).rules().active().equals(next), waits ? UPGRADE_SLOTS : 1)) {
+            club.count("rules-upgraded");
+        }
+        club.awaitRest(UPGRADE_SLOTS / 4);
     }
 
     /**
@@ -91,16 +140,23 @@ final class MemberCommands {
      */
     boolean decide(LabPeer at, PublicKey key, Optional<MemberRole> role) {
         Forecast forecast = view(at).forecast(key, role);
-        if (forecast.objection().isPresent()) {
+        if (forecast.objection()
+                .filter(reason -> reason != Forecast.Objection.SIGNER_NEEDED)
+                .isPresent()) {
             club.note(at + " objects: " + forecast.objection().get().slug());
             return false;
         }
         MemberChange.Content content = new MemberChange.Content(club.spec().id(), key, role, forecast.sequence());
+        Set<KeyPair> approving = new LinkedHashSet<>(club.founding().admins());
+        TreasuryGuard.of(view(at)::account)
+                .filter(guard -> role.isEmpty() && approving.size() == 1 && guard.needs(key))
+                .ifPresent(guard ->
+                        guard.able().stream().limit(guard.needed()).map(pairs).forEach(approving::add));
         return submissions.submit(
                 at,
                 FOUNDER,
-                new Payload.ChangeMember(new MemberChange(
-                        content, LabClub.approvals(club.founding().admins(), content::sign))));
+                new Payload.ChangeMember(
+                        new MemberChange(content, LabClub.approvals(List.copyOf(approving), content::sign))));
     }
 
     /** Signed in turn with the invited administrator, by the founding ones, and by the operators if there are any. */
@@ -148,7 +204,19 @@ final class MemberCommands {
     }
 
     void changeKey(LabPeer at) {
-        setKeys(at, new Signers(1, Founding.sorted(List.of(nextKeyOfAnna(), BOB))));
+        StateView state = view(at)::account;
+        PublicKey second = state.isReplaced(BOB.publicKey())
+                ? state.signers(BOB.publicKey()).keys().get(0)
+                : BOB.publicKey();
+        setKeys(
+                at,
+                new Signers(
+                        1,
+                        Stream.of(nextKeyOfAnna().publicKey(), second).sorted().toList()));
+    }
+
+    void replaceKey(LabPeer at) {
+        setKeys(at, Signers.of(nextKeyOfAnna().publicKey()));
     }
 
     private void setKeys(LabPeer at, Signers next) {

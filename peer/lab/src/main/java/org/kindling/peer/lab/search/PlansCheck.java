@@ -144,14 +144,19 @@ final class PlansCheck {
     }
 
     /** The founder stays an administrator, because the other events need its key. */
-    void passOn() {
-        PublicKey successor = newcomer().publicKey();
+    void passOn(int variant) {
+        office.adopt();
+        PublicKey successor = (variant == 0
+                        ? newcomer()
+                        : List.of(Founding.ANNA, Founding.BOB, Founding.EVE).get(variant - 1))
+                .publicKey();
         if (!isReady()) {
             return;
         }
         PublicKey leaving = signer();
         HandoverPlan plan = HandoverPlan.of(books(), leaving, successor);
-        if (plan.promotion().isPresent() && !assign(successor, plan.promotion())) {
+        if (plan.promotion().isPresent()
+                && !assign(books().signers(successor).keys().get(0), plan.promotion())) {
             return;
         }
         carryOut(books -> plan.change());
@@ -192,8 +197,9 @@ final class PlansCheck {
 
     private KeyPair newcomer() {
         office.allowCredit();
-        KeyPair member = club.newcomer();
-        assign(member.publicKey(), Optional.of(MemberRole.MEMBER));
+        KeyPair member = commands.admit(at);
+        office.settle();
+        office.allowCredit(member.publicKey());
         return member;
     }
 

@@ -263,7 +263,7 @@ final class PledgesCheck {
 
     private ClubLedger other(Founding.Kind kind) {
         if (sides.size() == 1) {
-            HistoryRun run = new HistoryRun(anyOf(Founding.others(kind)), club);
+            HistoryRun run = new HistoryRun(anyOf(Founding.others(kind)).asOldAs(club.founding()), club);
             ClubLedger other = new ClubLedger(run, lockstep);
             sides.add(other);
             lockstep.align();

@@ -20,6 +20,7 @@ import org.kindling.peer.boundary.PeerView;
 import org.kindling.peer.core.Peer;
 import org.kindling.peer.core.chain.entry.Bond;
 import org.kindling.peer.lab.engine.LabPeer;
+import org.kindling.peer.lab.engine.LabRegister;
 import org.kindling.peer.lab.engine.Partitions;
 import org.kindling.peer.lab.engine.Simulation;
 import org.kindling.peer.lab.invariant.InvariantChecker;
@@ -27,6 +28,7 @@ import org.kindling.peer.lab.invariant.Invariants;
 import org.kindling.peer.lab.model.NetworkConditions;
 import org.kindling.peer.lab.model.PeerPlan;
 import org.kindling.peer.lab.scenario.ScenarioRun;
+import org.kindling.peer.lab.scenario.rules.LedgerAudit;
 import org.kindling.protocol.crypto.KeyPair;
 import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.identity.Endpoint;
@@ -44,6 +46,7 @@ final class SmallClub {
     private final NetworkSpec spec;
     private final Simulation simulation;
     private final InvariantChecker invariants;
+    private final LabRegister<LedgerAudit> audits;
     private final Map<LabPeer, Instant> asleepSince = new HashMap<>();
     private final Set<LabPeer> cutOff = new HashSet<>();
     private final Set<LabPeer> lost = new HashSet<>();
@@ -62,6 +65,7 @@ final class SmallClub {
         this.founding = founding;
         this.spec = plans.get(0).spec();
         this.simulation = new Simulation(seed, NetworkConditions.fair());
+        this.audits = new LabRegister<>(() -> new LedgerAudit(spec, simulation.peers()), LedgerAudit::read);
         simulation.addTracker(ScenarioRun.TRACKER);
         plans.forEach(plan -> simulation.add(plan, Peer::new));
         people().forEach(key -> holders.add(Founding.addressOf(key)));
@@ -163,6 +167,13 @@ final class SmallClub {
     /** Whether all running machines are linked, directly or through others. */
     boolean isLinked() {
         return Partitions.count(simulation, running()) == 1;
+    }
+
+    /** Whether the club is whole and linked, with right clocks, and no peer has advice. */
+    boolean isSound() {
+        return isWhole()
+                && isLinked()
+                && running().stream().allMatch(any -> view(any).remedies().isEmpty() && !hasWrongClock(any));
     }
 
     boolean hasWrongClock(LabPeer machine) {
@@ -295,6 +306,11 @@ final class SmallClub {
 
     static boolean isLinked(LabPeer machine, LabPeer other) {
         return view(machine).links().stream().anyMatch(link -> link.node().equals(other.node()));
+    }
+
+    /** The audit of a running peer's best chain, which must be complete. */
+    LedgerAudit audit(LabPeer at) {
+        return audits.of(at).orElseThrow();
     }
 
     /** The blocks of a peer's best chain after genesis. */

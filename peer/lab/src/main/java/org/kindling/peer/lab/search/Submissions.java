@@ -5,6 +5,7 @@ import static org.kindling.peer.lab.scenario.membership.LabClub.view;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -16,6 +17,8 @@ import org.kindling.peer.boundary.Verdict;
 import org.kindling.peer.core.chain.state.PayloadRules;
 import org.kindling.peer.lab.engine.LabPeer;
 import org.kindling.peer.lab.engine.StepListener;
+import org.kindling.peer.lab.scenario.rules.LedgerAudit;
+import org.kindling.peer.lab.scenario.rules.Powers;
 import org.kindling.protocol.Fault;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.KeyPair;
@@ -36,10 +39,18 @@ final class Submissions implements StepListener {
 
     private final SmallClub club;
     private final Map<Hash, Verdict> verdicts = new HashMap<>();
+    private final Set<Hash> dropped = new HashSet<>();
     private final List<Accepted> accepted = new ArrayList<>();
 
-    /** @param disks how often the disk of the machine had been replaced */
-    private record Accepted(Transaction transaction, LabPeer machine, int disks) {}
+    /**
+     * @param disks how often the disk of the machine had been replaced
+     * @param canFail whether the rules promised that it holds up no later one
+     */
+    private record Accepted(Transaction transaction, LabPeer machine, int disks, boolean canFail) {
+        boolean isOnDisk() {
+            return machine.isAlive() && machine.disk().replacements() == disks;
+        }
+    }
 
     Submissions(SmallClub club) {
         this.club = club;
@@ -69,15 +80,35 @@ final class Submissions implements StepListener {
         club.note(describe(transaction) + " at " + machine + ": " + (verdict == null ? "no answer" : verdict.code()));
         return verdict != null
                 && verdict.isAccepted()
-                && accepted.add(
-                        new Accepted(transaction, machine, machine.disk().replacements()));
+                && accepted.add(new Accepted(
+                        transaction,
+                        machine,
+                        machine.disk().replacements(),
+                        Powers.areBoundedIn(view(machine).rules().active())));
     }
 
     @Override
     public void reported(ObservedStep step, Fact fact) {
         if (fact instanceof Fact.SubmissionSettled settled) {
             verdicts.put(settled.transaction(), settled.verdict());
+        } else if (fact instanceof Fact.SubmissionDropped drop) {
+            dropped.add(drop.transaction());
         }
+    }
+
+    /** What a peer has called dropped, or a block failed, is never made. */
+    void expectNoneRevived(PeerView ledger) {
+        List<Transaction> made = SmallClub.blocksOf(ledger).stream()
+                .flatMap(block -> block.transactions().stream())
+                .toList();
+        made.stream().flatMap(any -> any.failed().stream()).forEach(failed -> {
+            club.count("transaction-failed");
+            dropped.add(failed.id());
+        });
+        accepted.stream()
+                .map(Accepted::transaction)
+                .filter(one -> dropped.contains(one.id()) && made.contains(one))
+                .forEach(one -> club.fail(ClubProperty.CONVERGENCE, describe(one) + " was dropped, and is made"));
     }
 
     /** The first accepted transaction that is neither final nor void, unless the disk that had it is gone. */
@@ -87,7 +118,7 @@ final class Submissions implements StepListener {
                 .flatMap(block -> block.transactions().stream().map(Transaction::id))
                 .collect(Collectors.toSet());
         return accepted.stream()
-                .filter(one -> one.machine().isAlive() && one.machine().disk().replacements() == one.disks())
+                .filter(Accepted::isOnDisk)
                 .filter(one -> !finalIds.contains(one.transaction().id()) && !isVoid(one))
                 .map(one -> one.machine() + " has accepted " + describe(one.transaction()) + ", which is not final: "
                         + view(one.machine()).dropped(one.transaction().id()).orElse("it is not dropped either"))
@@ -112,9 +143,36 @@ final class Submissions implements StepListener {
                     default -> !Payloads.isTransfer(one.transaction());
                 })
                 .orElseGet(() -> view.waiting(one.transaction().id()).isPresent()
+                        && (isExpired || !mustEnd(one, next))
                         && (body.nonce() > next
                                 || (isExpired || !Payloads.isTransfer(one.transaction()))
                                         && view.delay(one.transaction()).isVoid()));
+    }
+
+    /** From version 4 on it does not wait, unless it or the next one of its account has lost its keys or its disk. */
+    private boolean mustEnd(Accepted one, long next) {
+        TransactionBody body = one.transaction().body();
+        return canFail(one)
+                && (body.nonce() > next || !body.payload().isFree())
+                && accepted.stream()
+                        .anyMatch(first -> first.transaction()
+                                        .sender()
+                                        .equals(one.transaction().sender())
+                                && first.transaction().body().nonce() == next
+                                && canFail(first));
+    }
+
+    private boolean canFail(Accepted one) {
+        if (!one.canFail() || !one.isOnDisk()) {
+            return false;
+        }
+        Powers powers = club.audit(one.machine()).powers();
+        TransactionBody body = one.transaction().body();
+        return powers.areBounded()
+                && (body.payload().isFree()
+                        ? !powers.isReplaced(body.sender()) && !powers.isBarred(body.sender())
+                        : powers.signers(body.sender()).equals(body.signers().orElse(Signers.of(body.sender())))
+                                && powers.suffice(LedgerAudit.signing(one.transaction()), body.sender()));
     }
 
     /** A partnership can end before an act or its rival is in a block, which leaves their nonce unused. */

@@ -11,7 +11,7 @@ final class RulesStory {
         ScenarioAssert.passes(scenario, seed, scenario.peers());
     }
 
-    @Seeds(2)
+    @Seeds(3)
     void anUpgradeTakesEffectDuringARollingUpdate(long seed) {
         passes("rolling-update", seed);
     }

@@ -104,6 +104,25 @@ final class SmallClubsStory {
         expectNoFinding(Stream.of(new ClubHistory(drawn.validators(), drawn.stall(), seed, events)));
     }
 
+    /**
+     * A tab beside a treasury that cannot sign; a payment after the loss of all disks and a handover; a fork beside an
+     * upgrade that is not final; a side branch with a removal; a rival that is on no disk.
+     */
+    @ParameterizedTest
+    @CsvSource({
+        "1, OPERATOR, 70081, other-key:3 tab:3 expel:1",
+        "1, OPERATOR, 70063, remove:1 restore:3 other-key:3",
+        "2, WAIT, 70201, power-cut:3 sleep:1 child upgrade:1 fork:3",
+        "3, WAIT, 810154, object:0 linger split:1 fill-disk:3 spend:3 alone:3 fill-disk:3 remove:3 pay other-key:3"
+                + " ahead:1 dues expel:2 exclude:2",
+        "1, LEAK, 810272, pay-request:2 restore limit:1 restore:1 other-key:1 split:2 object heal:2 behind behind:1"
+    })
+    @Tag("processes")
+    void sequencesThatFailedHoldUnderBothVersions(int validators, Voting.Stall stall, long seed, String events) {
+        expectNoFinding(
+                Stream.of(events, events + " upgrade-from-3").map(all -> history(validators, stall, seed, all)));
+    }
+
     @Test
     void aMemberThatABranchHasRemovedGetsOnlyTheEvidenceOfAConflict() {
         expectNoFinding(Stream.of(history(3, Voting.Stall.WAIT, 1, "sleep:3 split remove:3 exclude")));
@@ -181,7 +200,7 @@ final class SmallClubsStory {
                 .mapToObj(seed -> ClubSearch.random(12, List.of(1, 2, 3, 4), RULES, seed));
     }
 
-    private static void expectNoFinding(Stream<ClubHistory> histories) {
+    static void expectNoFinding(Stream<ClubHistory> histories) {
         assertThat(ClubSearch.search(histories.toList(), report -> {}).findings())
                 .map(ClubSearch::shrunk)
                 .map(found -> found.failure() + "; replay: " + found.history().replay())

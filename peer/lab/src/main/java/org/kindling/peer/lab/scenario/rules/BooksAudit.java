@@ -1,5 +1,6 @@
 package org.kindling.peer.lab.scenario.rules;
 
+import java.time.Duration;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.HashMap;
@@ -17,7 +18,7 @@ import org.kindling.peer.core.chain.entry.StateView;
 import org.kindling.peer.core.chain.entry.StoredBooks;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.PublicKey;
-import org.kindling.protocol.internal.Feature;
+import org.kindling.protocol.internal.PayloadKind;
 import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.NetworkSpec;
 import org.kindling.protocol.ledger.Payload;
@@ -26,24 +27,28 @@ import org.kindling.protocol.ledger.Purpose;
 import org.kindling.protocol.ledger.Request;
 import org.kindling.protocol.ledger.Schedule;
 import org.kindling.protocol.ledger.Setting;
-import org.kindling.protocol.ledger.Signers;
+import org.kindling.protocol.ledger.Transaction;
 import org.kindling.protocol.membership.MemberRole;
 
 /**
- * An auditor's notes about members, settings and requests. Rationale for a second model: it shares no code with the
+ * An auditor's notes about settings and requests. Rationale for a second model: it shares no code with the
  * rules, so that a fault in them does not cancel out.
  */
 final class BooksAudit {
-    private final Map<PublicKey, MemberRole> roles = new HashMap<>();
-    private final Set<PublicKey> removed = new HashSet<>();
-    private final Map<PublicKey, PublicKey> holders = new HashMap<>();
+    /** How long the transactions of all clients are valid. */
+    private static final long VALID_MILLIS = Duration.ofDays(7).toMillis();
+
+    private static final Subject DEFAULT_LIMIT = new Subject(Setting.CREDIT_LIMIT, Optional.empty());
+
+    private final Powers powers;
+    private final ChargesAudit charges;
     private final Map<Subject, OptionalLong> settings = new HashMap<>();
     private final Map<Subject, Ballot> ballots = new HashMap<>();
     private final Set<Subject> consenting = new HashSet<>();
     private final Map<Request, Claim> claims = new LinkedHashMap<>();
     private final Set<Mark> marks = new HashSet<>();
     private final Consumer<String> finding;
-    private Optional<PublicKey> treasury = Optional.empty();
+
     private int votesNeeded;
 
     @SuppressWarnings("OptionalUsedAsFieldOrParameterType")
@@ -60,6 +65,13 @@ final class BooksAudit {
         private boolean isAgreed;
         private boolean isEnded;
         private int paid;
+        private long agreedMillis;
+
+        /** Whether the account has consented before version 4, which counts as the consent of its first key. */
+        private boolean isOfFirstKey;
+
+        /** Whether the treasury consents in the payer's place. */
+        private boolean isCharge;
 
         /** The most periods that may be paid. */
         private int periods;
@@ -72,101 +84,68 @@ final class BooksAudit {
             return !isAgreed && !isEnded;
         }
 
+        boolean isOwed() {
+            return isAgreed && paid < periods;
+        }
+
+        /** After a stop, no earlier vote counts. */
+        void vote(List<PublicKey> keys) {
+            if (isEnded) {
+                votes.clear();
+                isOfFirstKey = false;
+                isEnded = false;
+            }
+            votes.addAll(keys);
+        }
+
         void end(int owed) {
             isEnded = true;
-            periods = Math.min(periods, owed);
+            periods = Math.min(periods, Math.max(paid, owed));
         }
     }
 
-    BooksAudit(Consumer<String> finding) {
+    BooksAudit(Powers powers, ChargesAudit charges, Consumer<String> finding) {
+        this.powers = powers;
+        this.charges = charges;
         this.finding = finding;
     }
 
-    /** Begins a network, or its fork, in which all earlier members are ordinary ones. */
+    /** Begins a network, or its fork. */
     void found(NetworkSpec spec) {
-        roles.replaceAll((key, role) -> MemberRole.MEMBER);
         ballots.clear();
         consenting.clear();
         votesNeeded = spec.membership().adminsNeeded();
-        if (spec.membership().isOn()) {
-            spec.voting().founders().forEach(founder -> roles.put(founder.validator(), MemberRole.VALIDATOR));
-        }
-        for (PublicKey admin : spec.membership().admins()) {
-            roles.put(admin, MemberRole.ADMIN);
-            if (Feature.BOOKS.isIn(spec.firstRules())
-                    && spec.allocations().size() == 1
-                    && spec.allocations().get(0).owner().equals(Address.of(admin))) {
-                treasury = Optional.of(admin);
-            }
-        }
-        removed.removeAll(roles.keySet());
     }
 
     // ------------------------------------------------------------------ members and settings
 
-    /** @param role empty for a removal, which stops the member's orders */
-    @SuppressWarnings("OptionalUsedAsFieldOrParameterType")
-    void assign(PublicKey key, Optional<MemberRole> role, long now) {
-        if (role.isPresent()) {
-            roles.put(key, role.get());
-            removed.remove(key);
-        } else if (roles.remove(key) != null) {
-            removed.add(key);
+    /** A member that one key admits against several signatures has no credit. */
+    void assign(PublicKey key, MemberRole role, boolean isNamed, List<PublicKey> approving) {
+        boolean isNew = !powers.isMember(key);
+        powers.assign(key, role, isNamed);
+        if (isNew && !powers.mayLend(approving) && (limitOf(key) > 0 || ballots.containsKey(DEFAULT_LIMIT))) {
+            Subject own = new Subject(Setting.CREDIT_LIMIT, Optional.of(key));
+            settings.put(own, OptionalLong.of(0));
+            ballots.remove(own);
+        }
+    }
+
+    /** It stops the member's orders. */
+    void remove(PublicKey key, long now) {
+        if (powers.remove(key) && !powers.isTreasury(key)) {
             claims.forEach((request, claim) -> {
-                if ((request.payer().equals(key) || request.payee().equals(Address.of(key)))
-                        && claim.isAgreed
-                        && !isTreasury(key)) {
+                if ((request.payer().equals(key) || request.payee().equals(Address.of(key))) && claim.isAgreed) {
                     claim.end(begun(request, now));
                 }
             });
         }
     }
 
-    boolean isTreasury(PublicKey key) {
-        return treasury.equals(Optional.of(key));
-    }
-
-    /** A key has signed alone for an account. */
-    void signs(PublicKey key, PublicKey account) {
-        if (isPerson(account) && !roles.containsKey(key) && !removed.contains(key)) {
-            holders.merge(key, account, (first, next) -> isPerson(first) ? first : next);
-        }
-    }
-
-    private boolean isPerson(PublicKey account) {
-        return roles.containsKey(account) && !isTreasury(account);
-    }
-
-    /** Whether it is a removed member, or another key of one. */
-    boolean isBarred(PublicKey key) {
-        PublicKey holder = holders.get(key);
-        return removed.contains(key)
-                || holder != null && !roles.containsKey(key) && removed.contains(holder) && !isTreasury(holder);
-    }
-
-    private boolean counts(PublicKey key, PublicKey account, Signers signers) {
-        return !isBarred(key)
-                || !removed.contains(key) && isPerson(account) && signers.keys().size() == 1;
-    }
-
-    Optional<PublicKey> treasury() {
-        return treasury;
-    }
-
-    boolean isMember(PublicKey key) {
-        return roles.containsKey(key);
-    }
-
-    boolean isAdmin(PublicKey key) {
-        return roles.getOrDefault(key, MemberRole.MEMBER).includes(MemberRole.ADMIN);
-    }
-
     long limitOf(PublicKey key) {
-        return !roles.containsKey(key) || isTreasury(key)
+        return !powers.isMember(key) || powers.isTreasury(key)
                 ? 0
                 : chosen(new Subject(Setting.CREDIT_LIMIT, Optional.of(key)))
-                        .orElse(chosen(new Subject(Setting.CREDIT_LIMIT, Optional.empty()))
-                                .orElse(0));
+                        .orElse(chosen(DEFAULT_LIMIT).orElse(0));
     }
 
     private OptionalLong chosen(Subject subject) {
@@ -186,13 +165,17 @@ final class BooksAudit {
             consenting.add(subject);
         }
         boolean namesTreasury = vote.setting() == Setting.TREASURY;
-        if (ballot.voters().stream().filter(this::isAdmin).count() >= votesNeeded
+        long usual = vote.member().isEmpty() ? 0 : chosen(DEFAULT_LIMIT).orElse(0);
+        boolean lends = vote.setting() == Setting.CREDIT_LIMIT
+                && vote.value().orElse(usual) > chosen(subject).orElse(usual);
+        if (ballot.voters().stream().filter(powers::isAdmin).count() >= votesNeeded
+                && (!lends || powers.mayLend(ballot.voters()))
                 && (!namesTreasury || consenting.contains(subject))) {
             ballots.remove(subject);
             settings.put(subject, vote.value());
             if (namesTreasury) {
-                expect(treasury.isEmpty(), "a second treasury");
-                treasury = vote.member();
+                expect(powers.treasury().isEmpty(), "a second treasury");
+                vote.member().ifPresent(powers::adopt);
             }
         }
     }
@@ -207,8 +190,8 @@ final class BooksAudit {
     private void expectDirection(Purpose purpose, PublicKey payer, Address payee) {
         expect(
                 switch (purpose.kind()) {
-                    case DEPOSIT, EXPENSE, WRITE_OFF -> isTreasury(payer);
-                    case WITHDRAWAL, DUES -> treasury.map(Address::of).equals(Optional.of(payee));
+                    case DEPOSIT, EXPENSE, WRITE_OFF -> powers.isTreasury(payer);
+                    case WITHDRAWAL, DUES -> powers.treasury().map(Address::of).equals(Optional.of(payee));
                     case PAYMENT, CORRECTION -> true;
                 },
                 "a kind of booking does not fit its direction");
@@ -228,21 +211,24 @@ final class BooksAudit {
         return claims.computeIfAbsent(request, Claim::new);
     }
 
-    void answer(PublicKey account, Payload.Answer answer, long now) {
+    void answer(PublicKey account, Payload.Answer answer, Transaction transaction, long now) {
         Request request = answer.request();
         Claim claim = claimOf(request);
         boolean isPayer = account.equals(request.payer());
         boolean isPayee = Address.of(account).equals(request.payee());
         switch (answer.action()) {
             case ACCEPT -> {
-                expect(isPayer && claim.isOpen(), "a request that is not open is accepted");
-                claim.isAgreed = true;
-                claim.paid += request.schedule().months() == 0 ? 1 : 0;
-                useMark(request);
+                expect(isPayer && waits(request), "a request that is not open is accepted");
+                boolean isSingle = request.schedule().months() == 0;
+                claim.vote(powers.areBounded() && !isSingle ? LedgerAudit.signing(transaction) : List.of());
+                agree(request, now);
+                claim.paid += isSingle ? 1 : 0;
             }
             case DECLINE -> {
                 boolean waitsForFunds = request.schedule().months() == 0 && claim.paid < claim.periods;
-                expect(isPayer && (claim.isOpen() || waitsForFunds), "a request that is not open is declined");
+                expect(
+                        isPayer && (waits(request) || waitsForFunds) && !isReversal(request),
+                        "a request that is not open is declined");
                 freeMark(request, claim);
                 claim.end(0);
             }
@@ -255,37 +241,69 @@ final class BooksAudit {
                 expect(
                         (isPayer || isPayee) && claim.isAgreed && !claim.isEnded,
                         "an order that does not run is stopped");
-                claim.end(begun(request, now));
+                boolean reachesBack =
+                        powers.areBounded() && (isPayer || PayloadKind.of(transaction) != PayloadKind.COSIGN);
+                long signed =
+                        Math.max(claim.agreedMillis, transaction.body().expiry().value() - VALID_MILLIS);
+                claim.end(begun(request, reachesBack ? Math.min(now, signed) : now));
             }
         }
     }
 
-    /** @param signers the present ones of the account */
-    void cosign(PublicKey signer, Signers signers, Payload.Cosign cosign, long now) {
-        expect(counts(signer, cosign.account(), signers), "a removed member signs for an account");
+    void cosign(Payload.Cosign cosign, Transaction transaction, long now) {
+        PublicKey signer = transaction.body().sender();
+        expect(powers.maySign(signer, cosign.account()), "another key, or a removed member, acts as a signer");
         Optional<Payload.Answer> answer = cosign.answer();
         if (answer.isEmpty()) {
             ask(cosign.account(), (Payload.Ask) cosign.act());
         } else if (answer.get().action() != Payload.Answer.Action.ACCEPT) {
-            answer(cosign.account(), answer.get(), now);
+            answer(cosign.account(), answer.get(), transaction, now);
         } else {
-            Claim claim = claimOf(answer.get().request());
+            Request request = answer.get().request();
+            Claim claim = claimOf(request);
+            claim.isCharge = powers.areBounded()
+                    && powers.isTreasury(cosign.account())
+                    && Address.of(cosign.account()).equals(request.payee());
             expect(
-                    cosign.account().equals(answer.get().request().payer()) && claim.isOpen(),
+                    (claim.isCharge || cosign.account().equals(request.payer())) && waits(request),
                     "a vote for a request that is not open");
-            claim.votes.add(signer);
-            claim.isAgreed = signers.keys().stream()
-                            .filter(key -> claim.votes.contains(key) && counts(key, cosign.account(), signers))
-                            .count()
-                    >= signers.needed();
-            if (claim.isAgreed) {
-                useMark(answer.get().request());
+            if (claim.isCharge && !charges.counts(request, now)) {
+                return;
+            }
+            claim.vote(List.of(signer));
+            if (powers.suffice(claim.votes, cosign.account())) {
+                agree(request, now);
             }
         }
     }
 
-    private void useMark(Request request) {
-        request.once().ifPresent(once -> expect(marks.add(new Mark(request.payer(), once)), "a mark is used twice"));
+    private void agree(Request request, long now) {
+        Claim claim = claimOf(request);
+        request.once()
+                .filter(any -> !claim.isAgreed && !claim.isCharge)
+                .ifPresent(once -> expect(marks.add(new Mark(request.payer(), once)), "a mark is used twice"));
+        claim.isAgreed = true;
+        claim.isOfFirstKey = !powers.areBounded();
+        claim.agreedMillis = now;
+    }
+
+    private boolean waits(Request request) {
+        return claimOf(request).isOpen() || claimOf(request).isOwed() && !mayCollect(request);
+    }
+
+    /** A debt is no permission to debit: that ends with a stop, and with the keys that gave it. */
+    private boolean mayCollect(Request request) {
+        Claim claim = claimOf(request);
+        boolean isOfTreasury = claim.isCharge
+                && (charges.isKept(request.payer()) || request.schedule().months() == 0);
+        boolean hasConsent =
+                powers.suffice(claim.votes, isOfTreasury ? powers.treasury().orElseThrow() : request.payer())
+                        || claim.isOfFirstKey && powers.suffice(List.of(request.payer()), request.payer());
+        return claim.isAgreed && (!powers.areBounded() || !claim.isEnded && hasConsent);
+    }
+
+    boolean isReversal(Request request) {
+        return claimOf(request).isCharge && request.corrects().isPresent();
     }
 
     private void freeMark(Request request, Claim claim) {
@@ -294,10 +312,13 @@ final class BooksAudit {
 
     void collect(Payload.Collect collect, long now) {
         Claim claim = claimOf(collect.order());
-        expect(claim.isAgreed, "a claim without the consent of the payer");
+        expect(mayCollect(collect.order()), "a claim after a stop, or without the consent of the payer's present keys");
         expect(collect.first() == claim.paid, "a period is collected twice, or left out");
         expect(collect.periods() <= arrears(collect.order(), claim, now), "a period is collected that is not due");
         claim.paid += collect.periods();
+        if (isReversal(collect.order())) {
+            charges.reverse(collect.order());
+        }
     }
 
     private static int arrears(Request request, Claim claim, long now) {
@@ -323,7 +344,18 @@ final class BooksAudit {
     List<Request> uncollected(long now, ToLongFunction<Address> balances) {
         return claims.keySet().stream()
                 .filter(request -> arrears(request, claimOf(request), now) > 0
-                        && request.amount().units() <= balances.applyAsLong(request.from()) + limitOf(request.payer()))
+                        && mayCollect(request)
+                        && (isReversal(request)
+                                ? charges.covers(request)
+                                : request.amount().units()
+                                        <= balances.applyAsLong(request.from()) + limitOf(request.payer())))
+                .toList();
+    }
+
+    /** The requests that can still be answered. */
+    List<Request> alive() {
+        return claims.keySet().stream()
+                .filter(request -> claimOf(request).isOpen() || claimOf(request).isOwed())
                 .toList();
     }
 
@@ -333,7 +365,7 @@ final class BooksAudit {
     }
 
     void compare(StateView state) {
-        expect(state.treasury().equals(treasury), "the state names another treasury");
+        expect(state.treasury().equals(powers.treasury()), "the state names another treasury");
         settings.forEach((subject, value) -> expect(
                 state.setting(subject.setting(), subject.member()).equals(value),
                 "the state has another value of " + subject.setting()));
@@ -341,10 +373,7 @@ final class BooksAudit {
                 .forEach(subject -> expect(
                         state.setting(subject.setting(), subject.member()).equals(chosen(subject)),
                         "too few votes have changed " + subject.setting()));
-        roles.keySet().forEach(key -> expect(state.creditLimit(key) == limitOf(key), "a member has another limit"));
-        removed.forEach(key -> expect(
-                state.member(key).isRemoved() && state.creditLimit(key) == 0, "the state has forgotten a removal"));
-        holders.keySet().forEach(key -> expect(state.isBarred(key, key) == isBarred(key), "a key has another holder"));
+        powers.known().forEach(key -> expect(state.creditLimit(key) == limitOf(key), "a member has another limit"));
         marks.forEach(mark ->
                 expect(state.isBooked(Address.of(mark.account()), mark.once()), "the state has forgotten a mark"));
         claims.forEach((request, claim) -> {
@@ -352,7 +381,7 @@ final class BooksAudit {
             expect(
                     shown.paid() == claim.paid
                             && shown.periods() == claim.periods
-                            && shown.isCollectable() == (claim.isAgreed && claim.paid < claim.periods)
+                            && shown.isCollectable() == claim.isOwed()
                             && (shown.stage() == Progress.Stage.OPEN) == claim.isOpen(),
                     "a request is " + shown + ", but " + claim.paid + " of " + claim.periods + " periods are paid");
             expect(

@@ -18,6 +18,7 @@ import java.util.stream.Stream;
 import org.kindling.peer.boundary.KeyStatus;
 import org.kindling.peer.boundary.PeerView;
 import org.kindling.peer.core.chain.entry.StateView;
+import org.kindling.peer.core.chain.payload.TreasuryGuard;
 import org.kindling.peer.lab.engine.LabPeer;
 import org.kindling.protocol.crypto.Domain;
 import org.kindling.protocol.crypto.Hash;
@@ -220,6 +221,14 @@ public final class LabTreasurer {
         }
     }
 
+    /** Gives the default limit to a member that was admitted without credit. */
+    public void allowCredit(PublicKey member) {
+        if (state.setting(Setting.CREDIT_LIMIT, Optional.of(member)).isPresent()) {
+            limit(Optional.of(member), OptionalLong.empty());
+            settle();
+        }
+    }
+
     public void configure() {
         Setting setting = random.nextBoolean() ? Setting.PRIVATE_DEBTS : Setting.BLOCK_SIZE;
         vote(Payload.Configure.of(setting, random.nextLong(setting.least(), setting.most() + 1)));
@@ -230,7 +239,14 @@ public final class LabTreasurer {
     }
 
     private void vote(Payload.Configure vote) {
+        List<PublicKey> signers = TreasuryGuard.over(state, staff.admins.size(), vote)
+                .map(TreasuryGuard::able)
+                .orElse(List.of());
         staff.admins.forEach(admin -> sendAlone(admin, vote));
+        signers.stream()
+                .map(staff::keyOf)
+                .filter(key -> !staff.admins.contains(key))
+                .forEach(key -> sendAlone(key, vote));
     }
 
     /** To one member, or to two of three. */
@@ -243,6 +259,8 @@ public final class LabTreasurer {
         List<PublicKey> present = staff.members.stream()
                 .map(KeyPair::publicKey)
                 .filter(member -> view.memberKey(member).role().isPresent())
+                .map(this::presentKey)
+                .distinct()
                 .toList();
         if (state.treasury().isPresent() && !present.isEmpty()) {
             List<PublicKey> chosen = present.stream()
@@ -254,6 +272,36 @@ public final class LabTreasurer {
             send(treasury(), new PayloadV2.SetKeys(new AccountKeys(next, staff.recoveryMillis)));
             settle();
         }
+    }
+
+    /** The treasury gets the keys of these people, and needs two of them. */
+    public void share(List<KeyPair> people) {
+        adopt();
+        List<PublicKey> keys = people.stream()
+                .map(person -> presentKey(person.publicKey()))
+                .distinct()
+                .sorted()
+                .toList();
+        if (state.treasury().isPresent() && keys.size() > 1) {
+            send(treasury(), new PayloadV2.SetKeys(new AccountKeys(new Signers(2, keys), staff.recoveryMillis)));
+            settle();
+        }
+    }
+
+    /** Before version 4, commands named the first key. */
+    private PublicKey presentKey(PublicKey member) {
+        return state.isReplaced(member) ? signersOf(member).keys().get(0) : member;
+    }
+
+    /** As many signers of the treasury as it needs each send something with their own keys. */
+    public void sendAsSigners(Function<KeyPair, Payload> payload) {
+        Signers signers = signersOf(treasury());
+        signers.keys().stream()
+                .filter(key -> !state.isBarred(key, treasury()))
+                .limit(signers.needed())
+                .map(staff::keyOf)
+                .forEach(key -> sendAlone(key, payload.apply(key)));
+        settle();
     }
 
     /** The second member moves its account to a new key, pays with it, and shares the treasury with the third. */

@@ -1,24 +1,31 @@
 package org.kindling.peer.lab.scenario.rules;
 
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
+import org.kindling.peer.boundary.KeyStatus;
 import org.kindling.peer.boundary.PeerView;
+import org.kindling.peer.core.chain.StateReplay;
+import org.kindling.peer.core.chain.entry.Pauses;
 import org.kindling.peer.core.chain.entry.StateView;
 import org.kindling.peer.core.chain.entry.StoredNames;
 import org.kindling.peer.core.chain.state.GivenNames;
+import org.kindling.peer.core.chain.trie.StateTrie;
 import org.kindling.peer.lab.engine.LabPeer;
 import org.kindling.peer.lab.scenario.ScenarioRun;
+import org.kindling.protocol.Check;
 import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.internal.Feature;
 import org.kindling.protocol.internal.PayloadKind;
 import org.kindling.protocol.internal.Payloads;
+import org.kindling.protocol.ledger.AccountKeys;
 import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Amount;
 import org.kindling.protocol.ledger.Block;
@@ -29,18 +36,22 @@ import org.kindling.protocol.ledger.NetworkSpec;
 import org.kindling.protocol.ledger.Payload;
 import org.kindling.protocol.ledger.PayloadV2;
 import org.kindling.protocol.ledger.Payment;
+import org.kindling.protocol.ledger.Pledge;
+import org.kindling.protocol.ledger.Recovery;
 import org.kindling.protocol.ledger.Request;
 import org.kindling.protocol.ledger.RuleSet;
 import org.kindling.protocol.ledger.Signers;
+import org.kindling.protocol.ledger.Tab;
 import org.kindling.protocol.ledger.Transaction;
 import org.kindling.protocol.ledger.TransactionBody;
+import org.kindling.protocol.membership.Grant;
 import org.kindling.protocol.membership.KeyRecovery;
 import org.kindling.protocol.membership.MemberChange;
 
 /**
  * Reads a whole chain as an auditor would, with its own simple books: only the signers of an account use it, nothing
  * expired or above the quota is included, no payment exceeds a limit, the state has the names, and each balance, less
- * the debt, is the sum of its payments. {@link KeysAudit} follows the keys, {@link BooksAudit} settings and
+ * the debt, is the sum of its payments. {@link Powers} follows roles and keys, {@link BooksAudit} settings and
  * requests, and {@link PledgesAudit} tabs and partnerships.
  */
 public final class LedgerAudit {
@@ -56,11 +67,14 @@ public final class LedgerAudit {
     private final Set<Address> producers = new HashSet<>();
 
     private final List<String> findings = new ArrayList<>();
-    private final BooksAudit books = new BooksAudit(this::find);
-    private final PledgesAudit pledges = new PledgesAudit(books, this::find, this::debit, this::credit);
+    private final Powers powers;
+    private final ChargesAudit charges;
+    private final BooksAudit books;
+    private final PledgesAudit pledges;
+    private final Deque<Block> unapplied = new ArrayDeque<>();
     private final GivenNames names = new GivenNames();
     private NetworkSpec spec;
-    private KeysAudit keys;
+    private StateReplay replay;
     private RuleSet rules;
     private long height;
     private long now;
@@ -70,7 +84,11 @@ public final class LedgerAudit {
     /** Begins at genesis, in a network of these peers. */
     public LedgerAudit(NetworkSpec spec, List<LabPeer> peers) {
         this.spec = spec;
-        this.keys = new KeysAudit(spec.voting());
+        this.replay = StateReplay.atGenesis(spec);
+        this.powers = new Powers(spec);
+        this.charges = new ChargesAudit(powers, this::find);
+        this.books = new BooksAudit(powers, charges, this::find);
+        this.pledges = new PledgesAudit(powers, this::find, this::debit, this::credit);
         this.rules = spec.firstRules();
         spec.allocations().forEach(one -> balances.put(one.owner(), one.amount().units()));
         books.found(spec);
@@ -97,7 +115,9 @@ public final class LedgerAudit {
     /** Goes on in a fork of the last block that was read. Its balances and books must be those of the old network. */
     public void continueIn(NetworkSpec fork, List<LabPeer> peers) {
         spec = fork;
-        keys = new KeysAudit(fork.voting());
+        replay = StateReplay.atGenesis(fork);
+        unapplied.clear();
+        powers.found(fork);
         rules = fork.firstRules();
         height = 0;
         freeBytes.clear();
@@ -109,7 +129,7 @@ public final class LedgerAudit {
     /** Reads the further blocks of a peer's chain up to this one. */
     public void read(PeerView view, Height last) {
         while (height < last.value()) {
-            read(view.headerAt(Height.of(++height))
+            read(view.headerAt(Height.of(height + 1))
                     .flatMap(header -> view.block(header.id()))
                     .orElseThrow());
         }
@@ -125,11 +145,7 @@ public final class LedgerAudit {
                 find(address + " has " + held + " units, and " + booked + " by its payments");
             }
         });
-        for (PublicKey account : keys.accounts()) {
-            state.keys(Address.of(account))
-                    .filter(status -> !keys.allows(account, status.keys().signers()))
-                    .ifPresent(status -> find("an account has other signers, or a recovery has ended early"));
-        }
+        powers.compare(state, this::find);
         books.compare(state);
         pledges.compare(state);
         List<Inheritance.Member> listed = StoredNames.all(state);
@@ -152,9 +168,47 @@ public final class LedgerAudit {
         return balances.getOrDefault(account, 0L);
     }
 
-    /** Whether this is a removed member, or another key of one. */
-    public boolean isBarred(PublicKey key) {
-        return books.isBarred(key);
+    public Powers powers() {
+        return powers;
+    }
+
+    /** Those that can still be answered. */
+    public List<Request> requests() {
+        return books.alive();
+    }
+
+    public List<Tab> tabs() {
+        return pledges.tabs();
+    }
+
+    public List<Pledge> partnerships() {
+        return pledges.partnerships();
+    }
+
+    /** What the rules make of the blocks that were read. The audit takes only the length of pauses from it. */
+    public StateTrie state() {
+        while (!unapplied.isEmpty()) {
+            Check.invariant(replay.apply(unapplied.remove()), "a block up to %s does not apply", height);
+        }
+        return replay.accounts();
+    }
+
+    private boolean isRecovered(PublicKey account) {
+        return Pauses.at(state(), now)
+                .keys(Address.of(account))
+                .flatMap(KeyStatus::recovery)
+                .isEmpty();
+    }
+
+    /** The keys that have signed it. */
+    public static List<PublicKey> signing(Transaction transaction) {
+        return transaction.approvals().isEmpty()
+                ? List.of(transaction.body().sender())
+                : keysOf(transaction.approvals());
+    }
+
+    private static List<PublicKey> keysOf(List<Recovery.Approval> approvals) {
+        return approvals.stream().map(Recovery.Approval::operator).toList();
     }
 
     /** How many periods and single requests are paid. */
@@ -166,45 +220,61 @@ public final class LedgerAudit {
         findings.add(what + " in block " + height);
     }
 
-    private void read(Block block) {
+    /** Reads the next block. */
+    public void read(Block block) {
+        height++;
         long before = now;
         now = spec.beginOf(spec.slotAt(block.header().timeMillis()));
-        keys.pass(now - before, rules);
+        powers.keys().pass(now - before, rules, this::isRecovered);
+        unapplied.add(block);
         block.votes().ruleChange().ifPresent(change -> rules = change.content().rules());
+        powers.follow(rules);
         for (Transaction transaction : block.transactions()) {
-            checkSigners(transaction);
-            if (transaction.body().validUntil() instanceof Expiry.AtTime expiry && now > expiry.lastMillis()) {
+            checkSigners(transaction.failed().orElse(transaction));
+            if (transaction.body().validUntil() instanceof Expiry.AtTime expiry
+                    && now > expiry.lastMillis()
+                    && !isLateStop(transaction)) {
                 find("an expired transaction");
             }
             checkQuota(transaction);
             book(transaction);
+            charges.note(transaction);
             if (Feature.NAMES.isIn(rules)) {
                 names.add(transaction);
             }
         }
     }
 
+    /** A stop outlasts an outage. */
+    private boolean isLateStop(Transaction transaction) {
+        return powers.areBounded()
+                && Payloads.answer(transaction.body().payload())
+                        .filter(answer -> answer.action() == Payload.Answer.Action.STOP)
+                        .isPresent();
+    }
+
     private void checkSigners(Transaction transaction) {
         TransactionBody body = transaction.body();
         if (PayloadKind.of(transaction) == PayloadKind.COSIGN
-                && !books.isTreasury(((Payload.Cosign) body.payload()).account())
-                && keys.signersWith(body.sender(), body.sender()).isEmpty()) {
+                && !powers.isTreasury(((Payload.Cosign) body.payload()).account())
+                && !powers.signers(body.sender()).keys().contains(body.sender())) {
             find("a replaced key uses a nonce of its former account");
         }
         if (body.payload().isFree()
                 || Payloads.exclusion(transaction).isPresent() && body.fee().isZero()) {
             return;
         }
-        if (!keys.use(body.sender(), body.signers().orElse(Signers.of(body.sender())))) {
+        if (!powers.signers(body.sender()).equals(body.signers().orElse(Signers.of(body.sender())))) {
             find("other keys have signed");
         }
-        if (books.isTreasury(body.sender())
-                && transaction.approvals().stream().anyMatch(approval -> books.isBarred(approval.operator()))) {
-            find("a removed member has signed for the treasury");
+        if (powers.isTreasury(body.sender())
+                && transaction.approvals().stream()
+                        .anyMatch(approval -> !powers.maySign(approval.operator(), body.sender()))) {
+            find("a removed member or a replaced key has signed for the treasury");
         }
         body.signers()
                 .filter(signers -> signers.keys().size() == 1 && Feature.HOLDERS.isIn(rules))
-                .ifPresent(signers -> books.signs(signers.keys().get(0), body.sender()));
+                .ifPresent(signers -> powers.signs(signers.keys().get(0), body.sender()));
     }
 
     private void checkQuota(Transaction transaction) {
@@ -228,32 +298,19 @@ public final class LedgerAudit {
             case STAKE -> () -> debit(sender, ((Payload.Stake) payload).amount().units());
             case WITHDRAWAL -> () -> credit(new Payment(transaction.sender(), ((Payload.Withdrawal) payload).amount()));
             case INHERIT ->
-                () -> ((PayloadV2.Inherit) payload).part().keys().forEach(one -> keys.set(one.account(), one.keys()));
-            case SET_KEYS -> () -> keys.set(sender, ((PayloadV2.SetKeys) payload).keys());
-            case RECOVER_KEYS ->
-                () -> recover(((PayloadV2.RecoverKeys) payload).recovery().content());
+                () -> ((PayloadV2.Inherit) payload).part().keys().forEach(one -> setKeys(one.account(), one.keys()));
+            case SET_KEYS -> () -> setKeys(sender, ((PayloadV2.SetKeys) payload).keys());
+            case RECOVER_KEYS -> () -> recover(((PayloadV2.RecoverKeys) payload).recovery());
             case JOIN ->
-                () -> books.assign(
-                        sender,
-                        Optional.of(((Payload.Join) payload)
-                                .credential()
-                                .grant()
-                                .content()
-                                .role()),
-                        now);
-            case CHANGE_MEMBER ->
-                () -> {
-                    MemberChange.Content change =
-                            ((Payload.ChangeMember) payload).change().content();
-                    books.assign(change.member(), change.role(), now);
-                };
+                () -> join(sender, ((Payload.Join) payload).credential().grant());
+            case CHANGE_MEMBER -> () -> change(((Payload.ChangeMember) payload).change());
             case BOOKING ->
                 () -> {
                     books.book(sender, (Payload.Booking) payload);
                     pay(sender, ((Payload.Booking) payload).payments());
                 };
             case ASK -> () -> books.ask(sender, (Payload.Ask) payload);
-            case ANSWER -> () -> answer(sender, (Payload.Answer) payload);
+            case ANSWER -> () -> answer(transaction, (Payload.Answer) payload);
             case COLLECT ->
                 () -> {
                     Payload.Collect claim = (Payload.Collect) payload;
@@ -263,36 +320,66 @@ public final class LedgerAudit {
             case CONFIGURE ->
                 () -> books.vote(
                         sender,
-                        keys.allows(sender, transaction.body().signers().orElse(Signers.of(sender))),
+                        powers.signers(sender)
+                                .equals(transaction.body().signers().orElse(Signers.of(sender))),
                         (Payload.Configure) payload);
             case PLEDGING -> () -> pledges.book(sender, (Payload.Pledging) payload, now);
-            case COSIGN ->
-                () -> keys.signersWith(((Payload.Cosign) payload).account(), sender)
-                        .ifPresentOrElse(
-                                signers -> books.cosign(sender, signers, (Payload.Cosign) payload, now),
-                                () -> find("another key acts as a signer"));
+            case COSIGN -> () -> books.cosign((Payload.Cosign) payload, transaction, now);
             case INSCRIPTION, NOTARISATION, UNSTAKE, EXCLUSION, READY, RENEW_SECRET, RENAME -> () -> {};
         };
         effect.run();
     }
 
-    private void answer(PublicKey sender, Payload.Answer answer) {
-        books.answer(sender, answer, now);
+    private void setKeys(PublicKey account, AccountKeys keys) {
+        powers.keys().set(account, keys);
+        powers.noteSeats();
+    }
+
+    private void join(PublicKey member, Grant grant) {
+        books.assign(member, grant.content().role(), /* isNamed= */ true, keysOf(grant.approvals()));
+        if (member.equals(grant.content().invitation())) {
+            setKeys(member, new AccountKeys(Signers.KEPT, 0));
+        }
+    }
+
+    private void change(MemberChange change) {
+        PublicKey member = change.content().member();
+        change.content()
+                .role()
+                .ifPresentOrElse(
+                        role -> books.assign(member, role, /* isNamed= */ false, keysOf(change.approvals())),
+                        () -> books.remove(member, now));
+    }
+
+    private void answer(Transaction transaction, Payload.Answer answer) {
+        books.answer(transaction.body().sender(), answer, transaction, now);
         if (answer.action() == Payload.Answer.Action.ACCEPT
                 && answer.request().schedule().months() == 0) {
             pay(answer.request(), 1);
         }
     }
 
-    private void recover(KeyRecovery.Content content) {
+    private void recover(KeyRecovery recovery) {
+        KeyRecovery.Content content = recovery.content();
+        if (charges.isKept(content.account())) {
+            charges.takeOver(recovery);
+            return;
+        }
+        KeysAudit keys = powers.keys();
         long chosen = keys.delayOf(content.account());
-        if (chosen == 0 && !books.isTreasury(content.account())) {
+        if (chosen == 0 && !powers.isTreasury(content.account())) {
             find("a recovery that the owner has not chosen");
         }
         keys.recover(content, chosen == 0 ? TREASURY_RECOVERY_MILLIS : chosen, rules);
     }
 
     private void pay(Request request, int periods) {
+        if (books.isReversal(request)) {
+            // What was spent becomes a debt, whatever the limit is.
+            credit(request.from(), -request.amount().units());
+            credit(request.payee(), request.amount().units());
+            return;
+        }
         pay(
                 request.payer(),
                 List.of(new Payment(request.payee(), Amount.of(request.amount().units() * periods))));

@@ -31,7 +31,7 @@ final class PledgesAudit {
 
     private final Map<Tab, TabNotes> tabs = new LinkedHashMap<>();
     private final Map<Pledge, Side> sides = new LinkedHashMap<>();
-    private final BooksAudit books;
+    private final Powers powers;
     private final Consumer<String> finding;
     private final BiConsumer<PublicKey, Long> debit;
     private final BiConsumer<Address, Long> credit;
@@ -88,11 +88,11 @@ final class PledgesAudit {
 
     /** @param credit also takes negative units */
     PledgesAudit(
-            BooksAudit books,
+            Powers powers,
             Consumer<String> finding,
             BiConsumer<PublicKey, Long> debit,
             BiConsumer<Address, Long> credit) {
-        this.books = books;
+        this.powers = powers;
         this.finding = finding;
         this.debit = debit;
         this.credit = credit;
@@ -102,6 +102,14 @@ final class PledgesAudit {
     void fork(long now) {
         tabs.values().forEach(notes -> notes.noticeFrom = NEVER);
         sides.values().forEach(side -> side.end(now));
+    }
+
+    List<Tab> tabs() {
+        return List.copyOf(tabs.keySet());
+    }
+
+    List<Pledge> partnerships() {
+        return List.copyOf(sides.keySet());
     }
 
     /** Whether this is a child that has ended, in which no units may move. */
@@ -213,7 +221,7 @@ final class PledgesAudit {
         public Runnable notice(PledgeAct.Notice act) {
             return () -> {
                 TabNotes notes = openNotes(act.tab());
-                expect(sender.equals(act.tab().payer()) || books.isAdmin(sender), "a notice of a stranger");
+                expect(sender.equals(act.tab().payer()) || powers.isAdmin(sender), "a notice of a stranger");
                 expect(now >= act.tab().untilMillis() && notes.noticeFrom == NEVER, "an early or second notice");
                 notes.noticeFrom = now;
             };
@@ -248,7 +256,7 @@ final class PledgesAudit {
         public Runnable open(PledgeAct.Open act) {
             return () -> {
                 Side side = new Side(act.terms(), act.role(), now);
-                expect(books.isTreasury(sender) && !isChild(), "a partnership without the treasury, or of a child");
+                expect(powers.isTreasury(sender) && !isChild(), "a partnership without the treasury, or of a child");
                 expect(sides.put(act.pledge(), side) == null, "a partnership is opened twice");
                 side.held = act.role() == Role.PARENT ? 0 : act.terms().limit().units();
                 reserve(act.pledge(), side.held);
@@ -257,7 +265,7 @@ final class PledgesAudit {
 
         @Override
         public Runnable locate(PledgeAct.Locate act) {
-            return () -> expect(books.isAdmin(sender), "a member changes the URLs of a partner");
+            return () -> expect(powers.isAdmin(sender), "a member changes the URLs of a partner");
         }
 
         @Override
@@ -325,7 +333,7 @@ final class PledgesAudit {
             return () -> {
                 Side side = side(act);
                 boolean isSilent = side.role == Role.PARENT && now >= side.openedAt + side.terms.silenceMillis();
-                expect(books.isAdmin(sender) || isSilent && books.isMember(sender), "a stranger ends a partnership");
+                expect(powers.isAdmin(sender) || isSilent && powers.isMember(sender), "a stranger ends a partnership");
                 expect(!side.hasEnded(), "a partnership ends twice");
                 side.end(now);
             };
@@ -355,8 +363,8 @@ final class PledgesAudit {
                     expect(side.exited.add(account), "an account exits twice");
                     expect(
                             !balance.choice().approvals().isEmpty()
-                                    || books.isMember(account)
-                                    || books.isTreasury(account),
+                                    || powers.isMember(account)
+                                    || powers.isTreasury(account),
                             "an exit without a signature goes to a stranger");
                     pay(side, balance.choice().payee(), balance.amount());
                 }
@@ -371,7 +379,7 @@ final class PledgesAudit {
                         side.underWay.isEmpty()
                                 && (side.role != Role.PARENT || side.held == 0 || side.isForfeited(now)),
                         "the treasury gets units that others can claim");
-                books.treasury().ifPresent(key -> pay(side, Address.of(key), Amount.of(Math.max(0, side.held))));
+                powers.treasury().ifPresent(key -> pay(side, Address.of(key), Amount.of(Math.max(0, side.held))));
                 side.isReleased = true;
             };
         }

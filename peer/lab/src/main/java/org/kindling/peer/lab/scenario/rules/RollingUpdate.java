@@ -38,10 +38,10 @@ public final class RollingUpdate extends Scenario {
         this.first = first;
     }
 
-    /** Odd seeds begin with version 2, and even ones with version 1. */
+    /** The seeds begin with each earlier version in turn. */
     @Override
     public Scenario drawn(long seed) {
-        return new RollingUpdate(seed % 2 == 0 ? RuleSet.FIRST : new RuleSet(RuleSet.SECOND_VERSION, 0));
+        return new RollingUpdate(new RuleSet(1 + Math.floorMod(seed, RuleSet.LATEST_VERSION - 1), 0));
     }
 
     @Override

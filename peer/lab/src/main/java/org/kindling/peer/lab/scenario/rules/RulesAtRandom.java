@@ -26,6 +26,7 @@ import org.kindling.protocol.Slug;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.KeyPair;
 import org.kindling.protocol.identity.Door;
+import org.kindling.protocol.internal.Feature;
 import org.kindling.protocol.ledger.Amount;
 import org.kindling.protocol.ledger.Height;
 import org.kindling.protocol.ledger.NetworkSpec;
@@ -75,11 +76,15 @@ public final class RulesAtRandom extends Scenario {
                 anyFirstRules(random));
     }
 
+    /** Rationale for two steps: a seed that has found a fault keeps its early version when a later one is added. */
     private static RuleSet anyFirstRules(SplittableRandom random) {
-        int version = RuleSet.LATEST_VERSION - random.nextInt(RuleSet.LATEST_VERSION);
-        return version == RuleSet.FIRST.version()
-                ? RuleSet.FIRST
-                : new RuleSet(version, anyRest(random).idleMillis());
+        int third = Feature.BOOKS.firstVersion();
+        int version = third - random.nextInt(third);
+        if (version == RuleSet.FIRST.version()) {
+            return RuleSet.FIRST;
+        }
+        long idleMillis = anyRest(random).idleMillis();
+        return new RuleSet(version == third ? random.nextInt(third, RuleSet.LATEST_VERSION + 1) : version, idleMillis);
     }
 
     private static RuleSet anyRest(SplittableRandom random) {

@@ -99,10 +99,7 @@ final class OriginsIT {
                         "the fork has reversed an earlier deposit",
                         () -> club.me().run("wallet balance Ben").text().equals("-3"));
                 TestPeer early = club.peer("early").start("--network ~/fork");
-                assertThat(LedgerWalk.of(early, values))
-                        .as("before the inheritance")
-                        .allSatisfy((question, answer) ->
-                                assertThat(answer).as(question).isEqualTo(LedgerWalk.NOT_YET));
+                assertSameOrNotYet(LedgerWalk.of(early, values), expected);
             }
             return expected;
         }

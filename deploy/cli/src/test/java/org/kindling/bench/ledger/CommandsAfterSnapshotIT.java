@@ -1,6 +1,7 @@
 package org.kindling.bench.ledger;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -22,6 +23,7 @@ import org.kindling.peer.boundary.HistoryStatus;
 import org.kindling.peer.boundary.PeerView;
 import org.kindling.peer.shell.Facilities;
 import org.kindling.peer.shell.PeerOptions;
+import org.kindling.peer.shell.api.ApiException;
 import org.kindling.peer.shell.disk.store.PeerFiles;
 import org.kindling.peer.shell.disk.store.Store;
 import org.kindling.protocol.Bytes;
@@ -120,6 +122,13 @@ final class CommandsAfterSnapshotIT {
                 assertThat(run("wallet", "balance", wallet).out()).startsWith("700");
                 assertThat(again.client().read("/v1/status").path("repairs").toString())
                         .doesNotContain("are gone");
+            }
+            Files.writeString(directory.resolve("newcomer/snapshots/base.state"), "damaged");
+            try (RunningPeer again = start(facilities, PeerOptions.in(directory.resolve("newcomer")))) {
+                assertThatThrownBy(() -> again.client().readBytes("/v1/books"))
+                        .isInstanceOfSatisfying(
+                                ApiException.class,
+                                refusal -> assertThat(refusal.reason()).isEqualTo("ledger-behind"));
             }
         } finally {
             Await.result(facilities.close(), "the workers did not stop");

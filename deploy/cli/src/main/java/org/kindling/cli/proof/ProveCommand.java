@@ -78,6 +78,12 @@ public final class ProveCommand implements Runnable {
         NewFile.requireAbsent(file);
         TransactionAnswer known =
                 peer.answer(PeerRoutes.TRANSACTION.at(id.hex())).value();
+        if (known.drop().filter(drop -> drop.contested().isEmpty()).isPresent()) {
+            throw new CommandFailed(
+                    ExitCode.REFUSED,
+                    "this transaction was not made, so it has no proof: "
+                            + known.drop().get().reason());
+        }
         if (known.transaction()
                 .filter(found -> found.payload() instanceof PayloadSummary.RenewSecret)
                 .isPresent()) {

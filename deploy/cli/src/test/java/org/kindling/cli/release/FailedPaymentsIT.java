@@ -3,12 +3,16 @@ package org.kindling.cli.release;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.zip.GZIPInputStream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
 import org.junit.jupiter.api.AfterEach;
@@ -22,6 +26,8 @@ import org.kindling.client.KindlingClient;
 import org.kindling.client.light.VerifiedClient;
 import org.kindling.client.payment.Outcome;
 import org.kindling.client.wallet.Wallet;
+import org.kindling.peer.club.books.statement.AuditReader;
+import org.kindling.peer.shell.api.request.Visibility;
 import org.kindling.protocol.ledger.Amount;
 import org.kindling.protocol.ledger.Height;
 import org.kindling.protocol.ledger.Payload;
@@ -108,6 +114,23 @@ final class FailedPaymentsIT {
         Patience.until("the failure is proven", () -> verifying.outcome(large) == Outcome.NOT_MADE);
         assertThat(verifying.transaction(large.id())).isEmpty();
         assertThat(KindlingClient.connect(home.directory()).outcome(large)).isEqualTo(Outcome.NOT_MADE);
+        assertThat(home.run("prove %s", answer).err()).contains("was not made");
+        assertThat(statementProof())
+                .contains(large.id().hex())
+                .doesNotContain(large.encoded().hex());
+        Transaction recorded = large.failure(/* paysFee= */ false).orElseThrow();
+        assertThat(new Visibility(true, Set.of()).shows(recorded))
+                .as("shown to others under private debts")
+                .isFalse();
+    }
+
+    /** Its frames in hex. */
+    private String statementProof() throws IOException {
+        home.run("statement --since 2020-01-01 --file ~/club.csv --with-proof").ok();
+        try (InputStream file = Files.newInputStream(directory.resolve("club.csv.proof"))) {
+            assertThat(AuditReader.begins(file)).isTrue();
+            return HexFormat.of().formatHex(new GZIPInputStream(file).readAllBytes());
+        }
     }
 
     @Test

@@ -21,6 +21,7 @@ import org.kindling.protocol.ledger.BlockHeader;
 import org.kindling.protocol.ledger.BlockVotes;
 import org.kindling.protocol.ledger.LedgerCodec;
 import org.kindling.protocol.ledger.NetworkSpec;
+import org.kindling.protocol.ledger.Transaction;
 import org.kindling.protocol.proof.AccountPath;
 import org.kindling.protocol.proof.Inclusion;
 import org.kindling.protocol.proof.LedgerProof;
@@ -139,9 +140,23 @@ public final class AuditWriter {
                 isLinked ? new BlockHeader(block.header().fields().with(to -> to.parent = Hash.ZERO)) : block.header();
         frame(
                 BLOCK,
-                LedgerCodec.encode(
-                        new Block(header, block.transactions(), needsVotes ? block.votes() : BlockVotes.NONE)));
+                LedgerCodec.encode(new Block(
+                        header,
+                        block.transactions().stream()
+                                .map(AuditWriter::withoutFailed)
+                                .toList(),
+                        needsVotes ? block.votes() : BlockVotes.NONE)));
         isLinked = true;
+    }
+
+    /** Readers need only the body of a failure, and earlier releases cannot decode more. */
+    private static Transaction withoutFailed(Transaction transaction) {
+        if (transaction.failed().isEmpty()) {
+            return transaction;
+        }
+        return transaction.approvals().isEmpty()
+                ? new Transaction(transaction.body(), transaction.signature())
+                : new Transaction(transaction.body(), transaction.approvals());
     }
 
     private void frame(int type, byte[] content) {

@@ -13,6 +13,9 @@ import org.kindling.protocol.ledger.Signers;
 public final class KeyChangePlan {
     /** The ledger's own rule, as version 4 has it. */
     public interface Consents {
+        /** Whether the signers of the treasury consent in the place of the payer, as for an account that they keep. */
+        boolean isForTreasury(Request request);
+
         /** Whether a request stays agreed if its payer has these signers, and the former keys have no vote. */
         boolean hold(Request request, Signers signers, List<PublicKey> former);
     }
@@ -81,7 +84,9 @@ public final class KeyChangePlan {
     private void add(PublicKey account, Signers signers) {
         for (RequestAnswer request : club.requests(Address.of(account), /* isOnlyAlive= */ true)) {
             Request terms = BooksView.terms(request);
-            if (!terms.payer().equals(account)) {
+            if (!(consents.isForTreasury(terms)
+                    ? club.isTreasury(account)
+                    : terms.payer().equals(account))) {
                 continue;
             }
             if (!request.isPayable()) {

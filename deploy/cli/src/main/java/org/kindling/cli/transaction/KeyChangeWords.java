@@ -7,8 +7,10 @@ import org.kindling.club.KeyChangePlan;
 import org.kindling.peer.core.chain.entry.Mandates;
 import org.kindling.peer.core.chain.entry.Preview;
 import org.kindling.peer.core.chain.entry.StateView;
+import org.kindling.peer.core.chain.entry.StoredCharges;
 import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.internal.Feature;
+import org.kindling.protocol.ledger.Request;
 import org.kindling.protocol.ledger.Signers;
 
 /** What a command says about orders, votes and tabs before it changes keys. */
@@ -47,8 +49,19 @@ public final class KeyChangeWords {
     }
 
     private static KeyChangePlan.Consents consents(Club club) {
-        StateView state = new Preview(club.state());
-        return (request, signers, former) -> Mandates.holdsWith(state, request, signers, former);
+        return new StoredConsents(new Preview(club.state()));
+    }
+
+    private record StoredConsents(StateView state) implements KeyChangePlan.Consents {
+        @Override
+        public boolean isForTreasury(Request request) {
+            return StoredCharges.isForTreasury(state, request);
+        }
+
+        @Override
+        public boolean hold(Request request, Signers signers, List<PublicKey> former) {
+            return Mandates.holdsWith(state, request, signers, former);
+        }
     }
 
     private static List<String> words(Club club, KeyChangePlan.Effects effects) {

@@ -81,8 +81,13 @@ final class OrdersIT {
     private void arrearsWaitForTheNewKey(TestNetwork club, String order) throws Exception {
         club.play("""
                 me$ request pay ~/cleo.wallet %s --wait available:1
+                me$ tab open ~/anna.wallet --with Ben=3 --until %s
+                me$ wallet set-keys ~/anna.wallet --signer Anna --signer Ben --needed 1 --wait available:1
+                err: by Anna to club goes on … stays good … Ben up to 3.00 EUR
+                me$ wallet set-keys ~/anna.wallet --signer ~/anna.wallet --wait available:1
                 $ wallet new ~/new.wallet
                 me$ wallet set-keys ~/cleo.wallet --signer ~/new.wallet --wait available:1
+                err: by Cleo to club is no longer collected
                 me$ treasury deposit ~/club/founder.wallet --to Cleo=25 --wait final
                 me$ request list Cleo
                 out: active, needs consent … 20.00 EUR
@@ -91,7 +96,7 @@ final class OrdersIT {
                 me$ wallet balance Cleo
                 out: 25.00 EUR
                 me$ request pay ~/new.wallet %s
-                """, order, order, order);
+                """, order, first.plusMonths(14), order, order);
         Clubs.awaitBalance(club, "Cleo", "5.00 EUR");
     }
 

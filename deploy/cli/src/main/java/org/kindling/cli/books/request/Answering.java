@@ -76,7 +76,7 @@ final class Answering {
         dispatch.plan(actor, club, Payload.Answer.class, () -> {
             requirePossible(request, action);
             if (!isForced || WriteOffPlan.isStanding(answer)) {
-                club.requireCertain(answer, "--force");
+                club.requireCertain(answer, "--force or 'kindling treasury write-off --force'");
             }
             return List.of(answer);
         });

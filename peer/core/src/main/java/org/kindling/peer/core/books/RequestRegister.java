@@ -33,7 +33,7 @@ public final class RequestRegister {
             return byHand.progress(state, request);
         }
 
-        /** How many periods are due and not paid. None falls due after the removal of the payer, also without its consent. */
+        /** How many periods are due. None falls due after the payer's removal, also without its consent. */
         public int arrears(StateView state, long nowMillis) {
             Progress progress = progress(state);
             boolean hasLeft = progress.stage() == Progress.Stage.OPEN

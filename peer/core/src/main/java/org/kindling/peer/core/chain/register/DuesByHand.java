@@ -48,7 +48,7 @@ public final class DuesByHand {
             this.paidBack = paidBack;
         }
 
-        /** What was paid for a request. Each booking pays the oldest dues of its category first, and declined ones last. */
+        /** What was paid for a request. A booking pays the oldest dues of its category first, declined ones last. */
         public long units(StateView state, Request request) {
             Map<Request, Long> shares = new LinkedHashMap<>();
             for (Paid payment : paid) {

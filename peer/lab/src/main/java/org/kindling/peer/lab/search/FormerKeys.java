@@ -64,7 +64,7 @@ record FormerKeys(SmallClub club, LedgerAudit audit, Predicate<List<?>> isNew) {
     private void decide(PublicKey key) {
         club.count("former-key-tried");
         Trial trial = new Trial(club.spec(), audit.state());
-        List<PublicKey> admins = audit.powers().admins();
+        List<PublicKey> admins = audit.powers().quorum();
         List<PublicKey> helpers = admins.stream()
                 .limit(club.spec().membership().adminsNeeded() - 1)
                 .toList();

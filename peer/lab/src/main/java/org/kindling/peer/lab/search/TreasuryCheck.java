@@ -70,7 +70,7 @@ record TreasuryCheck(SmallClub club, MemberCommands commands, BooksCheck books, 
             expect(trial.copy().pass(Duration.ofDays(31)), closing, 0, "the closing of a present member's account");
             trial.sendAlone(
                     Attempts.PUPPET,
-                    trial.decision(member, Optional.empty(), /* isNotice= */ false, powers().admins()));
+                    trial.decision(member, Optional.empty(), /* isNotice= */ false, powers().quorum()));
             expect(trial.pass(Duration.ofDays(29)), closing, 0, "an early closing");
             expect(trial.copy().pass(Duration.ofDays(2)), closing, UNITS, "a closing");
             trial.sendAlone(member, new Payload.Answer(closing, Payload.Answer.Action.DECLINE));
@@ -145,7 +145,7 @@ record TreasuryCheck(SmallClub club, MemberCommands commands, BooksCheck books, 
         if (powers().treasury().isPresent() && !powers().signers(TREASURY).equals(Signers.of(TREASURY))) {
             Trial trial = new Trial(club.spec(), club.audit(at).state());
             PublicKey next = Attempts.PUPPET;
-            trial.sendAlone(next, trial.recovery(TREASURY, Signers.of(next), powers().admins()));
+            trial.sendAlone(next, trial.recovery(TREASURY, Signers.of(next), powers().quorum()));
             expect(
                     trial.pass(Duration.ofDays(14)).send(TREASURY, List.of(next), new Payload.Notarisation(Hash.ZERO)),
                     "a treasury with lost keys cannot be recovered");

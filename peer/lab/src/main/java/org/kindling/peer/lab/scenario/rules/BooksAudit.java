@@ -142,7 +142,7 @@ final class BooksAudit {
     }
 
     long limitOf(PublicKey key) {
-        return !powers.isMember(key) || powers.isTreasury(key)
+        return !powers.mayBorrow(key)
                 ? 0
                 : chosen(new Subject(Setting.CREDIT_LIMIT, Optional.of(key)))
                         .orElse(chosen(DEFAULT_LIMIT).orElse(0));

@@ -127,6 +127,11 @@ public final class Powers {
         return roles.keySet().stream().filter(this::isAdmin).toList();
     }
 
+    /** As many administrators as must agree. */
+    public List<PublicKey> quorum() {
+        return admins().stream().limit(spec.membership().adminsNeeded()).toList();
+    }
+
     /** Present and former members, and their other keys. */
     public List<PublicKey> known() {
         return Stream.of(roles.keySet(), removed, holders.keySet())
@@ -158,6 +163,12 @@ public final class Powers {
     /** Whether it was the key of a person who has others now. */
     public boolean isReplaced(PublicKey key) {
         return replacedBy(key).isPresent();
+    }
+
+    /** Whether it is a person, or the present key of one. */
+    boolean mayBorrow(PublicKey key) {
+        return isPerson(key)
+                && replacedBy(key).filter(owner -> !owner.equals(key)).isEmpty();
     }
 
     private Optional<PublicKey> replacedBy(PublicKey key) {

@@ -28,10 +28,14 @@ final class ChargesIT {
             withTwoSigners(club);
             club.play("""
                     me$ statement --since 2020-01-01 --file ~/all.csv --with-proof
-                    $ verify ~/all.csv.proof ~/all.csv --network ~/club
+                    $ verify ~/all.csv.proof ~/all.csv --fingerprint %s
                     me$ statement Otto --since 2020-01-01
                     out: deposit … withdrawal
-                    """);
+                    admin@me$ network set --reversal-period 401d
+                    exit: 2
+                    admin@me$ network set --reversal-period 90d
+                    err: 90 d
+                    """, club.me().read("/v1/network").path("fingerprint").asText());
         }
     }
 
@@ -59,10 +63,6 @@ final class ChargesIT {
                 exit: 4
                 err: request new WALLET AMOUNT Cleo --account treasury --kind correction
                 me$ request new ~/club/founder.wallet 1 Cleo --account treasury --kind correction
-                admin@me$ network set --reversal-period 401d
-                exit: 2
-                admin@me$ network set --reversal-period 90d
-                err: 90 d
                 """.replace("ID", id));
         PublicKey ben = Wallet.open(Path.of(club.path("ben.wallet"))).publicKey();
         Wallet founder = Wallet.open(Path.of(club.path("club/founder.wallet")));

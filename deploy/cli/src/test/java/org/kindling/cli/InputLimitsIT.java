@@ -79,7 +79,7 @@ final class InputLimitsIT {
 
     /** Directories, stores that only Kindling writes, outputs and programs. */
     private static final String UNREAD =
-            ".* (DIR|COPY|--store PATH|--(save|proof) FILE)|(statement|capsule) --file FILE|(wallet new|wallet restore|network export) FILE|bench .*";
+            ".* (DIR|COPY|--store PATH|--(save|proof|journal) FILE)|(statement|capsule) --file FILE|(wallet new|wallet restore|network export) FILE|bench .*";
 
     /** Read with {@code TextFile.bytes}, but only in a stall, with a partner, or with a certificate authority. */
     private static final String UNREACHED =

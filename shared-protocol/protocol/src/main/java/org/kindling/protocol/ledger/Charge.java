@@ -74,7 +74,7 @@ public enum Charge {
         return Payload.Booking.to(toTreasury.to(), toTreasury.amount(), purpose).onlyOnce(CLOSING_MARK);
     }
 
-    /** What each signer of the treasury sends with its own key; also for a request to a {@link Signers#KEPT} account. */
+    /** What each signer of the treasury sends with its own key, also for a {@link Signers#KEPT} account. */
     public static Payload.Cosign vote(PublicKey treasury, Request request) {
         return new Payload.Cosign(treasury, new Payload.Answer(request, Payload.Answer.Action.ACCEPT));
     }

@@ -97,6 +97,9 @@ final class PresentKeysIT {
 
     private static void oneSignerStopsARecovery(TestNetwork club) throws Exception {
         club.play("""
+                admin@me$ member recover treasury --signer Cleo --wait available:1
+                me$ wallet object ~/annas-third.wallet --account treasury --save ~/objection.txt
+                me$ wallet cosign ~/bens-new.wallet ~/objection.txt --wait available:1
                 me$ member recover treasury --signer ~/spare.wallet --admin-key ~/spare.wallet --wait available:1
                 me$ member revoke Ben --force --admin-key ~/spare.wallet
                 exit: 4

@@ -22,7 +22,6 @@ import org.kindling.protocol.internal.Payloads;
 import org.kindling.protocol.ledger.Electorate;
 import org.kindling.protocol.ledger.NetworkSpec;
 import org.kindling.protocol.ledger.RuleSet;
-import org.kindling.protocol.ledger.Signers;
 import org.kindling.protocol.ledger.Transaction;
 import org.kindling.protocol.membership.MemberChange;
 import org.kindling.protocol.membership.MemberRole;
@@ -139,8 +138,7 @@ public final class MemberForecasts {
     /** Earlier rules would accept a replaced key as an administrator, which no club wants. */
     private Optional<Forecast.Objection> keyObjection(PublicKey key, MemberEntry before, MemberEntry after) {
         StateView state = chain.stateNow();
-        if (after.role().isPresent() && Signers.KEPT.keys().contains(key)
-                || after.is(MemberRole.ADMIN)
+        if (after.is(MemberRole.ADMIN)
                         && !before.is(MemberRole.ADMIN)
                         && !PresentKeys.lasts(Preview.under(RuleSet.LATEST_VERSION, state), key)
                 || after.is(MemberRole.VALIDATOR)

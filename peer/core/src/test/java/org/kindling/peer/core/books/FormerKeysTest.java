@@ -159,6 +159,7 @@ final class FormerKeysTest {
 
         assertThat(club.state().cosigners(EXPENSE)).isEmpty();
         assertThat(club.send(ANNA, VOTE)).contains(Fault.KEY_REPLACED);
+        assertThat(club.sendFor(ANNA, NOTE, PHONE)).isEmpty();
         assertThat(club.sendFor(FOUNDER, keys(2, PHONE, BEN, CLEO), PHONE, BEN)).isEmpty();
         assertThat(club.sendFor(FOUNDER, keys(2, ANNA, BEN), PHONE, BEN)).contains(Fault.KEY_REPLACED);
         assertThat(club.sendFor(ANNA, keys(1, TABLET), PHONE)).isEmpty();
@@ -166,6 +167,17 @@ final class FormerKeysTest {
         assertThat(club.fork().send(TABLET, VOTE)).isEmpty();
         club.remove(ANNA);
         assertThat(club.send(TABLET, VOTE)).contains(Fault.SIGNER_REMOVED);
+    }
+
+    @Test
+    void namingASignerAgainKeepsItsPlaceWithItsMember() {
+        club.must(FOUNDER, keys(1, ANNA));
+        club.must(ANNA, keys(1, PHONE));
+
+        assertThat(club.sendFor(FOUNDER, keys(1, PHONE, BEN), PHONE)).isEmpty();
+        club.remove(ANNA);
+
+        assertThat(club.sendFor(FOUNDER, NOTE, PHONE)).contains(Fault.SIGNER_REMOVED);
     }
 
     @Test

@@ -89,6 +89,29 @@ public final class PresentKeys {
                 stored.recovery());
     }
 
+    /**
+     * What an account stores for these keys. A key that is no member and has no holder stays under the first key from
+     * which it has its place. Rationale: nothing else links it to that member.
+     */
+    public static AccountKeys toStore(StateView state, PublicKey account, AccountKeys chosen) {
+        Set<PublicKey> keys = new TreeSet<>(chosen.signers().keys());
+        state.storedKeys(Address.of(account)).ifPresent(stored -> {
+            List<Place> places = places(state, stored);
+            for (int i = 0; i < places.size(); i++) {
+                PublicKey named = keysOf(stored).get(i);
+                PublicKey key = places.get(i).key();
+                boolean isOnlyLink = places.get(i).passed().indexOf(named) == 0
+                        && !key.equals(account)
+                        && !state.member(key).isKnown()
+                        && StoredHolders.read(state, key).isEmpty();
+                if (isOnlyLink && keys.contains(key) && keys.add(named)) {
+                    keys.remove(key);
+                }
+            }
+        });
+        return new AccountKeys(new Signers(chosen.signers().needed(), List.copyOf(keys)), chosen.recoveryMillis());
+    }
+
     /** Whether the place of this key is vacant, or has come to it from a member that is removed. */
     static boolean isBarred(StateView state, PublicKey signer, PublicKey account) {
         return places(state, account).stream()

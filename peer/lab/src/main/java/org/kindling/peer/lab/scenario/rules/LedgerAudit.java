@@ -299,7 +299,7 @@ public final class LedgerAudit {
             case WITHDRAWAL -> () -> credit(new Payment(transaction.sender(), ((Payload.Withdrawal) payload).amount()));
             case INHERIT ->
                 () -> ((PayloadV2.Inherit) payload).part().keys().forEach(one -> setKeys(one.account(), one.keys()));
-            case SET_KEYS -> () -> setKeys(sender, ((PayloadV2.SetKeys) payload).keys());
+            case SET_KEYS -> () -> setKeys(sender, powers.asNamed(sender, ((PayloadV2.SetKeys) payload).keys()));
             case RECOVER_KEYS -> () -> recover(((PayloadV2.RecoverKeys) payload).recovery());
             case JOIN ->
                 () -> join(sender, ((Payload.Join) payload).credential().grant());

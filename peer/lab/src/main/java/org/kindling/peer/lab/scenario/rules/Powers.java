@@ -1,5 +1,6 @@
 package org.kindling.peer.lab.scenario.rules;
 
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -14,6 +15,7 @@ import java.util.stream.Stream;
 import org.kindling.peer.core.chain.entry.StateView;
 import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.internal.Feature;
+import org.kindling.protocol.ledger.AccountKeys;
 import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.NetworkSpec;
 import org.kindling.protocol.ledger.RuleSet;
@@ -188,6 +190,22 @@ public final class Powers {
     public Signers signers(PublicKey account) {
         return new Signers(
                 keys.named(account).needed(), List.copyOf(places(account).keySet()));
+    }
+
+    /** Chosen keys, with a person's first key for a signer that is known only as its successor. */
+    AccountKeys asNamed(PublicKey account, AccountKeys chosen) {
+        List<PublicKey> named = new ArrayList<>(chosen.signers().keys());
+        places(account).forEach((key, first) -> {
+            if (replacedBy(first).equals(Optional.of(first))
+                    && !key.equals(account)
+                    && !known().contains(key)
+                    && !named.contains(first)
+                    && named.remove(key)) {
+                named.add(first);
+            }
+        });
+        return new AccountKeys(
+                new Signers(chosen.signers().needed(), named.stream().sorted().toList()), chosen.recoveryMillis());
     }
 
     /** For each present signer the named one. */

@@ -1,6 +1,7 @@
 package org.kindling.peer.core.chain.payload.account;
 
 import java.util.Optional;
+import org.kindling.peer.core.chain.entry.PresentKeys;
 import org.kindling.peer.core.chain.entry.StateEditor;
 import org.kindling.peer.core.chain.entry.StateView;
 import org.kindling.peer.core.chain.payload.Offices;
@@ -8,6 +9,7 @@ import org.kindling.peer.core.chain.payload.PayloadRule;
 import org.kindling.peer.core.chain.payload.RuleContext;
 import org.kindling.peer.core.chain.payload.StakeChanges;
 import org.kindling.protocol.Fault;
+import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.internal.Feature;
 import org.kindling.protocol.ledger.PayloadV2;
 
@@ -28,11 +30,15 @@ public record SetKeysRule(PayloadV2.SetKeys payload) implements PayloadRule {
                         context,
                         context.sender(),
                         payload.keys().signers(),
-                        after -> after.setKeys(context.sender(), payload.keys()));
+                        after -> store(after, context.sender()));
     }
 
     @Override
     public void apply(StateEditor state, StakeChanges stakes, RuleContext context) {
-        state.setKeys(context.sender(), payload.keys());
+        store(state, context.sender());
+    }
+
+    private void store(StateEditor state, PublicKey account) {
+        state.setKeys(account, PresentKeys.toStore(state, account, payload.keys()));
     }
 }

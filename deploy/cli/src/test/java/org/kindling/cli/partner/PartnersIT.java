@@ -118,6 +118,11 @@ class PartnersIT {
                             .json()
                             .at("/rows/1/id")
                             .asText());
+            rowing.play("""
+                    me$ statement --since 2020-01-01 --file ~/all.journal --with-proof
+                    me$ statement --since 2020-01-01 --format journal
+                    out: outside the partnership … assets:cash  -43.00 EUR … ledgers:chess  0.00 EUR = 0.00 EUR
+                    """);
             Ledgers.await(chess.me(), "partner list", "partner, ended");
             chess.play("""
                     me$ partner settle %s ~/chess/founder.wallet

@@ -67,11 +67,9 @@ public final class StatementReport {
         StatementAnswer.Summary summary = statement.summary().orElseThrow();
         long surplus = summary.income().stream().mapToLong(Item::amount).sum()
                 - summary.expenses().stream().mapToLong(Item::amount).sum();
-        List<String> notes = new ArrayList<>(
-                List.of(
-                        (surplus < 0 ? "Deficit: " : "Surplus: ")
-                                + statement.unit().text(Math.abs(surplus)),
-                        "These books cover the accounts with members and partners, and nothing that the club has settled with others."));
+        List<String> notes = new ArrayList<>(List.of(
+                (surplus < 0 ? "Deficit: " : "Surplus: ") + statement.unit().text(Math.abs(surplus)),
+                "These books cover members and partners. Rent, bank fees and gifts of outsiders are not in them."));
         long late = statement.rows().stream().filter(ClubAccounts::isLate).count();
         if (late > 0) {
             notes.add("Rows that count on the day of their entry, because the year of the bank's date was closed: "

@@ -16,6 +16,7 @@ import org.kindling.api.ledger.SubmitRequest;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.ExitCode;
 import org.kindling.cli.support.NewFile;
+import org.kindling.files.TextFile;
 import org.kindling.peer.shell.PeerNode;
 import org.kindling.protocol.MalformedException;
 import org.kindling.protocol.ledger.Address;
@@ -34,6 +35,9 @@ public final class InheritanceFile implements AutoCloseable {
 
     /** About two blocks. */
     private static final int WAITING_MAX = 24;
+
+    /** A small heap lowers it. */
+    private static final int BYTES_MAX = 1 << 30;
 
     private static final long LOOK_MILLIS = 200;
 
@@ -60,9 +64,11 @@ public final class InheritanceFile implements AutoCloseable {
         List<Transaction> parts = new ArrayList<>();
         if (file != null && Files.isRegularFile(file)) {
             try {
-                for (String line : Files.readString(file).strip().split("\\s+", -1)) {
+                for (String line : TextFile.read(file, BYTES_MAX).strip().split("\\s+", -1)) {
                     parts.add(LedgerReader.transaction(Base64.getDecoder().decode(line)));
                 }
+            } catch (TextFile.NotText e) {
+                throw new CommandFailed(ExitCode.FAILED, "'" + file + "' cannot be read: " + e.getMessage(), e);
             } catch (IOException | MalformedException | IllegalArgumentException e) {
                 throw new CommandFailed(
                         ExitCode.FAILED,

@@ -82,7 +82,7 @@ record Meaning(Hash hash, Optional<Path> wallet, boolean isKnown) {
             boolean isPath = List.of(argument.auxiliaryTypes()).contains(Path.class);
             for (String value : values(argument, command)) {
                 if (CONTENT.matcher(command.qualifiedName() + " " + name).matches()) {
-                    Optional<String> content = content(value, name.startsWith("--notari"));
+                    Optional<String> content = content(value, name.equals("--notarize") || name.equals("--notarise"));
                     contents.add(content);
                     text.append('\0').append(name).append('=').append(content.orElse(""));
                 } else {

@@ -70,6 +70,12 @@ public record TransactionBody(
         return expiry.value() == 0 && payload instanceof Payload.Notarisation;
     }
 
+    /** Whether it names more signers than it needs, so that copies with one id can be signed by different keys. */
+    public boolean hasSpareSigners() {
+        return signers.isPresent()
+                && signers.get().needed() < signers.get().keys().size();
+    }
+
     /** The id of the transaction, which its signatures cover. */
     public Hash id() {
         byte[] encoded = LedgerCodec.encode(this);

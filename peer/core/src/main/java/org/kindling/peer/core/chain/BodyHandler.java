@@ -478,7 +478,13 @@ final class BodyHandler {
         @Override
         public List<ChainChange> stateMissed(BlockOutcome.StateMissed outcome) {
             if (pending.isAt(outcome.block(), Stage.APPLYING)) {
-                refuse(outcome.block(), outcome.fault(), true);
+                boolean isOnlyBody = pending.find(outcome.block()).orElseThrow().transactions().stream()
+                        .noneMatch(transaction -> transaction.body().hasSpareSigners());
+                if (!isOnlyBody) {
+                    // A further signer can exchange a signature on the way, under a valid header.
+                    dropBody(outcome.block());
+                }
+                refuse(outcome.block(), outcome.fault(), isOnlyBody);
             } else if (stateRebuild != null && stateRebuild.isAt(outcome.block())) {
                 stateRebuild.setLacksBody(true);
             }

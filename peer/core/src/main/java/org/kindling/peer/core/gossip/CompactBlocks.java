@@ -163,7 +163,10 @@ public final class CompactBlocks {
         Transaction[] transactions = new Transaction[compact.shortIds().size()];
         List<Integer> missing = new ArrayList<>();
         for (int i = 0; i < transactions.length; i++) {
-            transactions[i] = byShortId.apply(compact.shortIds().get(i)).orElse(null);
+            transactions[i] = byShortId
+                    .apply(compact.shortIds().get(i))
+                    .filter(CompactBlocks::fitsAnyBlock)
+                    .orElse(null);
             if (transactions[i] == null) {
                 missing.add(i);
             }
@@ -180,6 +183,11 @@ public final class CompactBlocks {
         return new Assembly.Asked();
     }
 
+    /** The rules ask which keys have signed, and the copy in a block may have other ones. */
+    private static boolean fitsAnyBlock(Transaction known) {
+        return !known.body().hasSpareSigners();
+    }
+
     /** Whether the block does not follow the newest one, so that it may repeat transactions of recent ones. */
     private boolean isOnSideBranch(BlockHeader header) {
         return !recent.isEmpty() && !recent.getFirst().id().equals(header.parent());
@@ -192,7 +200,7 @@ public final class CompactBlocks {
         for (Block block : recent) {
             for (Transaction transaction : block.transactions()) {
                 Integer position = positions.remove(transaction.shortId());
-                if (position != null) {
+                if (position != null && fitsAnyBlock(transaction)) {
                     request.add(position, transaction);
                 }
             }

@@ -113,12 +113,13 @@ const isRepeated = tap =>
   Math.hypot(tap.screenX - lastTap.screenX, tap.screenY - lastTap.screenY) < FINGER_PIXELS;
 
 function avoidFinger() {
-  const element = document.querySelector('.main.confirmation');
-  if (!(element instanceof HTMLElement) || !lastTap) return;
-  element.style.marginTop = '';
-  const {top, bottom} = element.getBoundingClientRect();
-  const y = lastTap.clientY;
-  if (y > top - FINGER_PIXELS && y < bottom + FINGER_PIXELS) element.style.marginTop = `${y + FINGER_PIXELS - top}px`;
+  for (const element of document.querySelectorAll('.main.confirmation, .approval')) {
+    if (!(element instanceof HTMLElement) || !lastTap) return;
+    element.style.marginTop = '';
+    const {top, bottom} = element.getBoundingClientRect();
+    const y = lastTap.clientY;
+    if (y > top - FINGER_PIXELS && y < bottom + FINGER_PIXELS) element.style.marginTop = `${y + FINGER_PIXELS - top}px`;
+  }
 }
 
 /** @type {(label: string, action: () => unknown, ...fields: Child[]) => HTMLFormElement} */

@@ -37,7 +37,7 @@ async function votes(wallet, setting, member) {
       [t('approvedBy'), proposal.voters.map(key => wallet.label(addressOf(fromHex(key)))).join(', ')]
     ]),
     !proposal.voters.includes(hex(wallet.key.publicKey)) &&
-      confirmation(t('approve'), () => vote(wallet, setting, proposal.value, member), '')
+      confirmation(t('approve'), () => vote(wallet, setting, proposal.value, member), 'approval')
   ];
 }
 

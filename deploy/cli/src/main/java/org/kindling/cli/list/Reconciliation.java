@@ -119,28 +119,16 @@ final class Reconciliation {
         if (match == null || transfer == null) {
             return row;
         }
-        Optional<Address> holder = match.entry().map(BankMatching.Entry::member).or(transfer::member);
+        Optional<Address> holder = holder(transfer, match);
         String name = holder.map(club::text).map(club::name).orElse("");
         String assign = "--assign " + ShellWord.of(row.line() + "=" + name);
         String id = match.entry().map(entry -> entry.id().hex()).orElse("");
-        String booking = match.entry()
-                .map(entry -> "the " + Slug.of(entry.purpose().kind()) + " "
-                        + entry.id().shortHex() + " of " + name + " on " + entry.day())
-                .orElse("a deposit of " + name + " in this file");
+        String booking = booking(match, name);
         String amount = club.text(match.units());
         return switch (match.finding()) {
             case NEW, SECOND ->
                 row.to(holder.orElseThrow(), transfer.choice() == BankMatching.Choice.ASSIGNED ? "assigned" : "");
-            case MARKED -> {
-                BookingRow marked = marked(row, match, new BankDate(transfer.date()).transferReference());
-                // Before a fork, any member may have got it.
-                boolean isUnknown = match.entry().isEmpty()
-                        && club.network().forkOf().isPresent()
-                        && club.isBooked(treasury.account(), match.mark());
-                yield holder.filter(any -> !isUnknown)
-                        .map(member -> marked.to(member, ""))
-                        .orElse(marked);
-            }
+            case MARKED -> known(row, transfer, match);
             case TO_REBOOK ->
                 marked(row, match, BankMatching.rebookedReference(transfer.date()))
                         .to(transfer.member().orElseThrow(), name + " has paid it back");
@@ -170,18 +158,7 @@ final class Reconciliation {
                 transfer.units() < 0 && !questions.containsKey(row.line())
                         ? row
                         : row.as(RowState.UNMATCHED, questions.getOrDefault(row.line(), "it names no member"));
-            case TO_REVERSE ->
-                canReverse()
-                                && reversal(transfer, match)
-                                        .flatMap(Plan::refusal)
-                                        .filter(reason -> reason != ChargePlan.Reason.ALREADY_RETURNED)
-                                        .isEmpty()
-                        ? row.as(RowState.TO_REVERSE, "returns " + amount + ": " + booking)
-                        : row.as(
-                                RowState.UNMATCHED,
-                                "returns " + booking + ", which the treasury cannot reverse; the member runs: "
-                                        + payment(
-                                                match, "correction", new BankDate(transfer.date()).returnReference()));
+            case TO_REVERSE -> returned(row, transfer, match, booking);
             case MAYBE_RETURN ->
                 row.as(RowState.UNMATCHED, "does it return " + amount + ", " + booking + "? If so, add " + assign);
             case RETURN_WITHOUT_DEPOSIT ->
@@ -189,12 +166,51 @@ final class Reconciliation {
                         RowState.UNMATCHED,
                         "a return, but " + name + " has no such deposit in the " + BankMatching.DAYS_APART_MAX
                                 + " days before; import that first");
-            case REFUND ->
-                row.as(
-                        RowState.SKIPPED,
-                        "outgoing to " + name + "; if it pays out a balance, the member runs: "
-                                + payment(match, "withdrawal", new BankDate(transfer.date()).transferReference()));
+            case REFUND -> refund(row, transfer, match, name);
         };
+    }
+
+    private BookingRow known(BookingRow row, Transfer transfer, Match match) {
+        BookingRow marked = marked(row, match, new BankDate(transfer.date()).transferReference());
+        // Before a fork, any member may have got it.
+        boolean isUnknown = match.entry().isEmpty()
+                && club.network().forkOf().isPresent()
+                && club.isBooked(treasury.account(), match.mark());
+        return holder(transfer, match)
+                .filter(any -> !isUnknown)
+                .map(member -> marked.to(member, ""))
+                .orElse(marked);
+    }
+
+    private BookingRow returned(BookingRow row, Transfer transfer, Match match, String booking) {
+        return canReverse()
+                        && reversal(transfer, match)
+                                .flatMap(Plan::refusal)
+                                .filter(reason -> reason != ChargePlan.Reason.ALREADY_RETURNED)
+                                .isEmpty()
+                ? row.as(RowState.TO_REVERSE, "returns " + club.text(match.units()) + ": " + booking)
+                : row.as(
+                        RowState.UNMATCHED,
+                        "returns " + booking + ", which the treasury cannot reverse; the member runs: "
+                                + payment(match, "correction", new BankDate(transfer.date()).returnReference()));
+    }
+
+    private static Optional<Address> holder(Transfer transfer, Match match) {
+        return match.entry().map(BankMatching.Entry::member).or(transfer::member);
+    }
+
+    private static String booking(Match match, String name) {
+        return match.entry()
+                .map(entry -> "the " + Slug.of(entry.purpose().kind()) + " "
+                        + entry.id().shortHex() + " of " + name + " on " + entry.day())
+                .orElse("a deposit of " + name + " in this file");
+    }
+
+    private BookingRow refund(BookingRow row, Transfer transfer, Match match, String name) {
+        return row.as(
+                RowState.SKIPPED,
+                "outgoing to " + name + "; if it pays out a balance, the member runs: "
+                        + payment(match, "withdrawal", new BankDate(transfer.date()).transferReference()));
     }
 
     private String payment(Match match, String kind, String reference) {

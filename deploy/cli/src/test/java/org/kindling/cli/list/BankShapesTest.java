@@ -15,6 +15,7 @@ import java.util.SplittableRandom;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.kindling.cli.list.bank.BankFile;
@@ -99,6 +100,14 @@ final class BankShapesTest {
                     .as("seed %s:%n%s", seed, variant)
                     .containsExactly(DEPOSIT);
         }
+    }
+
+    @Test
+    void theTransferOfAnInvitedPersonIsAQuestion() {
+        Assignments members = new Assignments(new Payers(List.of(new Payers.Member("Ben Ott", "", false))), "kd");
+        BankFile file = Lists.bank(Lists.utf8("Date,Name,Amount\n2021-01-13,Ben Ott,5"), Map.of());
+
+        assertThat(members.of(file.rows().get(0)).question()).contains("Ben Ott is invited");
     }
 
     /** Empty if a row is refused, or is a question. */

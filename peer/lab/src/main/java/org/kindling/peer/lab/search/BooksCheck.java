@@ -165,6 +165,7 @@ final class BooksCheck {
     /** Validators hold a period back for some seconds after an outage, and the lab has no timer for that. */
     private boolean isCollected(LabPeer at, long millis) {
         collect();
-        return club.audit(at).uncollected(millis).isEmpty();
+        return club.audit(at).uncollected(millis).stream()
+                .allMatch(order -> club.audit(at).powers().areBounded() && submissions.isStopping(order));
     }
 }

@@ -170,7 +170,7 @@ public record ClubEvent(Kind kind, int machine) {
 
         /** A copy of a key begins an order that is dated 20 years back. The key is replaced, and a deposit follows. */
         COPY_KEY(FOUNDER),
-        /** The first and the present key of a member are promoted. Here and below, the machine also chooses a variant. */
+        /** The first and the present key of a member are promoted. From here on, the machine may choose a variant. */
         PROMOTE(FOUNDER),
         /** The treasury needs two of two or three people. */
         SIGNERS(FOUNDER),

@@ -26,6 +26,7 @@ import org.kindling.protocol.internal.Payloads;
 import org.kindling.protocol.ledger.Amount;
 import org.kindling.protocol.ledger.Height;
 import org.kindling.protocol.ledger.Payload;
+import org.kindling.protocol.ledger.Request;
 import org.kindling.protocol.ledger.Signers;
 import org.kindling.protocol.ledger.Transaction;
 import org.kindling.protocol.ledger.TransactionBody;
@@ -109,6 +110,16 @@ final class Submissions implements StepListener {
                 .map(Accepted::transaction)
                 .filter(one -> dropped.contains(one.id()) && made.contains(one))
                 .forEach(one -> club.fail(ClubProperty.CONVERGENCE, describe(one) + " was dropped, and is made"));
+    }
+
+    /** Whether an acknowledged stop of this order still waits, which it does behind a nonce that is lost. */
+    boolean isStopping(Request order) {
+        Optional<Payload.Answer> stop = Optional.of(new Payload.Answer(order, Payload.Answer.Action.STOP));
+        return accepted.stream()
+                .filter(one -> one.isOnDisk()
+                        && Payloads.answer(one.transaction().body().payload()).equals(stop))
+                .anyMatch(one ->
+                        view(one.machine()).waiting(one.transaction().id()).isPresent());
     }
 
     /** The first accepted transaction that is neither final nor void, unless the disk that had it is gone. */

@@ -16,8 +16,8 @@ import org.kindling.protocol.membership.KeyRecovery;
 /**
  * The signers that each account has named, as an auditor sees them in the blocks.
  *
- * <p>An auditor does not follow finality, so from version 3 on it knows only the earliest end of a recovery. From then on
- * it asks whether the recovery has ended.
+ * <p>An auditor does not follow finality, so from version 3 on it knows only the earliest end of a recovery. From then
+ * on it asks whether the recovery has ended.
  */
 final class KeysAudit {
     private static final int LATE_CHECKPOINTS = 4;

@@ -75,11 +75,13 @@ public record LateStops(PeerView view, StateView state, long startedMillis) {
             return false;
         }
         long heard = resumed + HEARING_MILLIS;
+        // A link that was noted by a clock far ahead tells nothing.
+        long future = now + HEARING_MILLIS;
         return view.links().stream().anyMatch(link -> now < Math.max(heard, link.sinceMillis() + HEARING_MILLIS))
                 || view.knownPeers(PEERS_MAX).stream()
                         .filter(peer -> peer.node().isPresent() && !peer.isLinked())
                         .mapToLong(PeerView.KnownPeer::lastLinkedMillis)
-                        .anyMatch(last -> last > Math.max(0, paidUp - GONE_MILLIS) && last < heard);
+                        .anyMatch(last -> last > Math.max(0, paidUp - GONE_MILLIS) && (last < heard || last > future));
     }
 
     /** The first time from this one on at which the ledger is known to have run. */

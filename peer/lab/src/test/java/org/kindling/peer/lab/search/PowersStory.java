@@ -21,6 +21,7 @@ final class PowersStory {
             pass-on:1 change-key pass-on:2          | treasury-passed-on
             overreach:1                             | lone-key-tried
             stop-in-outage                          | stop-in-outage
+            ahead advice stop-in-outage             | stop-in-outage
             hold-up                                 | transaction-failed
             reverse signers reverse fork            | reversal-tried
             close-account signers close-account     | closing-tried

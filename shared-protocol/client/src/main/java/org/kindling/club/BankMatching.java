@@ -4,8 +4,9 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -36,13 +37,13 @@ public final class BankMatching {
 
     private final List<Entry> entries;
     private final Predicate<Hash> isUsed;
-    private final Map<Hash, Entry> marked = new HashMap<>();
-    private final Map<Hash, List<Entry>> corrections = new HashMap<>();
+    private final Map<Hash, Entry> marked = new LinkedHashMap<>();
+    private final Map<Hash, List<Entry>> corrections = new LinkedHashMap<>();
 
     /** The entries that explain no transfer yet, by the bank's date, or else by their member. */
-    private final Map<Object, Set<Entry>> free = new HashMap<>();
+    private final Map<Object, Set<Entry>> free = new LinkedHashMap<>();
 
-    private final Map<Integer, Match> matches = new HashMap<>();
+    private final Map<Integer, Match> matches = new LinkedHashMap<>();
 
     /** What the user has said of a row. */
     public enum Choice {
@@ -231,6 +232,7 @@ public final class BankMatching {
                 .filter(this::isNew)
                 .collect(Collectors.groupingBy(
                         row -> List.of(row.member().orElseThrow(), row.units()),
+                        LinkedHashMap::new,
                         Collectors.toCollection(ArrayList::new)));
         for (Entry entry : entries) {
             // One that was taken back may be a debit that was returned.
@@ -243,7 +245,7 @@ public final class BankMatching {
             List<Transfer> rows = alike.get(List.of(entry.member(), units));
             if (rows != null
                     && entry.is(Purpose.Kind.DEPOSIT)
-                    && free.getOrDefault(entry.member(), Set.of()).contains(entry)) {
+                    && free.getOrDefault(entry.member(), Collections.emptySet()).contains(entry)) {
                 rows.stream()
                         .filter(row -> days(entry.day(), row.date()) <= DAYS_EARLY_MAX)
                         .min(Comparator.comparing((Transfer row) -> row.choice() != Choice.SAME)
@@ -287,8 +289,8 @@ public final class BankMatching {
     }
 
     private Map<Address, List<Credit>> credits(List<Transfer> incoming) {
-        Map<Address, List<Credit>> credits = new HashMap<>();
-        Map<Entry, LocalDate> dates = new HashMap<>();
+        Map<Address, List<Credit>> credits = new LinkedHashMap<>();
+        Map<Entry, LocalDate> dates = new LinkedHashMap<>();
         for (Transfer row : incoming) {
             Match match = Objects.requireNonNull(matches.get(row.line()));
             match.entry().ifPresent(entry -> dates.put(entry, row.date()));
@@ -349,7 +351,7 @@ public final class BankMatching {
     }
 
     private Stream<Entry> free(Object place) {
-        return free.getOrDefault(place, Set.of()).stream();
+        return free.getOrDefault(place, Collections.emptySet()).stream();
     }
 
     private void take(Entry entry) {

@@ -2,8 +2,8 @@ package org.kindling.club;
 
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
-import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -26,16 +26,16 @@ public final class ImportPlan {
     private final ClubView club;
     private final Wish wish;
     private final boolean isShared;
-    private final Map<Hash, List<RequestAnswer>> begun = new HashMap<>();
-    private final Set<Hash> booked = new HashSet<>();
+    private final Map<Hash, List<RequestAnswer>> begun = new LinkedHashMap<>();
+    private final Set<Hash> booked = new LinkedHashSet<>();
 
     /** How many rows of the list are booked, without their marks. */
-    private final Map<Row, Integer> bookedAlike = new HashMap<>();
+    private final Map<Row, Integer> bookedAlike = new LinkedHashMap<>();
 
     /** Recipient, amount and reference of what is begun under marks that the list lacks. */
-    private final Set<List<?>> begunElsewhere = new HashSet<>();
+    private final Set<List<?>> begunElsewhere = new LinkedHashSet<>();
 
-    private final Map<Address, List<Payment>> planned = new HashMap<>();
+    private final Map<Address, List<Payment>> planned = new LinkedHashMap<>();
     private final List<Payload.Booking> bookings = new ArrayList<>();
 
     /**
@@ -102,7 +102,7 @@ public final class ImportPlan {
         this.club = club;
         this.wish = wish;
         this.isShared = club.signers(wish.account()).needed() > 1;
-        Set<Hash> marks = wish.rows().stream().map(Row::mark).collect(Collectors.toSet());
+        Set<Hash> marks = wish.rows().stream().map(Row::mark).collect(Collectors.toCollection(LinkedHashSet::new));
         for (RequestAnswer request : club.begun(wish.account())) {
             Request terms = BooksView.terms(request);
             terms.once()

@@ -122,7 +122,7 @@ class OutlineTest {
         "1200120012, NOT_CANONICAL", // two signatures
         "12000a00, NOT_CANONICAL", // the signature first
         "0a021000, ''", // valid structure; values are not checked here
-        "2200, NOT_CANONICAL", // an unknown field
+        "2a00, NOT_CANONICAL", // an unknown field
         "00, NOT_CANONICAL" // field number zero
     })
     void structureIsCheckedBeforeParsing(String hex, String fault) throws Exception {

@@ -66,7 +66,7 @@ async function proved(client, listed) {
   const stored = STAGES[stage];
   if (!stored) return [];
   check(accountIn(proven, named).nonce, 'forged', 'The peer gives another ledger a false name.');
-  const [sent, confirmed, returned, exited, bankIn = 0, bankOut = 0] = totals.map(each => accountIn(proven, each).nonce);
+  const [sent, confirmed, returned, exited, bankIn = 0, bankOut = 0] = totals.map(one => accountIn(proven, one).nonce);
   const noticeEndsMillis = state.prolonged(due);
   return [
     {

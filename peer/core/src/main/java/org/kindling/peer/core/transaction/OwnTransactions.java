@@ -2,6 +2,7 @@ package org.kindling.peer.core.transaction;
 
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.LinkedHashMap;
@@ -106,7 +107,7 @@ public final class OwnTransactions {
     private final Set<Hash> automatic = BoundedMap.set(DROPPED_MAX);
 
     /** Void ones whose failure is in no block yet, with their faults. */
-    private Map<Hash, Fault> failing = Map.of();
+    private Map<Hash, Fault> failing = Collections.emptyMap();
 
     private final long unfinalMax;
     private boolean isReorganised;

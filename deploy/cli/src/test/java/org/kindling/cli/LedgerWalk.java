@@ -28,7 +28,7 @@ import org.kindling.cli.support.ExitCode;
 import org.kindling.client.PeerDirectory;
 import org.kindling.client.http.RouteClient;
 import org.kindling.client.http.internal.HttpTransport;
-import org.kindling.peer.shell.api.request.LedgerGate;
+import org.kindling.peer.shell.api.request.RouteTable;
 
 /** What a peer answers on each route that reads the ledger, and to the commands that show it. */
 final class LedgerWalk {
@@ -54,7 +54,7 @@ final class LedgerWalk {
             "wallet history Anna --json",
             "statement Anna --since 2020-01-01 --json");
 
-    /** What a peer observes or holds itself, what depends on the time, and how members came in, which can come later. */
+    /** What a peer observes or holds itself, what depends on the time, and how members came in. */
     private static final Set<String> LEFT_OUT =
             Set.of(("contact voting carrier carries lastSeen lastContact problem absent"
                             + " finalityStalled storedBytes isWhole copies finalAt finalBefore"
@@ -76,7 +76,7 @@ final class LedgerWalk {
         Map<String, Callable<String>> questions = new TreeMap<>();
         for (Field field : PeerRoutes.class.getFields()) {
             ApiRoute<?, ?> route = (ApiRoute<?, ?>) field.get(null);
-            if (LedgerGate.readsLedger(route)) {
+            if (RouteTable.readsLedger(route)) {
                 String uri = route.path() + values.getOrDefault(route.path(), "");
                 for (Map.Entry<String, String> value : values.entrySet()) {
                     if (!value.getValue().startsWith("?")) {

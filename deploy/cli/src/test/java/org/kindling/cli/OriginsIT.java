@@ -19,18 +19,23 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.kindling.api.PeerRoutes;
 import org.kindling.cli.transaction.InheritanceFile;
+import org.kindling.client.KindlingClient;
+import org.kindling.client.PeerClient;
+import org.kindling.client.wallet.Wallet;
 import org.kindling.localnet.process.Await;
 import org.kindling.peer.boundary.PeerView;
-import org.kindling.peer.boundary.storage.SnapshotBase;
+import org.kindling.peer.boundary.storage.FetchedSnapshot;
 import org.kindling.peer.boundary.storage.StoredEntry;
 import org.kindling.peer.core.chain.StateReplay;
 import org.kindling.peer.shell.disk.store.PeerFiles;
 import org.kindling.peer.shell.disk.store.Store;
 import org.kindling.protocol.crypto.Hash;
+import org.kindling.protocol.crypto.KeyPair;
 import org.kindling.protocol.ledger.Block;
 import org.kindling.protocol.ledger.BlockHeader;
 import org.kindling.protocol.ledger.Height;
 import org.kindling.protocol.ledger.NetworkSpec;
+import org.kindling.protocol.ledger.Payload;
 import org.kindling.protocol.ledger.RuleSet;
 import org.kindling.tracker.Patience;
 
@@ -137,7 +142,7 @@ final class OriginsIT {
     }
 
     /** A club of version 2 stops at version 3, so that the next upgrade enters its names. */
-    private static void upgrade(TestNetwork club, int version) {
+    private static void upgrade(TestNetwork club, int version) throws IOException {
         if (version == RuleSet.SECOND_VERSION) {
             club.play("admin@me$ network upgrade --rules 3 --until-active");
         }
@@ -146,7 +151,16 @@ final class OriginsIT {
                         .ok()
                         .err())
                 .contains("what version 4 changes", version == RuleSet.SECOND_VERSION ? "3 earlier members" : "");
-        club.play("me$ treasury adopt ~/club/founder.wallet --wait final");
+        if (version == 1) {
+            // As the wallet page does it, which leaves the names to 'partner add'.
+            KeyPair founder = club.keyPair("club/founder.wallet");
+            KindlingClient.connect(PeerClient.of(club.me().directory()))
+                    .send(Wallet.of(founder), Payload.Configure.treasury(founder.publicKey()));
+            Patience.until(
+                    "it has a treasury", () -> club.me().read("/v1/books").has("treasury"));
+        } else {
+            club.play("me$ treasury adopt ~/club/founder.wallet --wait final");
+        }
     }
 
     /** Puts the first peer of a fork in the place of the old one, and returns its options. */
@@ -245,7 +259,7 @@ final class OriginsIT {
             Block block = view.block(header.id()).orElseThrow();
             assertThat(replay.apply(block)).isTrue();
             if (height == base) {
-                entries.add(new StoredEntry.Base(new SnapshotBase(
+                entries.add(new StoredEntry.Fetched(new FetchedSnapshot(
                         header,
                         view.spec().slotAt(header.timeMillis()),
                         BigInteger.valueOf(height),

@@ -137,8 +137,7 @@ final class TreasuryAdoptCommand implements Runnable {
         if (voters.isEmpty() && earlier.isEmpty()) {
             throw new CommandFailed(ExitCode.USAGE, "an administrator must vote first; add --admin-key FILE");
         }
-        EarlierNames.enter(
-                dispatch.peer(), () -> voters.stream().map(Actor::key).toList(), dispatch.printer());
+        EarlierNames.enter(dispatch, voters);
         Payload.Configure vote = Payload.Configure.treasury(key);
         int missing = new Votes(dispatch, club, voters)
                 .cast(vote, "the administrators adopt " + club.name(key) + " as the treasury");

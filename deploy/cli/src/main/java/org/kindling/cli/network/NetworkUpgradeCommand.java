@@ -28,6 +28,8 @@ import org.kindling.cli.transaction.Club;
 import org.kindling.cli.transaction.EarlierNames;
 import org.kindling.cli.transaction.KeyChangeWords;
 import org.kindling.cli.transaction.Succession;
+import org.kindling.client.KindlingClient;
+import org.kindling.client.wallet.Wallet;
 import org.kindling.protocol.crypto.KeyPair;
 import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.internal.Feature;
@@ -169,7 +171,13 @@ final class NetworkUpgradeCommand implements Runnable {
     /** Before version 3 there is no list; {@code treasury adopt} fills it after the upgrade. */
     private boolean enterNames(NetworkAnswer network, Supplier<List<KeyPair>> keys) {
         try {
-            return Feature.NAMES.isIn(network.versionOfRules()) && EarlierNames.enter(peer, keys, printer);
+            return Feature.NAMES.isIn(network.versionOfRules())
+                    && EarlierNames.enter(
+                            peer,
+                            keys,
+                            (key, naming) -> peer.query(
+                                    client -> KindlingClient.connect(client).send(Wallet.of(key), naming)),
+                            printer);
         } catch (CommandFailed e) {
             printer.message("warning: other ledgers may not find members from before version 3: " + e.getMessage()
                     + "; repeat this command later");

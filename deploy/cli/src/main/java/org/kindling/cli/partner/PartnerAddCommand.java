@@ -2,6 +2,7 @@ package org.kindling.cli.partner;
 
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import org.kindling.api.pledge.PartnerAnswer;
 import org.kindling.cli.support.CommandFailed;
@@ -12,6 +13,7 @@ import org.kindling.cli.support.SecretFile;
 import org.kindling.cli.transaction.Actor;
 import org.kindling.cli.transaction.Club;
 import org.kindling.cli.transaction.Dispatch;
+import org.kindling.cli.transaction.EarlierNames;
 import org.kindling.cli.transaction.Sending;
 import org.kindling.cli.wallet.send.CosignOption;
 import org.kindling.client.partner.Partners;
@@ -113,6 +115,8 @@ final class PartnerAddCommand implements Runnable {
                     + club.text(theirs.limit().units())
                     + "\nits fingerprint, to compare by phone: "
                     + theirs.charter().fingerprint().hex());
+            // The treasury may have been adopted in the wallet.
+            EarlierNames.enter(dispatch, List.of(treasury));
             if (!cosign.send(treasury, Payload.Pledging.of(open), club, dispatch)) {
                 printer.message("afterwards repeat this command, which then prints the reply for the other treasurer");
                 return;

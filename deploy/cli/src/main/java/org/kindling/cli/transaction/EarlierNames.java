@@ -2,6 +2,7 @@ package org.kindling.cli.transaction;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import org.kindling.api.member.MemberAnswer;
 import org.kindling.api.member.People;
@@ -9,7 +10,6 @@ import org.kindling.api.member.RoleName;
 import org.kindling.cli.option.PeerOption;
 import org.kindling.cli.support.Count;
 import org.kindling.cli.support.Printer;
-import org.kindling.client.KindlingClient;
 import org.kindling.client.wallet.Wallet;
 import org.kindling.peer.core.chain.entry.StateView;
 import org.kindling.protocol.crypto.KeyPair;
@@ -24,7 +24,7 @@ import org.kindling.protocol.membership.MemberName;
  * Enters the members from before version 3 into the state's list of names, by which other ledgers find them.
  *
  * <p>Rationale: their names are only in old blocks, which no rule can read. A rename to the same name lists a member,
- * so the commands that follow an upgrade send one. They need no journal for it, because the list shows what is left.
+ * so the commands that follow an upgrade send one. After an interruption, the list shows what is left.
  */
 public final class EarlierNames {
     /** Fewer than a peer lets one sender have waiting. */
@@ -32,8 +32,20 @@ public final class EarlierNames {
 
     private EarlierNames() {}
 
+    /** Through the journal of the command, if one of these wallets is an administrator's. */
+    public static void enter(Dispatch dispatch, List<Actor> here) {
+        List<KeyPair> keys = here.stream().map(Actor::key).toList();
+        enter(
+                dispatch.peer(),
+                () -> keys,
+                (key, naming) -> dispatch.sender(here.get(keys.indexOf(key)).file(), Wallet.of(key))
+                        .send(naming),
+                dispatch.printer());
+    }
+
     /** @return whether it has sent any; never unless one of the keys is an administrator's */
-    public static boolean enter(PeerOption peer, Supplier<List<KeyPair>> keys, Printer printer) {
+    public static boolean enter(
+            PeerOption peer, Supplier<List<KeyPair>> keys, BiConsumer<KeyPair, Payload> sender, Printer printer) {
         Club club = Club.underAnyRules(peer);
         Optional<KeyPair> admin = missing(club).isEmpty()
                 ? Optional.empty()
@@ -48,10 +60,9 @@ public final class EarlierNames {
         List<PayloadV2.Rename> missing = missing(Club.underAnyRules(peer));
         printer.message("entering the names of " + Count.of(missing.size(), "earlier member")
                 + ", so that other ledgers find them");
-        KindlingClient client = peer.query(KindlingClient::connect);
+
         for (int sent = 1; sent <= missing.size(); sent++) {
-            Payload naming = missing.get(sent - 1);
-            peer.query(any -> client.send(Wallet.of(admin.get()), naming));
+            sender.accept(admin.get(), missing.get(sent - 1));
             if (sent % WAITING_MAX == 0) {
                 club.awaitBlock(admin.get().publicKey());
             }

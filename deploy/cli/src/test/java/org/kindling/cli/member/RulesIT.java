@@ -27,7 +27,7 @@ final class RulesIT {
         try (TestNetwork club = Networks.club(directory, "--rules 1 --admins 3")) {
             club.play("""
                     admin@me$ network upgrade --idle 1h --dry-run
-                    err: version 3
+                    err: version 4
                     err: nothing was signed
                     """);
             assertThat(club.me().status().at("/rules/proposals")).isEmpty();
@@ -47,7 +47,7 @@ final class RulesIT {
             assertThat(club.me().admin("network upgrade --idle 1h").text()).contains("1 of the 2 administrators");
             club.me().stop();
             club.me().start(club.asFounder());
-            assertThat(club.me().run("status").out()).contains("proposed  version 3, rests up to 1h");
+            assertThat(club.me().run("status").out()).contains("proposed  version 4, rests up to 1h");
 
             JsonNode after = club.me()
                     .run("network upgrade --admin-key ~/club/admin-2.wallet --until-active --json")

@@ -145,7 +145,7 @@ final class EveryCommandIT {
 
     private static final String UPGRADE = """
             - network upgrade $ADMIN $ME
-            1 treasury adopt $FOUNDER
+            2 treasury adopt $FOUNDER
             """;
 
     private static final String MOVE = "2 move $SERVER --save ~/invitation --timeout 2 $ADMIN";

@@ -80,7 +80,7 @@ public sealed interface StoredEntry {
     }
 
     /** Written before the blocks above it; replaces the previous one. */
-    record Base(SnapshotBase base) implements StoredEntry {
+    record Fetched(FetchedSnapshot base) implements StoredEntry {
         @Override
         public <R> R fold(Cases<R> cases) {
             return cases.base(this);
@@ -141,7 +141,7 @@ public sealed interface StoredEntry {
 
         R stateSnapshot(StateSnapshot entry);
 
-        R base(Base entry);
+        R base(Fetched entry);
 
         R validatorSigned(ValidatorSigned entry);
 

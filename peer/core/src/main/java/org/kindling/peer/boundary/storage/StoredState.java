@@ -38,7 +38,7 @@ public record StoredState(
         Signatures signatures,
         List<DroppedTransaction> dropped,
         List<RuleChange> proposals,
-        Optional<SnapshotBase> base) {
+        Optional<FetchedSnapshot> base) {
     /** What the disk knows of the signatures of the local validator key. */
     public enum Signatures {
         /** Nothing shows that a signature is missing. */

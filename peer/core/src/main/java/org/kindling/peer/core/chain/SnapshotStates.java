@@ -1,8 +1,8 @@
 package org.kindling.peer.core.chain;
 
 import java.util.Optional;
+import org.kindling.peer.boundary.storage.FetchedSnapshot;
 import org.kindling.peer.boundary.storage.Snapshot;
-import org.kindling.peer.boundary.storage.SnapshotBase;
 import org.kindling.peer.core.chain.state.LedgerState;
 import org.kindling.peer.core.chain.trie.StateTrie;
 import org.kindling.peer.core.consensus.finality.BranchFinality;
@@ -35,7 +35,7 @@ record SnapshotStates(NetworkSpec spec) {
     }
 
     /** Empty if its state contradicts its header. */
-    Optional<VerifiedSnapshot> verified(SnapshotBase base) {
+    Optional<VerifiedSnapshot> verified(FetchedSnapshot base) {
         return state(base.snapshot(), base.header())
                 .map(state -> new VerifiedSnapshot(
                         base.header(), base.work(), base.snapshot().history(), state));

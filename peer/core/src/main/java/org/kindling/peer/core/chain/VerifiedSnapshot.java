@@ -2,9 +2,9 @@ package org.kindling.peer.core.chain;
 
 import java.math.BigInteger;
 import java.util.Optional;
+import org.kindling.peer.boundary.storage.FetchedSnapshot;
 import org.kindling.peer.boundary.storage.FrozenBlock;
 import org.kindling.peer.boundary.storage.FrozenChain;
-import org.kindling.peer.boundary.storage.SnapshotBase;
 import org.kindling.peer.core.chain.state.LedgerState;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.MountainRange;
@@ -22,8 +22,8 @@ import org.kindling.protocol.ledger.Slot;
 public record VerifiedSnapshot(BlockHeader header, BigInteger work, MountainRange range, LedgerState state)
         implements FrozenChain {
     /** @param slot of the final checkpoint that has this block */
-    public SnapshotBase stored(NetworkSpec spec, Slot slot) {
-        return new SnapshotBase(header, slot, work, new SnapshotStates(spec).snapshot(header, state, range));
+    public FetchedSnapshot stored(NetworkSpec spec, Slot slot) {
+        return new FetchedSnapshot(header, slot, work, new SnapshotStates(spec).snapshot(header, state, range));
     }
 
     @Override

@@ -12,7 +12,7 @@ import org.kindling.peer.boundary.LinkId;
 import org.kindling.peer.boundary.SnapshotFact;
 import org.kindling.peer.boundary.step.Outbox;
 import org.kindling.peer.boundary.step.PeerSetup;
-import org.kindling.peer.boundary.storage.SnapshotBase;
+import org.kindling.peer.boundary.storage.FetchedSnapshot;
 import org.kindling.peer.boundary.storage.StoredEntry;
 import org.kindling.peer.core.block.HeaderHandler;
 import org.kindling.peer.core.chain.Chain;
@@ -111,8 +111,8 @@ public final class Backfill {
     }
 
     /** Stores the snapshot. The requests of the main sync were for the history, so it begins anew. */
-    void start(SnapshotBase base, long nowMillis) {
-        operations.expect(out.persist(List.of(new StoredEntry.Base(base))), new PendingOperation.Housekeeping());
+    void start(FetchedSnapshot base, long nowMillis) {
+        operations.expect(out.persist(List.of(new StoredEntry.Fetched(base))), new PendingOperation.Housekeeping());
         run = new Run(base.checkpoint(), nowMillis);
         for (Session session : sessions.established()) {
             mainSync.lost(session.link());

@@ -13,7 +13,7 @@ import org.kindling.peer.boundary.LinkId;
 import org.kindling.peer.boundary.SnapshotFact;
 import org.kindling.peer.boundary.step.Outbox;
 import org.kindling.peer.boundary.step.PeerSetup;
-import org.kindling.peer.boundary.storage.SnapshotBase;
+import org.kindling.peer.boundary.storage.FetchedSnapshot;
 import org.kindling.peer.core.block.BlockImporter;
 import org.kindling.peer.core.chain.Chain;
 import org.kindling.peer.core.chain.ChainChange;
@@ -85,7 +85,7 @@ public final class SnapshotJoin {
     }
 
     /** Continues from the snapshot of an earlier run, unless the chain has all blocks below it. */
-    public void resume(SnapshotBase base, long nowMillis) {
+    public void resume(FetchedSnapshot base, long nowMillis) {
         if (chain.history().isPresent()) {
             backfill.resume(base.checkpoint(), nowMillis);
             if (base.slot().isAfter(finality.lastFinal().slot())) {

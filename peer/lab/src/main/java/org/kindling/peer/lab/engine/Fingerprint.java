@@ -364,7 +364,7 @@ final class Fingerprint
     }
 
     @Override
-    public Fingerprint base(StoredEntry.Base entry) {
+    public Fingerprint base(StoredEntry.Fetched entry) {
         return kind(69).id(entry.base().header().id());
     }
 

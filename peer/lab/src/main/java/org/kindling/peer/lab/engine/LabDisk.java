@@ -15,11 +15,11 @@ import org.kindling.peer.boundary.step.Action;
 import org.kindling.peer.boundary.step.Event;
 import org.kindling.peer.boundary.storage.Archive;
 import org.kindling.peer.boundary.storage.DroppedTransaction;
+import org.kindling.peer.boundary.storage.FetchedSnapshot;
 import org.kindling.peer.boundary.storage.FrozenChain;
 import org.kindling.peer.boundary.storage.LastFinal;
 import org.kindling.peer.boundary.storage.SavedAddressBook;
 import org.kindling.peer.boundary.storage.Snapshot;
-import org.kindling.peer.boundary.storage.SnapshotBase;
 import org.kindling.peer.boundary.storage.StoredEntry;
 import org.kindling.peer.boundary.storage.StoredState;
 import org.kindling.peer.boundary.storage.StoredState.Signatures;
@@ -289,7 +289,7 @@ public final class LabDisk implements Archive {
         private List<RuleChange> proposals = List.of();
         private SavedAddressBook book = SavedAddressBook.nothing();
         private @Nullable Snapshot snapshot;
-        private @Nullable SnapshotBase base;
+        private @Nullable FetchedSnapshot base;
         private long sequence;
         private LastSigned signed = LastSigned.NOTHING;
         private @Nullable LastFinal lastFinal;
@@ -356,7 +356,7 @@ public final class LabDisk implements Archive {
         }
 
         @Override
-        public SyncedContent base(StoredEntry.Base entry) {
+        public SyncedContent base(StoredEntry.Fetched entry) {
             base = entry.base();
             return this;
         }

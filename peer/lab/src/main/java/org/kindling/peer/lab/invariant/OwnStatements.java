@@ -142,7 +142,7 @@ final class OwnStatements implements StoredEntry.Cases<OwnStatements> {
     }
 
     @Override
-    public OwnStatements base(StoredEntry.Base storedEntry) {
+    public OwnStatements base(StoredEntry.Fetched storedEntry) {
         return this;
     }
 

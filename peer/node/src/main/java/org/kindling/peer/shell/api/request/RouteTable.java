@@ -10,12 +10,14 @@ import io.vertx.ext.web.handler.BodyHandler;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.kindling.api.ApiRoute;
+import org.kindling.api.SessionRoutes;
 import org.kindling.http.PathMethods;
 import org.kindling.peer.shell.disk.Index;
 import org.kindling.protocol.Check;
@@ -23,6 +25,25 @@ import org.kindling.protocol.ledger.Transaction;
 
 /** The routes of a peer with their readers, as the ledger and the services declare them for one listener. */
 public final class RouteTable {
+    /** The first parts of the paths that describe the peer and the blocks that it has. */
+    private static final Set<String> ABOUT_PEER = Set.of(
+            "status",
+            "network",
+            "activity",
+            "head",
+            "blocks",
+            "branches",
+            "finality",
+            "txs",
+            "mempool",
+            "peers",
+            "discovery",
+            "capsule",
+            "bans",
+            "wallets",
+            "session",
+            "events");
+
     private final boolean isPublic;
     private final int bodyBytesMax;
     private final List<Row<?>> rows = new ArrayList<>();
@@ -69,9 +90,17 @@ public final class RouteTable {
         return bodyBytesMax;
     }
 
-    /** Lets all routes that {@link LedgerGate#readsLedger} wait for this gate. */
-    public void guard(LedgerGate ledger) {
-        gate = ledger::await;
+    /** Whether the answer of this route depends on the ledger, and not on the peer that is asked. */
+    public static boolean readsLedger(ApiRoute<?, ?> route) {
+        return route.equals(SessionRoutes.SIGN_IN)
+                || route.method() == ApiRoute.Method.GET
+                        && route.path().startsWith("/v1/")
+                        && !ABOUT_PEER.contains(route.path().split("/", -1)[2]);
+    }
+
+    /** Lets each route that {@link #readsLedger} wait for this. */
+    public void guard(Function<ApiRoute<?, ?>, Future<Void>> ledger) {
+        gate = ledger;
     }
 
     /** A route for the operator only. */
@@ -82,7 +111,7 @@ public final class RouteTable {
     /** A route that is answered with the result of its handler, or with 503 if that takes some seconds. */
     public <A> void serve(
             ApiRoute<?, A> route, Readers readers, BiFunction<RoutingContext, Requester, Future<A>> handler) {
-        BiFunction<RoutingContext, Requester, Future<A>> guarded = LedgerGate.readsLedger(route)
+        BiFunction<RoutingContext, Requester, Future<A>> guarded = readsLedger(route)
                 ? (context, who) -> gate.apply(route).compose(open -> handler.apply(context, who))
                 : handler;
         add(new Row<>(route, readers, Optional.empty(), guarded.andThen(Optional::of)));
@@ -99,7 +128,7 @@ public final class RouteTable {
             Readers readers,
             Optional<Handler<RoutingContext>> bodyReader,
             BiConsumer<RoutingContext, Requester> handler) {
-        boolean readsLedger = LedgerGate.readsLedger(route);
+        boolean readsLedger = readsLedger(route);
         add(new Row<>(route, readers, bodyReader, (context, requester) -> {
             Future<Void> open = readsLedger ? gate.apply(route) : Future.succeededFuture();
             if (open.succeeded()) {

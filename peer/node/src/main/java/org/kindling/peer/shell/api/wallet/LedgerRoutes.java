@@ -18,7 +18,6 @@ import org.kindling.peer.shell.Services;
 import org.kindling.peer.shell.api.light.FinalStreams;
 import org.kindling.peer.shell.api.light.ProofRoutes;
 import org.kindling.peer.shell.api.request.ApiError;
-import org.kindling.peer.shell.api.request.LedgerGate;
 import org.kindling.peer.shell.api.request.Parameters;
 import org.kindling.peer.shell.api.request.Readers;
 import org.kindling.peer.shell.api.request.Requester;
@@ -48,7 +47,7 @@ public final class LedgerRoutes {
         this.table = table;
         this.finalityTimes = new FinalityTimes(peer);
         this.debts = new PrivateDebts(peer);
-        table.guard(new LedgerGate(vertx, peer));
+        table.guard(new LedgerGate(vertx, peer)::await);
 
         // First, because a router tries one route after the other.
         submissions(new FirstSync(vertx, peer));

@@ -14,11 +14,11 @@ import org.kindling.peer.boundary.LastSigned;
 import org.kindling.peer.boundary.StorageFault;
 import org.kindling.peer.boundary.storage.Archive;
 import org.kindling.peer.boundary.storage.DroppedTransaction;
+import org.kindling.peer.boundary.storage.FetchedSnapshot;
 import org.kindling.peer.boundary.storage.FrozenPage;
 import org.kindling.peer.boundary.storage.LastFinal;
 import org.kindling.peer.boundary.storage.SavedAddressBook;
 import org.kindling.peer.boundary.storage.Snapshot;
-import org.kindling.peer.boundary.storage.SnapshotBase;
 import org.kindling.peer.boundary.storage.StoredEntry;
 import org.kindling.peer.boundary.storage.StoredState;
 import org.kindling.peer.shell.disk.DiskReport;
@@ -29,7 +29,7 @@ import org.kindling.peer.shell.disk.index.DiskIndex;
 import org.kindling.peer.shell.disk.log.LogFile;
 import org.kindling.peer.shell.disk.log.SmallFile;
 import org.kindling.peer.shell.disk.log.WriteFaults;
-import org.kindling.peer.shell.disk.snapshot.BaseFiles;
+import org.kindling.peer.shell.disk.snapshot.FetchedFiles;
 import org.kindling.peer.shell.disk.snapshot.LongReplay;
 import org.kindling.peer.shell.disk.snapshot.SnapshotStore;
 import org.kindling.protocol.MalformedException;
@@ -52,12 +52,12 @@ public final class Store implements Closeable {
     private final SmallFile dropped;
     private final SmallFile proposals;
     private final SnapshotStore snapshotStore;
-    private final BaseFiles baseFiles;
+    private final FetchedFiles baseFiles;
     private final DiskIndex index;
     private final ObsoleteTransactions obsolete = new ObsoleteTransactions();
     private final Consumer<DiskReport> reports;
     /** As it was found at the start, until the peer has taken it. */
-    private Optional<SnapshotBase> base = Optional.empty();
+    private Optional<FetchedSnapshot> base = Optional.empty();
 
     private Store(
             NetworkSpec spec,
@@ -65,7 +65,7 @@ public final class Store implements Closeable {
             OwnLog own,
             SmallFile addressBook,
             SnapshotStore snapshotStore,
-            BaseFiles baseFiles,
+            FetchedFiles baseFiles,
             DiskIndex index,
             Consumer<DiskReport> reports) {
         this.spec = spec;
@@ -90,8 +90,9 @@ public final class Store implements Closeable {
             OwnLog own = OwnLog.open(directory.resolve(DirectoryInventory.OWN), spec.id(), world.opener(), reports);
             opened.add(own);
             Optional<Checkpoint> lastFinal = own.lastFinal().map(LastFinal::checkpoint);
-            BaseFiles baseFiles = new BaseFiles(directory.resolve(DirectoryInventory.SNAPSHOTS), spec.id(), reports);
-            Optional<SnapshotBase> base = baseFiles.read();
+            FetchedFiles baseFiles =
+                    new FetchedFiles(directory.resolve(DirectoryInventory.SNAPSHOTS), spec.id(), reports);
+            Optional<FetchedSnapshot> base = baseFiles.read();
             BlockLog blocks = BlockLog.open(
                     directory.resolve(DirectoryInventory.BLOCKS),
                     spec.id(),
@@ -159,7 +160,7 @@ public final class Store implements Closeable {
         snapshot.ifPresent(newest -> obsolete.note(newest, transactions));
         List<DroppedTransaction> droppedBefore = savedDropped();
         obsolete.dropped(droppedBefore);
-        Optional<SnapshotBase> found = base;
+        Optional<FetchedSnapshot> found = base;
         base = Optional.empty();
         return new StoredState(
                 blocks.headers(),
@@ -286,7 +287,7 @@ public final class Store implements Closeable {
         private @Nullable List<DroppedTransaction> dropped;
         private @Nullable List<RuleChange> proposals;
         private StoredEntry.@Nullable StateSnapshot snapshot;
-        private @Nullable SnapshotBase base;
+        private @Nullable FetchedSnapshot base;
         private final List<FrozenPage> pages = new ArrayList<>();
 
         @Override
@@ -332,7 +333,7 @@ public final class Store implements Closeable {
         }
 
         @Override
-        public Batch base(StoredEntry.Base entry) {
+        public Batch base(StoredEntry.Fetched entry) {
             base = entry.base();
             return this;
         }

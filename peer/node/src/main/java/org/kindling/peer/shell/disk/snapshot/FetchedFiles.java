@@ -9,8 +9,8 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.kindling.files.PrivateFiles;
+import org.kindling.peer.boundary.storage.FetchedSnapshot;
 import org.kindling.peer.boundary.storage.Snapshot;
-import org.kindling.peer.boundary.storage.SnapshotBase;
 import org.kindling.peer.shell.disk.DiskReport;
 import org.kindling.peer.shell.disk.log.SmallFile;
 import org.kindling.protocol.Bytes;
@@ -23,23 +23,23 @@ import org.kindling.protocol.ledger.LedgerReader;
 import org.kindling.protocol.ledger.Slot;
 
 /**
- * The {@link SnapshotBase} of a peer that lacks the blocks below it: a {@link SnapshotFile}, and a small file with the
+ * The {@link FetchedSnapshot} of a peer that lacks earlier blocks: a {@link SnapshotFile}, and a small file with the
  * slot (8 bytes), the length of the weight (1), the weight and the header. Without them the snapshot is fetched again.
  */
-public final class BaseFiles {
+public final class FetchedFiles {
     private final Path state;
     private final SmallFile block;
     private final NetworkId network;
 
     /** @param directory that of the {@link SnapshotStore} */
-    public BaseFiles(Path directory, NetworkId network, Consumer<DiskReport> reports) {
+    public FetchedFiles(Path directory, NetworkId network, Consumer<DiskReport> reports) {
         this.state = directory.resolve("base.state");
         this.block = new SmallFile(directory.resolve("base.block"), reports);
         this.network = network;
     }
 
     /** The small file comes last, so that an interrupted write leaves no snapshot. */
-    public void write(SnapshotBase base) {
+    public void write(FetchedSnapshot base) {
         byte[] work = base.work().toByteArray();
         byte[] header = LedgerCodec.encode(base.header());
         try {
@@ -56,11 +56,11 @@ public final class BaseFiles {
         }
     }
 
-    public Optional<SnapshotBase> read() {
+    public Optional<FetchedSnapshot> read() {
         return block.read().map(Bytes::wrap).flatMap(this::read);
     }
 
-    private Optional<SnapshotBase> read(Bytes content) {
+    private Optional<FetchedSnapshot> read(Bytes content) {
         try {
             int end = Long.BYTES + 1 + Byte.toUnsignedInt(content.at(Long.BYTES));
             BlockHeader header =
@@ -68,7 +68,7 @@ public final class BaseFiles {
             Snapshot snapshot = SnapshotFile.read(state, network);
             Check.argument(snapshot.block().equals(header.id()), "it is of another block");
             BigInteger work = new BigInteger(content.slice(Long.BYTES + 1, end).toArray());
-            return Optional.of(new SnapshotBase(header, Slot.of(content.longAt(0)), work, snapshot));
+            return Optional.of(new FetchedSnapshot(header, Slot.of(content.longAt(0)), work, snapshot));
         } catch (IOException | MalformedException | IllegalArgumentException | IndexOutOfBoundsException e) {
             report(DiskReport.Kind.IGNORED, "is damaged, and is fetched again", e);
             return Optional.empty();

@@ -11,7 +11,7 @@ import org.kindling.protocol.ledger.Slot;
  * @param slot of the final checkpoint that has this block
  * @param work weight of the chain up to the block
  */
-public record SnapshotBase(BlockHeader header, Slot slot, BigInteger work, Snapshot snapshot) {
+public record FetchedSnapshot(BlockHeader header, Slot slot, BigInteger work, Snapshot snapshot) {
     public Checkpoint checkpoint() {
         return new Checkpoint(slot, header.id());
     }

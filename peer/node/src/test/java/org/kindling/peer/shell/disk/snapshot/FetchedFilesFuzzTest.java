@@ -11,7 +11,7 @@ import java.util.Random;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.kindling.peer.boundary.storage.SnapshotBase;
+import org.kindling.peer.boundary.storage.FetchedSnapshot;
 import org.kindling.peer.core.chain.Genesis;
 import org.kindling.peer.core.chain.StateReplay;
 import org.kindling.peer.shell.disk.TestBlocks;
@@ -20,15 +20,15 @@ import org.kindling.protocol.ledger.BlockHeader;
 import org.kindling.protocol.ledger.Slot;
 
 /** The small file beside a snapshot is read as the block of that snapshot, or not at all. */
-class BaseFilesFuzzTest {
+class FetchedFilesFuzzTest {
     private static final BlockHeader HEADER =
             Genesis.of(TestBlocks.SPEC).block().header();
 
     @TempDir
     private Path directory;
 
-    private BaseFiles files() {
-        return new BaseFiles(directory, TestBlocks.SPEC.id(), report -> {});
+    private FetchedFiles files() {
+        return new FetchedFiles(directory, TestBlocks.SPEC.id(), report -> {});
     }
 
     private SmallFile block() {
@@ -37,7 +37,7 @@ class BaseFilesFuzzTest {
 
     @BeforeEach
     void write() {
-        files().write(new SnapshotBase(
+        files().write(new FetchedSnapshot(
                 HEADER,
                 Slot.of(7),
                 BigInteger.TEN,
@@ -53,8 +53,8 @@ class BaseFilesFuzzTest {
 
     @Test
     void whatIsWrittenIsReadAndChangedBytesNeverFailTheStart() throws IOException {
-        SnapshotBase read = files().read().orElseThrow();
-        assertThat(read).isEqualTo(new SnapshotBase(HEADER, Slot.of(7), BigInteger.TEN, read.snapshot()));
+        FetchedSnapshot read = files().read().orElseThrow();
+        assertThat(read).isEqualTo(new FetchedSnapshot(HEADER, Slot.of(7), BigInteger.TEN, read.snapshot()));
 
         byte[] whole = block().read().orElseThrow();
         Random random = new Random(1);

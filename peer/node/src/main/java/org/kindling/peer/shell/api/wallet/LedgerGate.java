@@ -1,15 +1,14 @@
-package org.kindling.peer.shell.api.request;
+package org.kindling.peer.shell.api.wallet;
 
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.util.Optional;
-import java.util.Set;
 import org.kindling.api.ApiRoute;
 import org.kindling.api.PeerRoutes;
-import org.kindling.api.SessionRoutes;
 import org.kindling.peer.boundary.PeerView;
 import org.kindling.peer.core.chain.entry.StateView;
 import org.kindling.peer.shell.PeerAccess;
+import org.kindling.peer.shell.api.request.ApiError;
 import org.kindling.protocol.internal.PayloadKind;
 import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.PayloadV2;
@@ -18,37 +17,18 @@ import org.kindling.protocol.ledger.PayloadV2;
  * Holds back answers about a ledger whose beginning this peer knows to be missing: they would show no members, no
  * treasury and no balances. A request waits a moment, and then fails with {@link ApiError#LEDGER_BEHIND}.
  */
-public final class LedgerGate {
+final class LedgerGate {
     private static final long POLL_MILLIS = 50;
     private static final int POLLS_MAX = 30;
     /** More than a founding has. */
     private static final int FIRST_TRANSACTIONS = 64;
-
-    /** The first parts of the paths that describe the peer and the blocks that it has. */
-    private static final Set<String> ABOUT_PEER = Set.of(
-            "status",
-            "network",
-            "activity",
-            "head",
-            "blocks",
-            "branches",
-            "finality",
-            "txs",
-            "mempool",
-            "peers",
-            "discovery",
-            "capsule",
-            "bans",
-            "wallets",
-            "session",
-            "events");
 
     private final Vertx vertx;
     private final PeerAccess peer;
     private final Optional<Address> executor;
     private volatile boolean isOpen;
 
-    public LedgerGate(Vertx vertx, PeerAccess peer) {
+    LedgerGate(Vertx vertx, PeerAccess peer) {
         this.vertx = vertx;
         this.peer = peer;
         this.executor = peer.spec()
@@ -56,16 +36,8 @@ public final class LedgerGate {
                 .map(origin -> Address.of(origin.executor().publicKey()));
     }
 
-    /** Whether the answer of this route depends on the ledger, and not on the peer that is asked. */
-    public static boolean readsLedger(ApiRoute<?, ?> route) {
-        return route.equals(SessionRoutes.SIGN_IN)
-                || route.method() == ApiRoute.Method.GET
-                        && route.path().startsWith("/v1/")
-                        && !ABOUT_PEER.contains(route.path().split("/", -1)[2]);
-    }
-
     /** Succeeds once the route can be answered. */
-    public Future<Void> await(ApiRoute<?, ?> route) {
+    Future<Void> await(ApiRoute<?, ?> route) {
         return isOpen && !route.equals(PeerRoutes.MEMBERS) ? Future.succeededFuture() : await(route, POLLS_MAX);
     }
 

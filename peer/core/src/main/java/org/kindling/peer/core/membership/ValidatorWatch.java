@@ -18,6 +18,7 @@ import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.ledger.Electorate;
 import org.kindling.protocol.ledger.NetworkSpec;
 import org.kindling.protocol.ledger.Slot;
+import org.kindling.protocol.ledger.Vote;
 import org.kindling.protocol.message.ValidatorDistances;
 
 /**
@@ -128,12 +129,15 @@ public final class ValidatorWatch {
     }
 
     private void observe(PublicKey key, Signs signs, long nowMillis) {
-        Slot vote =
-                finality.book().latestOf(key).map(cast -> cast.target().slot()).orElse(Slot.GENESIS);
+        Optional<Vote> latest = finality.book().latestOf(key);
+        Slot vote = latest.map(cast -> cast.target().slot()).orElse(Slot.GENESIS);
         boolean hasVoted = vote.isAfter(signs.vote);
         if (hasVoted) {
-            countCheckpoint(Math.min(vote.value(), spec.slotAt(nowMillis).value())
-                    / spec.voting().checkpointSlots());
+            // After a late block, the votes for two checkpoints can arrive between two checks.
+            if (signs.vote.isAfter(Slot.GENESIS)) {
+                countCheckpoint(latest.orElseThrow().source().slot(), nowMillis);
+            }
+            countCheckpoint(vote, nowMillis);
             signs.vote = vote;
             signs.skipped = 0;
         }
@@ -147,7 +151,9 @@ public final class ValidatorWatch {
         }
     }
 
-    private void countCheckpoint(long checkpoint) {
+    private void countCheckpoint(Slot slot, long nowMillis) {
+        long checkpoint = Math.min(slot.value(), spec.slotAt(nowMillis).value())
+                / spec.voting().checkpointSlots();
         if (checkpoint > votedCheckpoint) {
             votedCheckpoint = checkpoint;
             for (Signs signs : validators.values()) {

@@ -177,6 +177,7 @@ final class ForkCheck {
             if (isClockRight
                     && areFinal(PayloadV2.SetKeys.class)
                     && areFinal(PayloadV2.RecoverKeys.class)
+                    && !joinsInUnfinalBlock(key)
                     && !isRecoveredInUnfinalBlock(key)) {
                 expect("the keys" + whose, namedKeys(old, address), namedKeys(next, address));
             }
@@ -223,6 +224,13 @@ final class ForkCheck {
                         .flatMap(block -> block.transactions().stream())
                         .anyMatch(transaction -> transaction.body().payload() instanceof PayloadV2.RecoverKeys recover
                                 && recover.recovery().content().account().equals(account));
+    }
+
+    /** The join of a kept account sets its keys. */
+    private boolean joinsInUnfinalBlock(PublicKey account) {
+        return unfinal.stream()
+                .anyMatch(transaction -> PayloadKind.of(transaction) == PayloadKind.JOIN
+                        && transaction.body().sender().equals(account));
     }
 
     private boolean areFinal(Class<? extends Payload> kind) {

@@ -109,4 +109,10 @@ test('a place follows proven changes of keys, and not the word of a peer', async
 
   assert.deepEqual(await signersIfClaimed(third), [hex(third)]);
   assert.deepEqual(await signersIfClaimed(STRANGER.publicKey), [hex(second)]);
+
+  store(entries.signers, first, Uint8Array.of(1, ...STRANGER.publicKey, ...third));
+  store(entries.holder, third, first);
+  network.produce();
+  assert.deepEqual(await signersIfClaimed(third), [hex(third)], 'with a further device');
+  assert.deepEqual(await signersIfClaimed(STRANGER.publicKey), [hex(second)]);
 });

@@ -54,3 +54,15 @@ test('a second signer sees who can pay from a tab, and the address behind a fore
   assert.deepEqual([tab['Pays 20 to'], tab['Who can pay from it']], ['Tab at Bar', hex(BEN)]);
   assert.match(rowsOf({pledge, send: {payment: TO_BEN, payeeName: 'Ben'}})['Pays 12 to'], /^Ben@rowing \(kd1\w+\)$/);
 });
+
+test('an objection of a signer is not shown as a recovery', () => {
+  const stored = {books: {control: {needed: 2, signers: [ANNA, BEN].map(hex)}}};
+  const titleOf = (...keys) => {
+    const content = {account: BAR, sequence: 2, signers: {needed: 2, keys}};
+    const body = {sender: ANNA, recoverKeys: {content, approvals: [{operator: ANNA}]}};
+    return deed({...walletOf(ANNA), stored, isTreasury: () => true}, body).title;
+  };
+
+  assert.equal(titleOf(ANNA, BEN), 'Present signers of Bar confirmed');
+  assert.equal(titleOf(ANNA, BAR), 'Recovery of Bar');
+});

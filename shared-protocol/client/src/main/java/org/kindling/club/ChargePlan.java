@@ -3,6 +3,7 @@ package org.kindling.club;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.kindling.api.books.ChargesAnswer;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.ledger.Address;
@@ -68,7 +69,8 @@ public final class ChargePlan {
                 books,
                 account,
                 Charge.reversal(payment(account, amount), wish.booking(), booked),
-                amount.units() > account.balance() ? List.of(Reason.LEAVES_DEBT) : List.of());
+                amount.units() > account.balance() ? List.of(Reason.LEAVES_DEBT) : List.of(),
+                any -> true);
     }
 
     /** Gives notice, or after it takes the whole balance. */
@@ -84,11 +86,17 @@ public final class ChargePlan {
         if (!books.tabs(member).isEmpty() || !WriteOffPlan.abroad(books, member).isEmpty()) {
             reasons.add(Reason.MORE_MAY_RETURN);
         }
-        return vote(books, account, Charge.closing(payment(account, Amount.of(account.balance()))), reasons);
+        return vote(
+                books, account, Charge.closing(payment(account, Amount.of(account.balance()))), reasons, any -> true);
     }
 
-    /** Books what a kept account pays the club. Cash is not paid out on credit. */
-    public static Plan<Reason> fromKept(BooksView books, ChargesAnswer account, Amount amount, Purpose purpose) {
+    /**
+     * Books what a kept account pays the club. Cash is not paid out on credit.
+     *
+     * @param isMeant whether the vote is for an equal request that waits, and not for a further one
+     */
+    public static Plan<Reason> fromKept(
+            BooksView books, ChargesAnswer account, Amount amount, Purpose purpose, Predicate<Request> isMeant) {
         if (!account.kept()) {
             return Plan.against(Reason.NOT_KEPT);
         }
@@ -97,7 +105,8 @@ public final class ChargePlan {
                 books,
                 account,
                 Payload.Booking.to(payment(account, amount).to(), amount, purpose),
-                isTooMuch ? List.of(Reason.TOO_MUCH) : List.of());
+                isTooMuch ? List.of(Reason.TOO_MUCH) : List.of(),
+                isMeant);
     }
 
     private static Payment payment(ChargesAnswer account, Amount amount) {
@@ -106,12 +115,16 @@ public final class ChargePlan {
 
     /** The serial counts the equal requests that are over. One with a mark is not over before it is collected. */
     private static Plan<Reason> vote(
-            BooksView books, ChargesAnswer account, Payload.Booking booking, List<Reason> reasons) {
+            BooksView books,
+            ChargesAnswer account,
+            Payload.Booking booking,
+            List<Reason> reasons,
+            Predicate<Request> isMeant) {
         for (long serial = 0; ; serial++) {
             Request request = Request.of(account.member(), booking, serial);
             Progress progress = books.progress(request);
             if (progress.equals(Progress.NONE)
-                    || progress.stage() == Progress.Stage.OPEN
+                    || progress.stage() == Progress.Stage.OPEN && isMeant.test(request)
                     || progress.isAlive() && booking.once().isPresent()) {
                 return new Plan<>(List.of(Charge.vote(account.treasury().orElseThrow(), request)), reasons);
             }

@@ -40,7 +40,18 @@ public final class DuesPlan {
             Purpose purpose,
             Schedule schedule,
             boolean replaces,
-            boolean asksAgain) {}
+            boolean asksAgain) {
+        /** Whether a consent to a request gives no more than this wish says. */
+        public boolean includes(Request terms, int paid) {
+            Schedule other = terms.schedule();
+            return shares.contains(new Payload.Ask.Share(terms.payer(), terms.amount()))
+                    && terms.payee().equals(treasury)
+                    && terms.purpose().equals(purpose)
+                    && other.months() == schedule.months()
+                    && !other.day(paid).isBefore(schedule.day(0))
+                    && !other.day(other.periods()).isAfter(schedule.day(schedule.periods()));
+        }
+    }
 
     public enum Reason {
         /** The payer is left out, because its running dues have other terms. */

@@ -31,7 +31,8 @@ public record SettlementPlan(Way way, long units, long most) {
         // What is under way lowers the debt when it arrives, so a repetition books nothing twice.
         long paidDebt = other.hasEnded() ? other.owed() + other.underWay() : other.banked();
         long debt = Math.max(0, wish.isReceived() ? -other.owed() - other.underWay() : paidDebt);
-        long most = wish.isReceived() && debt > 0 ? debt + spent : debt;
+        // A transfer that only this ledger has booked is not among the payments, so those may be settled.
+        long most = wish.isReceived() && debt > 0 && other.banked() == 0 ? debt + spent : debt;
         long units = wish.units().orElse(debt);
         if (!wish.isReceived() && !other.hasEnded() && (units == 0 || units > most)) {
             return new SettlementPlan(Way.BY_THE_OTHER, units, most);

@@ -43,7 +43,9 @@ final class ChargePlanTest {
                         new ChargePlan.Reversal(
                                 Hash.ZERO, Optional.of(Amount.of(units)).filter(any -> units > 0), "", ""));
             case "close" -> ChargePlan.closing(club, account);
-            default -> ChargePlan.fromKept(club, account, Amount.of(units), Purpose.of(Purpose.Kind.WITHDRAWAL, ""));
+            default ->
+                ChargePlan.fromKept(
+                        club, account, Amount.of(units), Purpose.of(Purpose.Kind.WITHDRAWAL, ""), any -> true);
         };
     }
 

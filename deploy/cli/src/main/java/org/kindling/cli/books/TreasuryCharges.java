@@ -28,10 +28,12 @@ import org.kindling.cli.transaction.WalletParameter;
 import org.kindling.client.PeerClient;
 import org.kindling.club.ChargePlan;
 import org.kindling.club.Plan;
+import org.kindling.protocol.Fault;
 import org.kindling.protocol.Slug;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.internal.Feature;
+import org.kindling.protocol.ledger.Amount;
 import org.kindling.protocol.ledger.Payload;
 import org.kindling.protocol.ledger.Purpose;
 import org.kindling.protocol.ledger.Request;
@@ -293,9 +295,31 @@ final class TreasuryCharges {
             }
             signer.charge(Feature.KEPT_ACCOUNTS, "a kept account", club -> {
                 ChargesAnswer account = club.charges(club.key(member), Optional.empty());
-                return signer.confirmed(
-                        ChargePlan.fromKept(club, account, club.positive(amount), stated), account, club);
+                return signer.confirmed(plan(club, account, stated), account, club);
             });
+        }
+
+        /** Signs an equal debit that lacks this wallet's vote. A second one besides its own needs {@code --another}. */
+        private Plan<ChargePlan.Reason> plan(Club club, ChargesAnswer account, Purpose stated) {
+            boolean isAnother = signer.dispatch.continuation().isAnother();
+            Amount units = club.positive(amount);
+            Plan<ChargePlan.Reason> plan =
+                    ChargePlan.fromKept(club, account, units, stated, open -> !isAnother && lacksVote(open, club));
+            boolean isNew = plan.payloads(Payload.Cosign.class).stream()
+                    .anyMatch(vote -> !club.progress(vote.requests().get(0)).isAlive());
+            if (isNew && !isAnother && !plan.equals(ChargePlan.fromKept(club, account, units, stated, any -> true))) {
+                throw new CommandFailed(
+                                ExitCode.REFUSED,
+                                "this wallet has signed an equal debit, which waits for the other signers; nothing was signed; for a second one, add --another")
+                        .because(Fault.ALREADY_BOOKED.slug());
+            }
+            return plan;
+        }
+
+        private boolean lacksVote(Request open, Club club) {
+            List<PublicKey> votes = club.state().cosigners(open);
+            return !votes.contains(signer.wallet.key().publicKey())
+                    || votes.size() >= club.signers(club.treasury().key()).needed();
         }
     }
 }

@@ -3,6 +3,7 @@ package org.kindling.cli.books;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.kindling.cli.member.MemberDecision;
 import org.kindling.cli.option.AccountArgument;
@@ -18,6 +19,7 @@ import org.kindling.cli.wallet.send.CosignOption;
 import org.kindling.club.HandoverPlan;
 import org.kindling.protocol.Fault;
 import org.kindling.protocol.crypto.PublicKey;
+import org.kindling.protocol.ledger.Payload;
 import org.kindling.protocol.membership.MemberRole;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -147,6 +149,9 @@ final class TreasuryHandoverCommand implements Runnable {
     /** False if others must sign first; their text is then the result of the command. */
     private boolean carryOut(Club club, HandoverPlan plan, PublicKey successor) {
         PublicKey own = wallet.key().publicKey();
+        Optional<Payload> change = plan.signers()
+                .map(chosen -> HandoverPlan.changeTo(
+                        club, club.byMembers(club.treasury().key(), chosen, List.of(successor))));
         if (plan.promotion().isPresent()
                 && !assign(
                         club,
@@ -154,8 +159,8 @@ final class TreasuryHandoverCommand implements Runnable {
                         plan.promotion().get())) {
             return false;
         }
-        if (plan.signers().isPresent()) {
-            if (!cosign.send(wallet.ofTreasury(club), plan.change().payloads().get(0), club, dispatch)) {
+        if (change.isPresent()) {
+            if (!cosign.send(wallet.ofTreasury(club), change.get(), club, dispatch)) {
                 return false;
             }
             club.awaitBlock(club.treasury().key());

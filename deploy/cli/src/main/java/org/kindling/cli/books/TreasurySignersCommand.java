@@ -73,6 +73,7 @@ final class TreasurySignersCommand implements Runnable {
             return;
         }
         Actor treasury = wallet.ofTreasury(club);
+        Signers stored = SignersOption.of(names, needed).byMembers(club, treasury.account(), chosen);
         dispatch.printer()
                 .message("this gives the treasury to " + club.describe(chosen)
                         + (chosen.keys().contains(wallet.key().publicKey())
@@ -98,7 +99,7 @@ final class TreasurySignersCommand implements Runnable {
             dispatch.printer().message("this wallet stays an administrator");
         }
         if (!dispatch.goesOn(isDryRun, "Change the signers?")
-                || cosign.send(treasury, HandoverPlan.changeTo(club, chosen), club, dispatch)) {
+                || cosign.send(treasury, HandoverPlan.changeTo(club, stored), club, dispatch)) {
             dispatch.finish();
         }
     }

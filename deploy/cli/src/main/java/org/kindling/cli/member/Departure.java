@@ -6,7 +6,9 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import org.kindling.api.member.People;
 import org.kindling.api.pledge.TabAnswer;
+import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.Durations;
+import org.kindling.cli.support.ExitCode;
 import org.kindling.cli.support.Printer;
 import org.kindling.cli.support.ShellWord;
 import org.kindling.cli.transaction.Actor;
@@ -17,8 +19,11 @@ import org.kindling.cli.transaction.Sending;
 import org.kindling.club.Plan;
 import org.kindling.club.RemovalPlan;
 import org.kindling.club.WriteOffPlan;
+import org.kindling.peer.core.chain.entry.Preview;
+import org.kindling.peer.core.chain.entry.StoredTakeovers;
 import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.internal.Feature;
+import org.kindling.protocol.internal.MemberEntry;
 import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Payload;
 import org.kindling.protocol.ledger.Signers;
@@ -140,6 +145,30 @@ record Departure(Club club, PublicKey member, boolean isWrittenOff, boolean isFo
         };
     }
 
+    /** Fails if a later key of a member would go on signing for the treasury after the removal. */
+    static void requireBarred(Club club, PublicKey member) {
+        Preview after = new Preview(club.state());
+        if (!after.has(Feature.PRESENT_KEYS)
+                || club.isTreasury(member)
+                || club.role(member).isEmpty()) {
+            return;
+        }
+        after.setMember(member, new MemberEntry(Optional.empty(), 1));
+        for (PublicKey key : club.signers(member).keys()) {
+            if (club.isNameless(key)
+                    && club.holder(key).orElse(member).equals(member)
+                    && StoredTakeovers.signsForTreasury(after, key)) {
+                throw new CommandFailed(
+                                ExitCode.REFUSED,
+                                "a key of " + club.name(member)
+                                        + " would still sign for the treasury; nothing was signed; first run 'kindling treasury signers', or bar it: kindling member revoke "
+                                        + key.hex()
+                                        + " --force --admin-key FILE. If another person holds it, add --force here")
+                        .because("unlinked-key");
+            }
+        }
+    }
+
     /** Under all versions of the rules, and for each administrator who approves. */
     static void warnOfSharedKeys(Club club, PublicKey member, Roster roster, Printer printer) {
         RemovalPlan.sharedKeys(club, member).forEach((key, accounts) -> {
@@ -147,7 +176,7 @@ record Departure(Club club, PublicKey member, boolean isWrittenOff, boolean isFo
                     .map(other -> club.isTreasury(other) ? "the treasury" : roster.label(other))
                     .collect(Collectors.joining(" and "));
             printer.message("warning: a key of its account also signs for " + others
-                    + ". If it has signed alone for the leaving account, it is barred there too; otherwise it keeps"
+                    + ". If it has signed alone for the leaving account, or was named as that member, it is barred there too; otherwise it keeps"
                     + " its access. If "
                     + roster.label(member) + " holds that key, replace it there with 'kindling wallet set-keys',"
                     + " and bar it at once: kindling member revoke " + key.hex()

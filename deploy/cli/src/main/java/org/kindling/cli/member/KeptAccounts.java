@@ -239,9 +239,6 @@ public final class KeptAccounts {
                     .filter(now -> now.invitation().equals(invitation))
                     .orElseThrow(() -> new CommandFailed(
                             ExitCode.FAILED, "the ledger does not have this invitation; repeat the command"));
-            capsule.flatMap(Capsule::invitation)
-                    .ifPresent(known -> InvitationOutput.record(
-                            KnownInvitation.of(known.grant()), dispatch.peer(), dispatch.printer()));
             print(new Output(invitation, text, made.missing()), made, club);
         }
 

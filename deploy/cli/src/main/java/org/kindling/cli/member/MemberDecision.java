@@ -35,6 +35,7 @@ import org.kindling.protocol.crypto.KeyPair;
 import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.crypto.SignatureRule;
 import org.kindling.protocol.identity.NodeId;
+import org.kindling.protocol.internal.Feature;
 import org.kindling.protocol.internal.Payloads;
 import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Payload;
@@ -153,6 +154,11 @@ public final class MemberDecision {
                     .because("unknown-member");
         }
         if (role.isPresent() && roster.role(key).isEmpty()) {
+            if (role.get() != MemberRole.MEMBER
+                    && !isForced
+                    && Club.stateOf(peer).has(Feature.PRESENT_KEYS)) {
+                requireNoDevice(key);
+            }
             names.confirmUnused(roster.name(key), key, 1, isForced || isDryRun, printer);
             admin.warnOfCredit(peer);
         }
@@ -188,6 +194,16 @@ public final class MemberDecision {
         }
     }
 
+    /** One of several signers of an account gets no holder when it is replaced. */
+    private void requireNoDevice(PublicKey key) {
+        Club club = Club.underAnyRules(peer);
+        if (club.member(key).isEmpty()
+                && club.signedBy(key).stream()
+                        .allMatch(account -> club.laterKey(account).isEmpty())) {
+            club.requireLinked(key);
+        }
+    }
+
     /** The key whose role changes: a member that has replaced its first key administers with its present one. */
     private PublicKey concerned(PublicKey member, Optional<MemberRole> role) {
         if (peer.query(client -> client.account(Address.of(member))).keys().isEmpty()) {
@@ -208,6 +224,9 @@ public final class MemberDecision {
                         .because(Fault.KEY_REPLACED.slug());
             }
             printer.message("warning: " + words);
+        }
+        if (role.isEmpty() && !isForced) {
+            Departure.requireBarred(club, member);
         }
         boolean isOfLater = role.equals(Optional.of(MemberRole.ADMIN))
                 ? !club.has(member, MemberRole.VALIDATOR)

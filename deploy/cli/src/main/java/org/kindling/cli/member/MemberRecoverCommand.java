@@ -138,6 +138,7 @@ final class MemberRecoverCommand implements Runnable {
         long delayMillis = TreasuryGuard.recoveryMillis(new Preview(club.state()), first);
         Succession succession = new Succession(club, first, next, /* isRecovery= */ true);
         succession.requireSafe();
+        Signers stored = signers.byMembers(club, first, next);
         dispatch.printer()
                 .message("this gives " + address
                         + (treasury.isPresent() ? ", the treasury" : ", with " + Count.of(account.net(), "unit"))
@@ -157,7 +158,7 @@ final class MemberRecoverCommand implements Runnable {
                 network.id(),
                 first,
                 account.keys().map(AccountAnswer.Keys::sequence).orElse(0L),
-                next);
+                stored);
     }
 
     private void submit(KeyRecovery recovery, Sender sender, String address, int needed) {

@@ -102,6 +102,10 @@ public final class Roster {
 
     /** Adds an invitation, unless it is known with more approvals. */
     void learn(KnownInvitation invitation) {
+        if (provenance(invitation.key()).invitation().equals(Optional.of(invitation.key()))) {
+            // A kept account has the key of its invitation.
+            return;
+        }
         invitations.merge(
                 invitation.key(), invitation, (known, other) -> approvals(known) > approvals(other) ? known : other);
     }

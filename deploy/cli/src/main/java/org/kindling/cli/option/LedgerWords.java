@@ -25,6 +25,7 @@ import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Amount;
 import org.kindling.protocol.ledger.NetworkSpec;
 import org.kindling.protocol.ledger.Payment;
+import org.kindling.protocol.ledger.Signers;
 
 /** The words of people for what the ledger counts: the names of members, and amounts in the network's unit. */
 public final class LedgerWords {
@@ -32,6 +33,7 @@ public final class LedgerWords {
 
     private final String prefix;
     private final Unit unit;
+    private final @Nullable PeerClient peer;
     private final Supplier<SoFar<People>> source;
     private final Supplier<List<PartnerAnswer>> others;
     private @Nullable List<PartnerAnswer> ledgers;
@@ -39,7 +41,12 @@ public final class LedgerWords {
     private @Nullable Map<String, MemberAnswer> byAddress;
 
     private LedgerWords(
-            String prefix, Unit unit, Supplier<List<PartnerAnswer>> others, Supplier<SoFar<People>> source) {
+            @Nullable PeerClient peer,
+            String prefix,
+            Unit unit,
+            Supplier<List<PartnerAnswer>> others,
+            Supplier<SoFar<People>> source) {
+        this.peer = peer;
         this.others = others;
         this.prefix = prefix;
         this.unit = unit;
@@ -48,7 +55,7 @@ public final class LedgerWords {
 
     /** Asks the peer for the members only when a name is needed. */
     public static LedgerWords of(PeerClient peer, NetworkAnswer network) {
-        return new LedgerWords(network.addressPrefix(), network.amounts(), () -> ledgers(peer, network), () -> {
+        return new LedgerWords(peer, network.addressPrefix(), network.amounts(), () -> ledgers(peer, network), () -> {
             try {
                 return Memberships.hasMembers(network)
                         ? SoFar.members(peer)
@@ -67,7 +74,7 @@ public final class LedgerWords {
 
     /** Without a peer there are no names. */
     public static LedgerWords offline(String prefix, Unit unit) {
-        return new LedgerWords(prefix, unit, List::of, () -> NO_MEMBERS);
+        return new LedgerWords(null, prefix, unit, List::of, () -> NO_MEMBERS);
     }
 
     public static LedgerWords offline(NetworkSpec spec) {
@@ -96,6 +103,19 @@ public final class LedgerWords {
             ledgers = others.get();
         }
         return ledgers;
+    }
+
+    /** Whether an account has chosen these as its present signers; false without a peer. */
+    public boolean hasSigners(String address, Signers signers) {
+        try {
+            return peer != null
+                    && peer.account(address)
+                            .keys()
+                            .filter(keys -> keys.present().keys().signers().equals(signers))
+                            .isPresent();
+        } catch (IOException e) {
+            throw CommandFailed.ofRequest(e);
+        }
     }
 
     /** What this ledger and another one owe each other, as a clause. */

@@ -7,6 +7,8 @@ import org.kindling.cli.option.LedgerWords;
 import org.kindling.cli.option.PeerOption;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.ExitCode;
+import org.kindling.cli.support.Memberships;
+import org.kindling.client.PeerClient;
 import org.kindling.client.wallet.Wallet;
 import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.internal.Feature;
@@ -48,6 +50,21 @@ public final class ActorOption {
         return named;
     }
 
+    /** As {@link #asNamed}, but a later key that is a member only for its role pays from the account of its member. */
+    public Wallet payer(PeerOption peer) {
+        if (named == null
+                && account == null
+                && Memberships.hasMembers(peer.query(PeerClient::network))
+                && Club.stateOf(peer).member(wallet.key().publicKey()).sequence() > 0) {
+            PublicKey own = wallet.key().publicKey();
+            Club club = Club.underAnyRules(peer);
+            if (!heldBy(club, own).isEmpty()) {
+                named = actor(club).wallet();
+            }
+        }
+        return asNamed(peer);
+    }
+
     /** As {@link #actor}, also under rules without books, where only {@code --account} names another account. */
     public Wallet signer(PeerOption peer) {
         return Club.ifAny(peer).map(club -> actor(club).wallet()).orElseGet(() -> asNamed(peer));
@@ -77,7 +94,7 @@ public final class ActorOption {
     private static List<PublicKey> heldBy(Club club, PublicKey key) {
         boolean isOnlyRole = Feature.PRESENT_KEYS.isIn(club.network().versionOfRules())
                 && club.isNameless(key)
-                && club.has(key, MemberRole.ADMIN)
+                && (club.has(key, MemberRole.ADMIN) || club.holder(key).isPresent())
                 && club.account(key).net() == 0;
         return isOnlyRole
                 ? club.memberKeys().stream()

@@ -16,6 +16,7 @@ import org.kindling.cli.option.WaitOption;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.ExitCode;
 import org.kindling.client.PeerClient;
+import org.kindling.club.DuesPlan;
 import org.kindling.peer.core.chain.entry.StateView;
 import org.kindling.peer.core.chain.entry.StoredCharges;
 import org.kindling.protocol.crypto.Hash;
@@ -98,19 +99,24 @@ public record Charging(Dispatch dispatch, Club club, Actor treasury) {
         dispatch.waiting().until(id, dispatch.peer(), dispatch.printer());
     }
 
-    /** Consents to the dues for which the treasury has asked the accounts that it keeps. */
-    public void consentToDues() {
+    /** Consents to these dues for the accounts that the treasury keeps, and names their other ones. */
+    public void consentToDues(DuesPlan.Wish wish) {
         List<KeptAnswer.Entry> kept = kept(club.network(), dispatch.peer()).accounts();
         if (!kept.isEmpty()) {
             awaitVotes();
         }
         for (KeptAnswer.Entry account : kept) {
             for (RequestAnswer dues : club.requests(Address.of(account.key()), /* isOnlyAlive= */ true)) {
-                if (dues.kind() == BookingKind.DUES && dues.isPayable()) {
+                if (dues.isPayable() && wish.includes(Club.terms(dues), dues.paid())) {
                     dispatch.printer()
                             .message("this agrees to the dues of " + club.name(account.key())
                                     + ", whose account the treasury keeps");
                     vote(Club.terms(dues));
+                } else if (dues.isPayable() && dues.kind() == BookingKind.DUES) {
+                    dispatch.printer()
+                            .message("other dues of " + club.name(account.key()) + ", " + club.text(dues.amount())
+                                    + ", are not signed here; to agree: kindling request pay WALLET "
+                                    + Dispatch.shortId(dues.id()));
                 }
             }
         }

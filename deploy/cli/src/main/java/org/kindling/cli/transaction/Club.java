@@ -2,6 +2,7 @@ package org.kindling.cli.transaction;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -37,6 +38,7 @@ import org.kindling.client.internal.Retries;
 import org.kindling.client.internal.books.PeerBooks;
 import org.kindling.club.ClubView;
 import org.kindling.club.WriteOffPlan;
+import org.kindling.peer.core.chain.entry.PresentKeys;
 import org.kindling.peer.core.chain.entry.Preview;
 import org.kindling.peer.core.chain.entry.StateView;
 import org.kindling.peer.core.chain.entry.StoredHolders;
@@ -201,6 +203,46 @@ public final class Club extends PeerBooks implements ClubView {
         List<PublicKey> keys = signers(member).keys();
         return Optional.of(keys.get(0))
                 .filter(key -> keys.size() == 1 && !key.equals(member) && !isTreasury(member) && isNameless(key));
+    }
+
+    /**
+     * New signers of the treasury or a shared account, with the first key of each of these members for a later one
+     * that has no holder. Rationale: that place then moves and ends with the member.
+     */
+    public Signers byMembers(PublicKey account, Signers chosen, List<PublicKey> named) {
+        StateView state = new Preview(state());
+        if (!Feature.PRESENT_KEYS.isIn(network.versionOfRules())
+                || !isTreasury(account) && chosen.keys().size() == 1) {
+            return chosen;
+        }
+        List<PublicKey> keys = new ArrayList<>(chosen.keys());
+        for (PublicKey key : chosen.keys()) {
+            if (!key.equals(account) && !signsFor(key, account) && StoredHolders.isUnlinked(state, key)) {
+                Optional<PublicKey> first = named.stream()
+                        .filter(member -> !keys.contains(member)
+                                && PresentKeys.successor(state, member).equals(Optional.of(key)))
+                        .findFirst();
+                if (first.isPresent()) {
+                    keys.set(keys.indexOf(key), first.get());
+                } else if (isTreasury(account) && member(key).isEmpty()) {
+                    requireLinked(key);
+                }
+            }
+        }
+        return new Signers(chosen.needed(), keys.stream().sorted().toList());
+    }
+
+    /** Fails for a key that signs for a member and has no holder, so that its rights would not end with that member. */
+    public void requireLinked(PublicKey key) {
+        List<PublicKey> accounts =
+                signedBy(key).stream().filter(account -> !isTreasury(account)).toList();
+        if (!accounts.isEmpty() && holder(key).isEmpty()) {
+            throw new CommandFailed(
+                            ExitCode.REFUSED,
+                            "the key " + key.hex().substring(0, 8) + " has never signed alone for " + names(accounts)
+                                    + ", and would keep this right after a replacement or a removal; nothing was signed; name the member while it has one key, or invite the key's owner as a member")
+                    .because("unlinked-key");
+        }
     }
 
     /** A warning if these signers of the treasury are several, and the rules do not guard them. */

@@ -81,6 +81,20 @@ public final class SignersOption {
         return Optional.of(new Signers(needed == null ? 1 : needed, List.copyOf(keys)));
     }
 
+    /** What an account is to store for the {@link #signers}; see {@link Club#byMembers}. */
+    public Signers byMembers(Club club, PublicKey account, Signers chosen) {
+        AccountArgument accounts = club.words().accounts();
+        return signers.isEmpty()
+                ? chosen
+                : club.byMembers(
+                        account,
+                        chosen,
+                        signers.stream()
+                                .filter(text -> !accounts.isKey(text))
+                                .map(accounts::key)
+                                .toList());
+    }
+
     /** A member's first key may have been replaced, because it was stolen or lost. */
     private static PublicKey presentKey(String text, PublicKey first, PeerClient peer) throws IOException {
         Signers present = peer.account(Address.of(first))

@@ -3,6 +3,7 @@ package org.kindling.cli.transaction;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.kindling.cli.option.PeerOption;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.ExitCode;
@@ -30,6 +31,10 @@ public final class Succession {
     private final StateView before;
     private final Preview after;
     private final List<PublicKey> leaving;
+    private final boolean isRecovery;
+
+    /** A key that stays can lose its places, too, when others join it. */
+    private final List<PublicKey> concerned;
 
     /** @param isRecovery whether the old keys do not sign the change */
     public Succession(Club club, PublicKey account, Signers next, boolean isRecovery) {
@@ -41,7 +46,9 @@ public final class Succession {
         List<PublicKey> present = club.signers(account).keys();
         this.leaving =
                 present.stream().filter(key -> !next.keys().contains(key)).toList();
-        if (!leaving.isEmpty()) {
+        this.isRecovery = isRecovery;
+        this.concerned = present.equals(next.keys()) ? List.of() : present;
+        if (!concerned.isEmpty()) {
             if (!isRecovery && present.size() == 1 && !present.contains(account)) {
                 StoredHolders.note(after, account, present.get(0));
             }
@@ -59,6 +66,10 @@ public final class Succession {
                         .forEach(other -> lines.add(place(key, other)));
             }
         }
+        vacated()
+                .filter(other -> leaving.stream().noneMatch(key -> club.signsFor(key, other)))
+                .forEach(other -> lines.add("warning: no key of this account then signs for " + club.name(other)
+                        + ", until its signers name one"));
         if (!leaving.isEmpty() && club.totals().available()) {
             WriteOffPlan.abroad(club, Address.of(account)).stream()
                     .filter(abroad -> abroad.underWay().isEmpty())
@@ -68,9 +79,26 @@ public final class Succession {
         return lines;
     }
 
-    /** Whether a key is not the first one of another person. */
+    /** The other accounts that lose a signer. */
+    private Stream<PublicKey> vacated() {
+        return concerned.stream()
+                .flatMap(key -> club.signedBy(key).stream())
+                .distinct()
+                .filter(other -> !other.equals(account)
+                        && PresentKeys.unable(after, other).size()
+                                > PresentKeys.unable(before, other).size());
+    }
+
+    /** Whether a key is neither the first nor the later one of another person. */
     private boolean isOwn(PublicKey key) {
-        return key.equals(account) || club.isNameless(key);
+        return key.equals(account)
+                || club.isNameless(key)
+                        && club.holder(key)
+                                .map(account::equals)
+                                .orElseGet(() -> club.laterKey(account).isPresent()
+                                        || club.signedBy(key).stream()
+                                                .allMatch(other ->
+                                                        club.laterKey(other).isEmpty()));
     }
 
     private String place(PublicKey key, PublicKey other) {
@@ -78,11 +106,12 @@ public final class Succession {
         String remedy = club.isTreasury(other)
                 ? club.renewalOfSigners()
                 : "kindling wallet set-keys WALLET --account " + club.address(other) + " --signer KEY";
-        if (PresentKeys.places(after, other).stream()
-                .noneMatch(place -> place.key().equals(key))) {
+        boolean isVacated = PresentKeys.unable(after, other).size()
+                > PresentKeys.unable(before, other).size();
+        if (!isVacated && !after.signers(other).keys().contains(key)) {
             return "the new key also signs for " + name + " in place of the old one";
         }
-        return PresentKeys.unable(after, other).contains(key)
+        return isVacated || PresentKeys.unable(after, other).contains(key)
                 ? "warning: neither the old key nor a new one then signs for " + name
                         + ", because a place passes only to a single key that has none there; its signers name one with: "
                         + remedy
@@ -103,18 +132,28 @@ public final class Succession {
                                                 club.has(key, MemberRole.ADMIN) ? MemberRole.ADMIN : MemberRole.MEMBER))
                         .because(Fault.KEY_VALIDATES.slug());
             }
-            for (PublicKey other : club.signedBy(key)) {
-                Signers signers = club.signers(other);
-                int spare = signers.keys().size() - signers.needed();
-                if (!other.equals(account)
-                        && PresentKeys.unable(after, other).size() > spare
-                        && PresentKeys.unable(before, other).size() <= spare) {
-                    throw new CommandFailed(
-                                    ExitCode.REFUSED,
-                                    club.name(other)
-                                            + " needs the signature of the old key, whose place passes only to a single key that has none there; nothing was signed; name one new key, or first change the signers of that account")
-                            .because(Fault.SIGNER_NEEDED.slug());
-                }
+        }
+        for (PublicKey other : vacated().toList()) {
+            Signers signers = club.signers(other);
+            int spare = signers.keys().size() - signers.needed();
+            if (PresentKeys.unable(after, other).size() > spare
+                    && PresentKeys.unable(before, other).size() <= spare) {
+                throw new CommandFailed(
+                                ExitCode.REFUSED,
+                                club.name(other)
+                                        + " needs the signature of the old key, whose place passes only to a single key that has none there; nothing was signed; name one new key, or first change the signers of that account")
+                        .because(Fault.SIGNER_NEEDED.slug());
+            }
+        }
+        for (PublicKey key : isRecovery && before.has(Feature.PRESENT_KEYS) && !club.isTreasury(account)
+                ? leaving
+                : List.<PublicKey>of()) {
+            if (after.isAdmin(key) && StoredHolders.isUnlinked(before, key) && isOwn(key)) {
+                throw new CommandFailed(
+                                ExitCode.REFUSED,
+                                "the old key has never signed alone for this account, and would stay an administrator; nothing was signed; first end that role: "
+                                        + promotion(key, MemberRole.MEMBER))
+                        .because(Fault.KEY_REPLACED.slug());
             }
         }
     }
@@ -201,6 +240,11 @@ public final class Succession {
             if (after.isReplaced(key)) {
                 role(club, key, after, club.signers(club.holder(key).orElse(key)))
                         .ifPresent(lines::add);
+            }
+            if (club.role(key).isPresent() && !club.isTreasury(key) && PresentKeys.needsBarred(after, key)) {
+                lines.add(
+                        "the standing orders of " + club.name(key)
+                                + " then wait, because it needs a former key; give it other signers with 'kindling wallet set-keys'");
             }
             for (PresentKeys.Place place : PresentKeys.places(after, key)) {
                 if (!place.passed().isEmpty()) {

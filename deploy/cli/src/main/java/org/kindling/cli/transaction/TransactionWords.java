@@ -192,8 +192,16 @@ public final class TransactionWords {
             lines.addAll(KeysText.lines(change.newKeys().keys(), words.isTreasury(summary.sender())));
         } else if (payload instanceof PayloadSummary.RecoverKeys recovery) {
             PayloadSummary.RecoveredAccount lost = recovery.recovers();
-            deed("starts", "to recover the keys of " + label.apply(lost.account()));
-            detail("for", KeysText.of(new Signers(lost.needed(), lost.signers())));
+            Signers next = new Signers(lost.needed(), lost.signers());
+            if (next.needed() > 1
+                    && lost.approvedBy().stream().anyMatch(next.keys()::contains)
+                    && words.isTreasury(lost.account())
+                    && words.hasSigners(lost.account(), next)) {
+                deed("confirms", "the present signers of the treasury, against any other recovery");
+            } else {
+                deed("starts", "to recover the keys of " + label.apply(lost.account()));
+            }
+            detail("for", KeysText.of(next));
         } else if (payload instanceof PayloadSummary.Ready) {
             deed("begins", "to validate");
         } else if (payload instanceof PayloadSummary.RenewSecret) {

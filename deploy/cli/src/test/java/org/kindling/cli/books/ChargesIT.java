@@ -105,6 +105,9 @@ final class ChargesIT {
                 err: has a kept account already
                 me$ treasury
                 out: keeps     Otto
+                admin@me$ member revoke Otto --wait available:1
+                err: removes Otto
+                admin@me$ member promote Otto --role member --wait available:1
                 me$ treasury deposit ~/club/founder.wallet --to Otto=100
                 me$ treasury debit ~/club/founder.wallet Otto 101
                 exit: 4
@@ -123,6 +126,19 @@ final class ChargesIT {
     private static void withTwoSigners(TestNetwork club) throws IOException {
         club.play("""
                 me$ treasury signers ~/club/founder.wallet Anna Ben --needed 2 --wait available:1
+                me$ treasury debit ~/anna.wallet Otto 4 --kind dues
+                me$ dues set ~/ben.wallet 4 Otto --every year --first 2021-01-01 --last 2021-12-31
+                err: other dues of Otto, 4.00 EUR
+                no err: enough signers
+                me$ treasury debit ~/anna.wallet Otto 4 --kind dues
+                exit: 4
+                err: --another
+                me$ treasury debit ~/anna.wallet Otto 4 --kind dues --another
+                me$ treasury debit ~/ben.wallet Otto 4 --kind dues
+                me$ treasury debit ~/ben.wallet Otto 4 --kind dues
+                err: enough signers
+                me$ treasury deposit ~/anna.wallet --to Otto=8
+                me$ treasury deposit ~/ben.wallet --to Otto=8
                 me$ treasury expense ~/anna.wallet --to Otto=7
                 """);
         String vote = club.me()
@@ -136,6 +152,8 @@ final class ChargesIT {
                 err: add --admin-key
                 admin@me$ treasury invite ~/anna.wallet Otto --save ~/otto.txt
                 err: 1 more signer must run: kindling treasury invite WALLET Otto
+                admin@me$ member revoke Otto --dry-run
+                err: removes Otto
                 $ wallet new ~/otto.wallet
                 me$ wallet join ~/otto.wallet ~/otto.txt
                 exit: 4

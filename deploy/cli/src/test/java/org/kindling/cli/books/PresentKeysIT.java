@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.kindling.cli.CommandOutput;
 import org.kindling.cli.TestNetwork;
 
 /** Roles and places follow the keys, and one administrator does not get around two signatures. */
@@ -23,6 +24,47 @@ final class PresentKeysIT {
             rolesGoToPresentKeys(club);
             creditNeedsTheSigners(club);
             oneSignerStopsARecovery(club);
+        }
+    }
+
+    @Test
+    void aLaterKeyActsOnlyAsItsMember() throws Exception {
+        try (TestNetwork club = Clubs.found(directory, "")) {
+            Clubs.admit(club);
+            List.of("a1", "b1", "b2", "c1")
+                    .forEach(name -> club.run("wallet new ~/%s.wallet", name).ok());
+            club.play("""
+                    me$ treasury deposit ~/club/founder.wallet --to Ben=50
+                    me$ wallet set-keys ~/ben.wallet --signer ~/b1.wallet --recovery 1d
+                    me$ wallet set-keys ~/anna.wallet --signer ~/a1.wallet --wait available:1
+                    me$ treasury signers ~/club/founder.wallet ~/a1.wallet
+                    exit: 4
+                    err: never signed alone for Anna
+                    me$ treasury signers ~/club/founder.wallet Anna ~/club/founder.wallet ~/c1.wallet --needed 1
+                    me$ treasury handover ~/club/founder.wallet --to Ben --wait available:1
+                    me$ member revoke Anna --admin-key ~/b1.wallet --wait available:1
+                    me$ treasury deposit ~/a1.wallet --to Ben=1
+                    exit: 4
+                    err: signer-removed
+                    me$ member recover Ben --signer ~/b2.wallet --admin-key ~/club/admin-2.wallet
+                    exit: 4
+                    err: would stay an administrator
+                    me$ wallet send ~/b1.wallet --to Cleo=4 --wait final
+                    me$ wallet balance Ben
+                    out: 46.00 EUR
+                    me$ wallet set-keys ~/b1.wallet --account Ben --signer Ben --signer ~/b2.wallet --needed 1
+                    no err: then signs for
+                    me$ wallet set-keys ~/cleo.wallet --signer ~/c1.wallet --wait available:1
+                    me$ treasury deposit ~/b1.wallet --to Ben=1
+                    me$ member promote ~/b2.wallet --role admin --admin-key ~/b1.wallet
+                    exit: 4
+                    err: never signed alone for Ben
+                    me$ member revoke Cleo --admin-key ~/b1.wallet
+                    exit: 4
+                    err: would still sign for the treasury
+                    me$ member revoke ~/c1.wallet --force --admin-key ~/b1.wallet --wait available:1
+                    me$ member revoke Cleo --admin-key ~/b1.wallet
+                    """);
         }
     }
 
@@ -98,15 +140,19 @@ final class PresentKeysIT {
     private static void oneSignerStopsARecovery(TestNetwork club) throws Exception {
         club.play("""
                 admin@me$ member recover treasury --signer Cleo --wait available:1
+                no err: the old key
                 me$ wallet object ~/annas-third.wallet --account treasury --save ~/objection.txt
                 me$ wallet cosign ~/bens-new.wallet ~/objection.txt --wait available:1
                 me$ member recover treasury --signer ~/spare.wallet --admin-key ~/spare.wallet --wait available:1
                 me$ member revoke Ben --force --admin-key ~/spare.wallet
                 exit: 4
                 err: the treasury needs the signature of Ben
-                me$ wallet object ~/bens-new.wallet --account treasury --wait available:1
-                err: one signer
                 """);
+        CommandOutput objection = club.me()
+                .run("wallet object ~/bens-new.wallet --account treasury --wait available:1")
+                .ok();
+        assertThat(objection.err()).contains("one signer");
+        assertThat(club.me().run("tx " + objection.text()).ok().out()).contains("confirms the present signers");
         String treasury = club.run("wallet address ~/club/founder.wallet").text();
         assertThat(club.me().read("/v1/accounts/" + treasury).path("keys").fieldNames())
                 .toIterable()

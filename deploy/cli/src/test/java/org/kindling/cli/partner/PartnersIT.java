@@ -125,8 +125,12 @@ class PartnersIT {
                     """);
             Ledgers.await(chess.me(), "partner list", "partner, ended");
             chess.play("""
+                    me$ partner settle rowing ~/chess/founder.wallet 22
+                    me$ partner settle rowing ~/chess/founder.wallet 22
+                    exit: 4
+                    err: at most 21.00 EUR
                     me$ partner settle %s ~/chess/founder.wallet
-                    err: has paid 43.00 EUR
+                    err: has paid 21.00 EUR
                     me$ partner settle rowing ~/chess/founder.wallet 43
                     exit: 4
                     err: nothing is left to settle

@@ -171,24 +171,35 @@ export const claimedSigners = async (client, key) =>
 async function heirOf(client, named, claimed) {
   let key = named;
   for (let step = 0; step < PLACE_STEPS_MAX && !claimed.includes(key); step++) {
-    /** @param {number} word */
-    const at = word => entries.holder(addressOf(fromHex(key)), word);
-    // Under private debts, a peer whose state is later than the proven one may refuse these entries.
-    const proven = await client.prove(wordsOf(at, KEY_BYTES)).catch(error => {
-      if (!isRefusal(error)) throw error;
-    });
-    if (!proven) return named;
-    const owners = [stateOf(proven).bytes(at), fromHex(key)].filter(owner => owner.length);
-    const all = await Promise.all(owners.map(owner => storedKeysOf(client, owner)));
-    const next = all.map(({signers}) => signers.keys.map(hex)).find(keys => !keys.includes(key));
-    if (next?.length !== 1) return named;
-    [key] = next;
+    const holder = await holderOfKey(client, key);
+    if (holder === undefined) return named;
+    const owners = [holder, key].filter(Boolean);
+    const all = await Promise.all(owners.map(owner => storedKeysOf(client, fromHex(owner))));
+    const at = all.findIndex(({signers}) => !signers.keys.map(hex).includes(key));
+    const next = all[at]?.signers.keys.map(hex) ?? [];
+    const holders = next.length === 1 ? [owners[at]] : await Promise.all(next.map(each => holderOfKey(client, each)));
+    key = next[holders.indexOf(owners[at])];
+    if (!key) return named;
   }
   return claimed.includes(key) ? key : named;
 }
 
+/**
+ * The member for which a key has signed alone, in hex; empty without one.
+ * @type {(client: Client, key: string) => Promise<string | undefined>}
+ */
+export async function holderOfKey(client, key) {
+  /** @param {number} word */
+  const at = word => entries.holder(addressOf(fromHex(key)), word);
+  // Under private debts, a peer whose state is later than the proven one may refuse these entries.
+  const proven = await client.prove(wordsOf(at, KEY_BYTES)).catch(error => {
+    if (!isRefusal(error)) throw error;
+  });
+  return proven ? hex(stateOf(proven).bytes(at)) : undefined;
+}
+
 /** As they were named. @type {(client: Client, key: Uint8Array) => Promise<Fields<'AccountKeys'>>} */
-async function storedKeysOf(client, key) {
+export async function storedKeysOf(client, key) {
   const address = addressOf(key);
   const sets = [entries.signers, entries.nextSigners].map(kind => (/** @type {number} */ word) => kind(address, word));
   const proven = await client.prove([

@@ -1,5 +1,5 @@
 // What the wallet keeps of the club's books: the totals, who signs for the treasury, and what waits for an answer.
-import {claimedSigners} from '../kindling/books.js';
+import {claimedSigners, storedKeysOf} from '../kindling/books.js';
 import {addressOf, charges, fromHex, hex, keysOf, listRequests, readBooks, standingOf} from '../kindling/index.js';
 import {transactionOf} from '../kindling/outbox.js';
 import {isRefusal} from '../kindling/peers.js';
@@ -14,6 +14,7 @@ const partnersModule = () => onDemand(import('./partners.js'));
  * @property {import('../kindling/books.js').Standing} standing
  * @property {string[]} signers in hex
  * @property {number} needed
+ * @property {string} [named] the stored signers, joined
  */
 /**
  * @typedef {import('../kindling/books.js').Books & {control?: Control, isProposed?: boolean}} KeptBooks `isProposed`:
@@ -30,7 +31,8 @@ async function controlOf({client, stored}, treasury) {
     if (isSame) return {...known, standing};
   }
   const {keys, needed} = (await keysOf(client, treasury)).signers;
-  return {standing, signers: keys.map(hex), needed};
+  const named = standing.keyChanges ? (await storedKeysOf(client, treasury)).signers.keys : keys;
+  return {standing, signers: keys.map(hex), needed, named: named.map(hex).join()};
 }
 
 /** @param {Wallet} wallet */
@@ -64,7 +66,7 @@ async function stillSigned({client, key, account: shown, stored}) {
 function isHandedOver(entry, {treasury, control}) {
   if (entry.code !== 'no-access' || entry.sender !== treasury?.key) return false;
   const {needed, keys = []} = transactionOf(entry).body.setKeys?.signers ?? {};
-  return needed === control?.needed && keys.map(hex).join() === control?.signers.join();
+  return needed === control?.needed && [control?.signers.join(), control?.named].includes(keys.map(hex).join());
 }
 
 /**

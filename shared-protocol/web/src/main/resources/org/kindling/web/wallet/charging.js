@@ -43,21 +43,28 @@ async function vote(wallet, terms) {
 }
 
 /**
- * Signs an equal request that waits, or else begins one.
+ * Signs an equal request that waits for this wallet, or else begins one.
  * @type {(wallet: Wallet, member: Member, wish: Ground & {amount: number}, note?: string | false) => Promise<void>}
  */
 async function review(wallet, member, wish, note) {
   const account = present(wallet.treasury);
   const terms = {...wish, payer: fromHex(member.key), payee: addressOf(account), schedule: schedules.once(), serial: 0};
   const alive = await listRequests(wallet.client, member.address, {alive: true});
-  const waits = () => alive.some(each => each.id === requestId(terms) && isUnanswered(each));
-  while (!waits() && (await storedPeriods(wallet.client, [terms])).size) terms.serial++;
+  const needed = wallet.stored.books?.control?.needed ?? 1;
+  let warning = note;
+  for (; ; terms.serial++) {
+    const waiting = alive.find(each => each.id === requestId(terms) && isUnanswered(each));
+    const votes = waiting?.cosigned ?? [];
+    const isSigned = votes.includes(hex(wallet.key.publicKey)) && votes.length < needed;
+    if (isSigned && !charges.chargeOf(terms)) warning = t('equalWaits');
+    else if (waiting || !(await storedPeriods(wallet.client, [terms])).size) break;
+  }
   open(
     reviewScreen(wallet, {
       account,
       units: terms.amount,
       rows: [[t('from'), nameOf(wallet, member)], ...purposeRows(terms.purpose)],
-      notes: [note && p(note, 'bad')],
+      notes: [warning && p(warning, 'bad')],
       label: t('sign'),
       action: () => vote(wallet, terms)
     })

@@ -89,7 +89,8 @@ export async function memberDecisionScreen(wallet, member, role) {
   const [key, ...more] = wallet.isTreasury(member) ? [member] : (await keysOf(wallet.client, member)).signers.keys;
   const listed = wallet.stored.members.find(each => each.key === hex(key));
   const isLater = !more.length && hex(key) !== hex(member) && !listed?.name && !listed?.isMachine;
-  demand(role || !isLater || listed?.role !== ROLES.admin, t('laterKeyStays'));
+  const signs = wallet.has('present-keys') && listed?.role && wallet.stored.books?.control?.signers.includes(hex(key));
+  demand(role || !isLater || (listed?.role !== ROLES.admin && !signs), t('laterKeyStays'));
   return decisionScreen(wallet, {member: isLater && role === ROLES.admin ? key : member, role});
 }
 

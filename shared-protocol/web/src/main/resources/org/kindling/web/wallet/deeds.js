@@ -151,6 +151,14 @@ function chargeDeed(wallet, {collect, cosign, sender}) {
   return {title, note: note.filter(Boolean).join(' · ')};
 }
 
+/** A signer objects by naming the present signers. @type {(wallet: Wallet, sent: Fields<'KeyRecovery'>) => string} */
+function recoveryTitle(wallet, {content: {account, signers}, approvals}) {
+  const {needed = 1, signers: keys = []} = wallet.stored.books?.control ?? {};
+  const isSame = needed > 1 && signers.needed === needed && signers.keys.map(hex).join() === keys.join();
+  const confirms = isSame && wallet.isTreasury(account) && approvals.some(each => keys.includes(hex(each.operator)));
+  return t(confirms ? 'signersConfirmed' : 'recoveryOf', {name: wallet.label(addressOf(account))});
+}
+
 /**
  * One line of a history.
  * @type {(wallet: Wallet, body: Fields<'Body'>) => {title: string, units?: number, note?: string}}
@@ -212,7 +220,7 @@ export function deed(wallet, body) {
     const isDone = hex(signers.keys[0]) === hex(body.sender);
     return {title: t(isDone ? 'takenOver' : 'takeoverInvitation'), note: who(account)};
   }
-  if (body.recoverKeys) return {title: t('recoveryOf', {name: who(body.recoverKeys.content.account)})};
+  if (body.recoverKeys) return {title: recoveryTitle(wallet, body.recoverKeys)};
   if (body.memberChange) {
     const {member, role} = body.memberChange.content;
     return {

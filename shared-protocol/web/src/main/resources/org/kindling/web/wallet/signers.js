@@ -1,4 +1,5 @@
 // Who signs for the treasury, and how many must.
+import {holderOfKey} from '../kindling/books.js';
 import {present} from '../kindling/codec.js';
 import {ACCOUNTS_MAX, addressOf, entries, fromHex, hex, keysOf} from '../kindling/index.js';
 import {stateOf} from '../kindling/state.js';
@@ -6,10 +7,11 @@ import {choice, field, form, open, p} from './dom.js';
 import {actingFor, membersPart, nameOf, namesOf, people, reviewScreen} from './fields.js';
 import {keyChangeNotes} from './key-change.js';
 import {t} from './language.js';
-import {ROLE_NAMES, changeOfSigners, holderOf, treasuryIn} from './plans/club.js';
+import {ROLE_NAMES, accountOf, changeOfSigners, holderOf, treasuryIn} from './plans/club.js';
 import {demand} from './refusals.js';
 import {sendOrPassOn} from './signing.js';
 
+/** @import {Club} from './plans/club.js' */
 /** @typedef {import('./wallet.js').Wallet} Wallet */
 /** @typedef {import('./dom.js').Screen} Screen */
 /** @typedef {import('../kindling/members.js').Member} Member */
@@ -55,6 +57,21 @@ async function presentKey(/** @type {Wallet} */ wallet, /** @type {Member} */ me
   return hex(keys[0]);
 }
 
+/**
+ * A member's first key for a new signer that has no holder, so that this place moves and ends with the member.
+ * @type {(wallet: Wallet, club: Club, keys: string[], members: string[]) => Promise<string[]>}
+ */
+export function byMembers(wallet, club, keys, members) {
+  /** @param {string} key */
+  const stored = async key => {
+    const first = members.find(member => accountOf(club, member)?.signers.join() === key);
+    const isListed = wallet.stored.members.some(each => each.key === key && (each.name || each.isMachine));
+    if (!first || keys.includes(first) || isListed || treasuryIn(club).signers.includes(key)) return key;
+    return wallet.has('present-keys') && !(await holderOfKey(wallet.client, key)) ? first : key;
+  };
+  return Promise.all(keys.map(stored));
+}
+
 /** @type {(wallet: Wallet) => Promise<Screen>} */
 export async function signersScreen(wallet) {
   const account = present(wallet.treasury);
@@ -69,7 +86,8 @@ export async function signersScreen(wallet) {
     demand(chosen.length <= SIGNERS_MAX, t('signersRange', {count: wanted}));
     const keys = [...new Set(await Promise.all(chosen.map(member => presentKey(wallet, member))))];
     demand(keys.length >= wanted, t('signersRange', {count: wanted}));
-    const payload = changeOfSigners(club, keys, wanted);
+    const members = chosen.map(({key}) => key);
+    const payload = changeOfSigners(club, await byMembers(wallet, club, keys, members), wanted);
     open(
       reviewScreen(wallet, {
         account,

@@ -7,10 +7,10 @@ import {memberPart, namesOf, people, reviewScreen} from './fields.js';
 import {keyChangeNotes} from './key-change.js';
 import {t} from './language.js';
 import {goHome} from './navigation.js';
-import {ROLE_NAMES, accountOf, holderOf} from './plans/club.js';
+import {ROLE_NAMES, accountOf, changeOfSigners, holderOf} from './plans/club.js';
 import {handoverPlan} from './plans/handover.js';
 import {demand, sentence} from './refusals.js';
-import {readClub} from './signers.js';
+import {byMembers, readClub} from './signers.js';
 import {sendOrPassOn} from './signing.js';
 
 /** @typedef {import('./wallet.js').Wallet} Wallet */
@@ -38,6 +38,7 @@ async function handOverReview(wallet, successor) {
   const role = plan.promotion && ROLE_NAMES.indexOf(plan.promotion);
   const promotion = wallet.isAdmin && role ? await decision(wallet, {member: fromHex(key), role}) : undefined;
   const isPromoted = promotion && promotion.missing <= 0;
+  const stored = changeOfSigners(club, await byMembers(wallet, club, keys.map(hex), [successor]), needed);
   const signing = keys.map(each => holderOf(club, hex(each)));
   return reviewScreen(wallet, {
     account,
@@ -56,7 +57,7 @@ async function handOverReview(wallet, successor) {
     label: t('handOver'),
     action: async () => {
       if (isPromoted) await wallet.send({memberChange: promotion.change}, wallet.key.publicKey);
-      await sendOrPassOn(wallet, change, account, {alreadySent: isPromoted ? t('promotionSent', {name}) : undefined});
+      await sendOrPassOn(wallet, stored, account, {alreadySent: isPromoted ? t('promotionSent', {name}) : undefined});
       if (needed === 1) restart(progressScreen(wallet, name, key, plan.demotion));
     }
   });

@@ -112,7 +112,7 @@ final class DuesSetCommand implements Runnable {
                     + club.names(
                             wish.shares().stream().map(Payload.Ask.Share::payer).toList()));
         }
-        new Charging(dispatch, club, treasury).consentToDues();
+        new Charging(dispatch, club, treasury).consentToDues(wish);
         dispatch.finish();
     }
 

@@ -4,7 +4,6 @@ import java.util.List;
 import java.util.Optional;
 import org.kindling.api.chain.NetworkAnswer;
 import org.kindling.api.ledger.AccountAnswer;
-import org.kindling.cli.option.PeerOption;
 import org.kindling.cli.support.KeysText;
 import org.kindling.cli.support.Printer;
 import org.kindling.cli.transaction.ActorOption;
@@ -12,6 +11,7 @@ import org.kindling.cli.transaction.Club;
 import org.kindling.cli.transaction.Dispatch;
 import org.kindling.cli.transaction.Sender;
 import org.kindling.cli.transaction.Sending;
+import org.kindling.cli.transaction.SignersOption;
 import org.kindling.cli.transaction.Succession;
 import org.kindling.cli.transaction.journal.Continuation;
 import org.kindling.client.PeerClient;
@@ -47,8 +47,17 @@ final class KeyChange {
         AccountKeys of(AccountKeys present, AccountAnswer account, NetworkAnswer network);
     }
 
-    <T> T query(PeerOption.Query<T> query) {
-        return dispatch.peer().query(query);
+    /** Empty if no signer is named. */
+    Optional<Signers> signers(SignersOption option, AccountAnswer account) {
+        return dispatch.peer()
+                .query(option::signers)
+                .map(chosen -> option.byMembers(Club.underAnyRules(dispatch.peer()), firstKey(account), chosen));
+    }
+
+    private PublicKey firstKey(AccountAnswer account) {
+        return account.keys()
+                .map(AccountAnswer.Keys::firstKey)
+                .orElse(actor.wallet().key().publicKey());
     }
 
     /** States the effect, and returns what this key first sends by itself: its objection, or the move of its role. */
@@ -100,7 +109,7 @@ final class KeyChange {
         dispatch.requireReachable();
         ReceiptReport.warnWithoutLinks(dispatch.peer(), dispatch.printer());
         Club club = Club.underAnyRules(dispatch.peer());
-        PublicKey account = answer.keys().map(AccountAnswer.Keys::firstKey).orElse(key.publicKey());
+        PublicKey account = firstKey(answer);
         List<Payload> first = continuation.plans(
                 () -> club.address(account).equals(answer.address()) ? prepare(club, account, chosen) : List.of());
         for (Payload step : first) {

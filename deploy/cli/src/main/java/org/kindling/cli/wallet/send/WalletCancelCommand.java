@@ -71,7 +71,7 @@ public final class WalletCancelCommand implements Runnable {
                     ExitCode.USAGE, "name either the id of a transaction or, with --nonce, a missing nonce");
         }
         Hash cancelled = id == null ? Hash.ZERO : LedgerArguments.transactionId(id);
-        Wallet signer = actor.asNamed(dispatch.peer());
+        Wallet signer = actor.payer(dispatch.peer());
         dispatch.requireReachable();
         ReceiptReport.warnWithoutLinks(dispatch.peer(), dispatch.printer());
         Sender sender = dispatch.sender(actor.wallet().file(), signer)

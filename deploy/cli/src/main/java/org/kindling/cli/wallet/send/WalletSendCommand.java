@@ -157,7 +157,7 @@ public final class WalletSendCommand implements Runnable, IgnoredOption.Source {
     }
 
     private Wallet payer() {
-        return actor.asNamed(dispatch.peer());
+        return actor.payer(dispatch.peer());
     }
 
     /** @param change for a transaction with {@code --nonce} */

@@ -52,7 +52,7 @@ public final class WalletSetKeysCommand implements Runnable {
                         ExitCode.REFUSED, "this network is open, so it has no administrators; leave out --recovery");
             }
             return new AccountKeys(
-                    change.query(signers::signers).orElse(present.signers()), delay.orElse(present.recoveryMillis()));
+                    change.signers(signers, account).orElse(present.signers()), delay.orElse(present.recoveryMillis()));
         });
     }
 

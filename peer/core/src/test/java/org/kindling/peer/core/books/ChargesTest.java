@@ -23,6 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.kindling.peer.core.chain.BlockFixture;
 import org.kindling.peer.core.chain.entry.Preview;
 import org.kindling.peer.core.chain.entry.StoredCharges;
+import org.kindling.peer.core.chain.entry.StoredHolders;
 import org.kindling.peer.core.chain.entry.StoredTakeovers;
 import org.kindling.protocol.Fault;
 import org.kindling.protocol.crypto.Hash;
@@ -310,6 +311,7 @@ final class ChargesTest {
         assertThat(StoredTakeovers.offer(club.fork().state(), OTTO.publicKey())).isEmpty();
         assertThat(name(PHONE, PHONE, LETTER)).isEmpty();
 
+        assertThat(StoredHolders.read(club.fork().state(), PHONE.publicKey())).contains(OTTO.publicKey());
         assertThat(name(EVE, EVE, LETTER)).isPresent();
         assertThat(vote(BEN, withdrawal(OTTO, 1))).contains(Fault.NOT_A_PARTY);
         assertThat(club.collect(ClubFixture.dues(OTTO), 0, 1)).contains(Fault.REQUEST_CLOSED);

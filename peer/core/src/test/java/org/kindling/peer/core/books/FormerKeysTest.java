@@ -32,6 +32,7 @@ import org.kindling.peer.core.chain.state.RuleChangeRules;
 import org.kindling.peer.core.chain.trie.StateTrie;
 import org.kindling.protocol.Fault;
 import org.kindling.protocol.crypto.Hash;
+import org.kindling.protocol.file.FileRecord;
 import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Amount;
 import org.kindling.protocol.ledger.Height;
@@ -86,6 +87,8 @@ final class FormerKeysTest {
         Payload stall = Payload.Configure.of(Setting.STALL, 60_000);
         two.must(EVE, limit(9));
         two.must(EVE, stall);
+        Payload erase = new FileRecord.Change(FileRecord.Change.Kind.ERASE, List.of(Hash.ZERO)).inscription();
+        two.must(EVE, erase);
         two.must(EVE, role(two, PHONE, ADMIN, EVE, FOUNDER));
 
         two.must(EVE, keys(1, PHONE));
@@ -93,7 +96,9 @@ final class FormerKeysTest {
 
         assertThat(two.state().creditLimit(BEN.publicKey())).isZero();
         assertThat(two.send(FOUNDER, stall)).contains(Fault.KEY_REPLACED);
+        assertThat(two.send(FOUNDER, erase)).contains(Fault.KEY_REPLACED);
         two.must(PHONE, role(two, EVE, MEMBER, PHONE, FOUNDER));
+        two.must(FOUNDER, erase);
         two.must(FOUNDER, stall);
     }
 
@@ -102,6 +107,10 @@ final class FormerKeysTest {
         club.must(EVE, role(club, PHONE, ADMIN, EVE));
         club.must(EVE, keys(1, PHONE));
         club.must(PHONE, limit(1));
+        assertThat(club.state().creditLimit(PHONE.publicKey()))
+                .as("a second line of credit")
+                .isZero();
+        club.limit(PHONE, 1);
 
         assertThat(club.sendFor(EVE, keys(1, TABLET), PHONE)).isEmpty();
 
@@ -161,7 +170,7 @@ final class FormerKeysTest {
         assertThat(club.send(ANNA, VOTE)).contains(Fault.KEY_REPLACED);
         assertThat(club.sendFor(ANNA, NOTE, PHONE)).isEmpty();
         assertThat(club.sendFor(FOUNDER, keys(2, PHONE, BEN, CLEO), PHONE, BEN)).isEmpty();
-        assertThat(club.sendFor(FOUNDER, keys(2, ANNA, BEN), PHONE, BEN)).contains(Fault.KEY_REPLACED);
+        assertThat(club.sendFor(FOUNDER, keys(2, ANNA, PHONE), PHONE, BEN)).contains(Fault.KEY_REPLACED);
         assertThat(club.sendFor(ANNA, keys(1, TABLET), PHONE)).isEmpty();
         assertThat(club.send(PHONE, VOTE)).contains(Fault.WRONG_SIGNERS);
         assertThat(club.fork().send(TABLET, VOTE)).isEmpty();
@@ -262,5 +271,33 @@ final class FormerKeysTest {
                                 new RuleChange(upgrade, List.of(upgrade.approve(admin, 1)), List.of()),
                                 old.chain().chain().ledgerState()))
                 .containsExactly(FOUNDER);
+    }
+
+    @Test
+    void aFirstKeyNamesAMemberWhoseLaterKeyHasNeverSigned() {
+        club.must(ANNA, keys(1, PHONE));
+        club.must(FOUNDER, keys(1, ANNA, BEN));
+        assertThat(club.signersOf(FOUNDER).keys()).isEqualTo(keysOf(PHONE, BEN));
+
+        assertThat(club.recover(ANNA, TABLET)).isEmpty();
+        assertThat(club.send(CLEO, keys(1, ANNA))).as("during a recovery").contains(Fault.KEY_REPLACED);
+        club.grow(10);
+        club.remove(ANNA);
+
+        assertThat(club.signersOf(FOUNDER).keys()).isEqualTo(keysOf(TABLET, BEN));
+        assertThat(club.sendFor(FOUNDER, NOTE, TABLET)).contains(Fault.SIGNER_REMOVED);
+    }
+
+    @Test
+    void noRemovalFreezesTheAccountOfAPresentMember() {
+        club.must(ANNA, keys(1, PHONE));
+        club.must(CLEO, keys(2, PHONE, BEN));
+        club.must(EVE, role(club, PHONE, ADMIN, EVE));
+
+        club.must(PHONE, role(club, PHONE, Optional.empty(), PHONE));
+
+        assertThat(club.sendFor(ANNA, NOTE, PHONE)).isEmpty();
+        assertThat(club.sendFor(CLEO, keys(1, BEN), PHONE, BEN)).isEmpty();
+        assertThat(club.sendFor(ANNA, keys(1, TABLET), PHONE)).isEmpty();
     }
 }

@@ -156,10 +156,25 @@ final class GuardedTreasuryTest {
     @Test
     void aSignerDoesNotTakeASecondPlaceThroughAJointAccount() {
         club.must(ANNA, keys(1, ANNA, BEN));
-        club.must(FOUNDER, keys(2, ANNA, BEN));
+        club.must(FOUNDER, keys(2, ANNA, BEN, CLEO));
 
         assertThat(club.sendFor(ANNA, keys(1, PHONE), BEN)).contains(Fault.SIGNER_NEEDED);
         assertThat(club.sendFor(ANNA, keys(1, TABLET, BEN), ANNA)).isEmpty();
         assertThat(club.sendFor(ANNA, keys(1, PHONE), BEN)).as("a vacant one").contains(Fault.SIGNER_NEEDED);
+    }
+
+    @Test
+    void aFurtherDeviceKeepsThePlaceAndNoChangeOfKeysLocksTheTreasury() {
+        club.must(FOUNDER, keys(2, ANNA, BEN));
+        assertThat(club.send(ANNA, keys(1, PHONE, TABLET))).contains(Fault.SIGNER_NEEDED);
+        assertThat(club.send(ANNA, keys(1, BEN))).contains(Fault.SIGNER_NEEDED);
+        club.must(ANNA, keys(1, PHONE));
+        assertThat(club.recover(ANNA, BEN)).contains(Fault.SIGNER_NEEDED);
+
+        assertThat(club.sendFor(ANNA, keys(1, PHONE, TABLET), PHONE)).isEmpty();
+
+        assertThat(club.sendFor(FOUNDER, transfer(CLEO, 1), PHONE, BEN)).isEmpty();
+        assertThat(club.sendFor(ANNA, keys(1, TABLET), PHONE)).isEmpty();
+        assertThat(club.sendFor(FOUNDER, transfer(CLEO, 1), TABLET, BEN)).isEmpty();
     }
 }

@@ -118,6 +118,7 @@ export default {
   named: 'Mitglied in {name} umbenannt',
   keysSet: 'Schlüssel und Rettung festgelegt',
   recoveryOf: 'Rettung des Kontos von {name}',
+  signersConfirmed: 'Jetzige Unterschriften für {name} bestätigt',
   madeRole: '{name} ist jetzt {role}',
   removed: '{name} entfernt',
   paymentBy: 'Zahlung von {name}',

@@ -110,6 +110,7 @@ export default {
   named: 'Named a member {name}',
   keysSet: 'Set the keys and the recovery',
   recoveryOf: 'Recovery of {name}',
+  signersConfirmed: 'Present signers of {name} confirmed',
   madeRole: 'Made {name} {role}',
   removed: 'Removed {name}',
   paymentBy: 'Payment by {name}',

@@ -114,6 +114,7 @@ export default {
   named: 'Miembro renombrado como {name}',
   keysSet: 'Claves y recuperación definidas',
   recoveryOf: 'Recuperación de la cuenta de {name}',
+  signersConfirmed: 'Firmantes actuales de {name} confirmados',
   madeRole: '{name} pasa a ser {role}',
   removed: 'Baja de {name}',
   paymentBy: 'Pago de {name}',

@@ -118,6 +118,7 @@ export default {
   named: 'Membre renommé en {name}',
   keysSet: 'Clés et récupération définies',
   recoveryOf: 'Récupération du compte de {name}',
+  signersConfirmed: 'Signataires actuels de {name} confirmés',
   madeRole: '{name} devient {role}',
   removed: 'Retrait de {name}',
   paymentBy: 'Paiement de {name}',

@@ -102,8 +102,7 @@ public final class PresentKeys {
                 PublicKey key = places.get(i).key();
                 boolean isOnlyLink = places.get(i).passed().indexOf(named) == 0
                         && !key.equals(account)
-                        && !state.member(key).isKnown()
-                        && StoredHolders.read(state, key).isEmpty();
+                        && StoredHolders.isUnlinked(state, key);
                 if (isOnlyLink && keys.contains(key) && keys.add(named)) {
                     keys.remove(key);
                 }
@@ -118,10 +117,24 @@ public final class PresentKeys {
                 .filter(place -> place.key().equals(signer))
                 .anyMatch(place -> place.isVacant()
                         || place.passed().stream()
-                                .anyMatch(owner -> state.member(owner).isRemoved()));
+                                .anyMatch(owner -> state.member(owner).isRemoved()
+                                        && !(state.member(signer).role().isPresent()
+                                                && StoredHolders.holds(state, owner, signer))));
     }
 
-    /** The signers whose signatures do not count for an account. A removal concerns only the accounts of the club. */
+    /** The one key for which a replaced first key stands where it is named as a signer; none during a recovery. */
+    public static Optional<PublicKey> successor(StateView state, PublicKey first) {
+        return replacement(state, first)
+                .filter(own -> own.firstKey().equals(first)
+                        && own.recovery().isEmpty()
+                        && keysOf(own).size() == 1)
+                .map(own -> keysOf(own).get(0));
+    }
+
+    /**
+     * The signers whose signatures do not count for an account. A removal concerns the treasury, and the account of a
+     * member as long as enough other signers remain.
+     */
     public static List<PublicKey> unable(StateView state, PublicKey account) {
         List<Place> places = places(state, account);
         boolean isTreasury = state.isTreasury(account);
@@ -130,11 +143,21 @@ public final class PresentKeys {
         }
         boolean isOfMember = isTreasury
                 || state.has(Feature.PRESENT_KEYS)
-                        && state.member(account).role().isPresent();
+                        && state.member(account).role().isPresent()
+                        && !needsBarred(state, account);
         return places.stream()
                 .filter(place -> isOfMember ? state.isBarred(place.key(), account) : place.isVacant())
                 .map(Place::key)
                 .toList();
+    }
+
+    /** Whether too few signers of an account are not barred. */
+    public static boolean needsBarred(StateView state, PublicKey account) {
+        Signers signers = state.signers(account);
+        return signers.keys().stream()
+                        .filter(key -> !state.isBarred(key, account))
+                        .count()
+                < signers.needed();
     }
 
     /** None for an account that has never changed its keys. */
@@ -166,8 +189,12 @@ public final class PresentKeys {
             }
             account = owner.get();
             passed.add(account.firstKey());
-            key = keysOf(account).get(0);
-        } while (keysOf(account).size() == 1 && passed.size() <= STEPS_MAX);
+            Optional<PublicKey> heir = heir(state, account);
+            if (heir.isEmpty()) {
+                break;
+            }
+            key = heir.get();
+        } while (passed.size() <= STEPS_MAX);
         return new Place(named, passed, /* isVacant= */ true);
     }
 
@@ -178,6 +205,13 @@ public final class PresentKeys {
     private static boolean keeps(StateView state, KeyStatus account, PublicKey key, KeyStatus owner) {
         boolean isOwn = keysOf(account).size() == 1 && !key.equals(owner.firstKey());
         return (isOwn || keysOf(owner).contains(account.firstKey())) && !state.isTreasury(account.firstKey());
+    }
+
+    /** The only signer; of several, the first that the account holds. So a further device moves no place. */
+    private static Optional<PublicKey> heir(StateView state, KeyStatus account) {
+        return keysOf(account).stream()
+                .filter(key -> keysOf(account).size() == 1 || StoredHolders.holds(state, account.firstKey(), key))
+                .findFirst();
     }
 
     private static List<PublicKey> keysOf(KeyStatus account) {

@@ -47,21 +47,35 @@ public final class StoredHolders {
         }
     }
 
+    /** Whether a key may be the later one of a member, but the ledger does not know whose. */
+    public static boolean isUnlinked(StateView state, PublicKey key) {
+        return (!state.member(key).isKnown() || isPromoted(state, key))
+                && read(state, key).isEmpty();
+    }
+
+    static boolean holds(StateView state, PublicKey account, PublicKey key) {
+        return read(state, key).equals(Optional.of(account));
+    }
+
     /** A promoted administrator without a name is the later key of a member, and no further person. */
+    private static boolean isPromoted(StateView state, PublicKey key) {
+        MemberEntry own = state.member(key);
+        return own.role().equals(Optional.of(MemberRole.ADMIN))
+                && own.sequence() > 0
+                && state.adminSinceMillis(key) > 0
+                && StoredNames.of(state, key).isEmpty();
+    }
+
     private static boolean canBeHeld(StateView state, PublicKey account, PublicKey key) {
         MemberEntry own = state.member(key);
         if (!state.has(Feature.PRESENT_KEYS)) {
             return !own.isKnown();
         }
-        boolean isPromoted = own.role().equals(Optional.of(MemberRole.ADMIN))
-                && own.sequence() > 0
-                && state.adminSinceMillis(key) > 0
-                && StoredNames.of(state, key).isEmpty();
         return !state.isReplaced(key)
                 && state.storedKeys(Address.of(account))
                         .filter(stored -> stored.keys().signers().equals(Signers.of(key)))
                         .filter(stored -> !own.isKnown()
-                                || isPromoted && stored.recovery().isEmpty())
+                                || isPromoted(state, key) && stored.recovery().isEmpty())
                         .isPresent();
     }
 

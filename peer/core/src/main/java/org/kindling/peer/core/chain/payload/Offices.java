@@ -43,8 +43,23 @@ public final class Offices {
                                 .flatMap(status -> status.keys().signers().keys().stream()))
                 .toList();
         StateView eventually = Preview.afterRecoveries(after);
-        if (next.keys().stream().anyMatch(key -> !named.contains(key) && eventually.isReplaced(key))) {
+        if (next.keys().stream()
+                .filter(key -> !named.contains(key))
+                .map(key -> PresentKeys.successor(state, key)
+                        .filter(heir -> !next.keys().contains(heir))
+                        .orElse(key))
+                .anyMatch(eventually::isReplaced)) {
             return Optional.of(Fault.KEY_REPLACED);
+        }
+        if (state.treasury()
+                .filter(treasury -> !treasury.equals(account)
+                        // A key that may be copied can always be replaced by one new key.
+                        && (next.keys().size() > 1
+                                || state.signers(treasury).keys().containsAll(next.keys()))
+                        && PresentKeys.needsBarred(eventually, treasury)
+                        && !PresentKeys.needsBarred(Preview.afterRecoveries(state), treasury))
+                .isPresent()) {
+            return Optional.of(Fault.SIGNER_NEEDED);
         }
         return TreasuryGuard.of(state)
                 .filter(guard -> !state.isTreasury(account) && !guard.permits(context.transaction(), after))
@@ -68,17 +83,20 @@ public final class Offices {
                                 key -> holds(before, key, MemberRole.ADMIN) && !holds(after, key, MemberRole.ADMIN))) {
             return Optional.empty();
         }
-        long leaving = Stream.of(
-                        keys.stream(),
-                        spec.membership().admins().stream(),
-                        StoredNames.all(before).stream().map(Inheritance.Member::key))
-                .flatMap(some -> some)
+        long leaving = Stream.concat(keys.stream(), listed(before, spec))
                 .distinct()
                 .filter(key -> after.member(key).is(MemberRole.ADMIN) && !PresentKeys.lasts(after, key))
                 .count();
         return after.admins() - leaving < spec.membership().adminsNeeded()
                 ? Optional.of(Fault.ADMINS_TOO_FEW)
                 : Optional.empty();
+    }
+
+    /** The founding administrators, and the members that the state lists. */
+    public static Stream<PublicKey> listed(StateView state, NetworkSpec spec) {
+        return Stream.concat(
+                spec.membership().admins().stream(),
+                StoredNames.all(state).stream().map(Inheritance.Member::key));
     }
 
     /** Whether a key has a role, and lasts. */

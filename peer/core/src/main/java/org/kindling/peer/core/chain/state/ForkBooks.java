@@ -15,6 +15,7 @@ import org.kindling.peer.core.chain.entry.StoredHolders;
 import org.kindling.peer.core.chain.entry.StoredSettings;
 import org.kindling.peer.core.chain.register.DuesByHand;
 import org.kindling.protocol.internal.EntryKind;
+import org.kindling.protocol.internal.PayloadKind;
 import org.kindling.protocol.internal.Payloads;
 import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Inheritance;
@@ -58,6 +59,9 @@ public final class ForkBooks {
         StoredHolders.soleSigner(transaction.body()).stream()
                 .flatMap(StoredHolders::entries)
                 .forEach(carried::add);
+        if (PayloadKind.of(payload) == PayloadKind.RECOVER_KEYS) {
+            StoredHolders.entries(transaction.body().sender()).forEach(carried::add);
+        }
         RoleDecision.in(transaction.body()).ifPresent(decision -> carried.add(EntryKind.LIMIT.at(decision.member())));
         Payloads.booking(payload)
                 .flatMap(Payload.Booking::once)

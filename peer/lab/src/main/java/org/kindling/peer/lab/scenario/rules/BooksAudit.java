@@ -122,8 +122,10 @@ final class BooksAudit {
     /** A member that one key admits against several signatures has no credit. */
     void assign(PublicKey key, MemberRole role, boolean isNamed, List<PublicKey> approving) {
         boolean isNew = !powers.isMember(key);
-        powers.assign(key, role, isNamed);
-        if (isNew && !powers.mayLend(approving) && (limitOf(key) > 0 || ballots.containsKey(DEFAULT_LIMIT))) {
+        boolean isOnlyRole =
+                powers.assign(key, role, isNamed) && role.includes(MemberRole.ADMIN) && powers.areBounded();
+        if (isOnlyRole
+                || isNew && !powers.mayLend(approving) && (limitOf(key) > 0 || ballots.containsKey(DEFAULT_LIMIT))) {
             Subject own = new Subject(Setting.CREDIT_LIMIT, Optional.of(key));
             settings.put(own, OptionalLong.of(0));
             ballots.remove(own);

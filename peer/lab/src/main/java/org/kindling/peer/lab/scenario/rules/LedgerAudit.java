@@ -300,7 +300,7 @@ public final class LedgerAudit {
             case INHERIT ->
                 () -> ((PayloadV2.Inherit) payload).part().keys().forEach(one -> setKeys(one.account(), one.keys()));
             case SET_KEYS -> () -> setKeys(sender, powers.asNamed(sender, ((PayloadV2.SetKeys) payload).keys()));
-            case RECOVER_KEYS -> () -> recover(((PayloadV2.RecoverKeys) payload).recovery());
+            case RECOVER_KEYS -> () -> recover(sender, ((PayloadV2.RecoverKeys) payload).recovery());
             case JOIN ->
                 () -> join(sender, ((Payload.Join) payload).credential().grant());
             case CHANGE_MEMBER -> () -> change(((Payload.ChangeMember) payload).change());
@@ -359,10 +359,11 @@ public final class LedgerAudit {
         }
     }
 
-    private void recover(KeyRecovery recovery) {
+    private void recover(PublicKey sender, KeyRecovery recovery) {
         KeyRecovery.Content content = recovery.content();
         if (charges.isKept(content.account())) {
             charges.takeOver(recovery);
+            powers.signs(sender, content.account());
             return;
         }
         KeysAudit keys = powers.keys();

@@ -90,10 +90,9 @@ public final class Powers {
 
     // ------------------------------------------------------------------ roles
 
-    void assign(PublicKey key, MemberRole role, boolean isNamed) {
-        if (roles.put(key, role) == null && !removed.remove(key) && !isNamed) {
-            nameless.add(key);
-        }
+    /** @return whether it is a new member without a name */
+    boolean assign(PublicKey key, MemberRole role, boolean isNamed) {
+        return roles.put(key, role) == null && !removed.remove(key) && !isNamed && nameless.add(key);
     }
 
     /** @return whether it was a member */
@@ -198,7 +197,7 @@ public final class Powers {
         places(account).forEach((key, first) -> {
             if (replacedBy(first).equals(Optional.of(first))
                     && !key.equals(account)
-                    && !known().contains(key)
+                    && (!known().contains(key) || nameless.contains(key) && isAdmin(key) && !holders.containsKey(key))
                     && !named.contains(first)
                     && named.remove(key)) {
                 named.add(first);
@@ -215,8 +214,12 @@ public final class Powers {
         for (PublicKey first : named) {
             PublicKey key = first;
             for (int step = 0; step < STEPS_MAX && isReplaced(key); step++) {
-                List<PublicKey> next = keys.named(replacedBy(key).orElseThrow()).keys();
-                key = next.size() == 1 ? next.get(0) : key;
+                PublicKey owner = replacedBy(key).orElseThrow();
+                List<PublicKey> next = keys.named(owner).keys();
+                key = next.stream()
+                        .filter(heir -> next.size() == 1 || owner.equals(holders.get(heir)))
+                        .findFirst()
+                        .orElse(key);
             }
             places.put(isReplaced(key) || named.contains(key) || places.containsKey(key) ? first : key, first);
         }
@@ -231,8 +234,19 @@ public final class Powers {
             return false;
         }
         return !isMember(account) && !isTreasury(account)
-                || !isBarred(key) && replacedBy(named).filter(this::isGone).isEmpty()
+                || !isBarred(key)
+                        && replacedBy(named)
+                                .filter(owner -> isGone(owner) && !(isMember(key) && owner.equals(holders.get(key))))
+                                .isEmpty()
                 || !removed.contains(key) && isPerson(account) && places.size() == 1;
+    }
+
+    /** Whether the account of a member would be frozen without this barred signer, which then signs but has no vote. */
+    public boolean isIndispensable(PublicKey key, PublicKey account) {
+        return isPerson(account)
+                && places(account).containsKey(key)
+                && !isReplaced(key)
+                && !suffice(able(account), account);
     }
 
     /** The signers whose signatures count. */

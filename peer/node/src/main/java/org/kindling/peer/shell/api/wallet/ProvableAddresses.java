@@ -78,8 +78,10 @@ record ProvableAddresses(StateView state) {
                         Stream.of(firstKey),
                         PresentKeys.places(state, firstKey).stream().flatMap(place -> place.passed().stream()))
                 .flatMap(account -> state.storedKeys(Address.of(account)).stream())
-                .flatMap(stored -> stored.keys().signers().keys().stream())
-                .filter(state::isReplaced)
+                .flatMap(stored -> stored.keys().signers().keys().stream()
+                        .filter(key -> state.isReplaced(key)
+                                || !stored.firstKey().equals(firstKey)
+                                        && stored.keys().signers().keys().size() > 1))
                 .flatMap(key -> Stream.concat(
                         StoredHolders.entries(key),
                         PresentKeys.owners(state, key).map(Address::of).flatMap(this::ofKeys)));

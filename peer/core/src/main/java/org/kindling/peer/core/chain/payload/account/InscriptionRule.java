@@ -11,6 +11,7 @@ import org.kindling.peer.core.chain.payload.RuleContext;
 import org.kindling.peer.core.chain.payload.StakeChanges;
 import org.kindling.protocol.Fault;
 import org.kindling.protocol.crypto.PublicKey;
+import org.kindling.protocol.file.FileRecord;
 import org.kindling.protocol.internal.Feature;
 import org.kindling.protocol.ledger.BankTransfer;
 import org.kindling.protocol.ledger.Partnership;
@@ -29,7 +30,8 @@ public record InscriptionRule(Payload.Inscription payload) implements PayloadRul
         // The list of files knows roles but no keys, and would take it for the record of an administrator.
         List<PublicKey> keys =
                 context.transaction().body().signers().map(Signers::keys).orElse(List.of(context.sender()));
-        return keys.size() == 1 && Offices.isDormant(state, keys.get(0))
+        return keys.size() == 1
+                        && (Offices.isDormant(state, keys.get(0)) || mayJoinDormantVote(state, context, keys.get(0)))
                 ? Optional.of(Fault.KEY_REPLACED)
                 : Optional.empty();
     }
@@ -40,6 +42,16 @@ public record InscriptionRule(Payload.Inscription payload) implements PayloadRul
                 .filter(any -> state.has(Feature.BANK_TRANSFERS) && state.isTreasury(context.sender()))
                 .filter(transfer -> isPartner(state.partner(transfer.pledge())))
                 .ifPresent(transfer -> state.editPartner(transfer.pledge()).book(transfer));
+    }
+
+    /** That list counts an earlier vote to erase a file until the voter's role is ended. */
+    private static boolean mayJoinDormantVote(StateView state, RuleContext context, PublicKey signer) {
+        return context.spec().membership().adminsNeeded() > 1
+                && state.hasKeyChanges()
+                && state.isAdmin(signer)
+                && FileRecord.in(context.transaction()).orElse(null) instanceof FileRecord.Change change
+                && change.kind() == FileRecord.Change.Kind.ERASE
+                && Offices.listed(state, context.spec()).anyMatch(key -> Offices.isDormant(state, key));
     }
 
     private static boolean isPartner(StoredPartner other) {

@@ -2,6 +2,7 @@ package org.kindling.peer.core.chain.payload.member;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.stream.Stream;
 import org.kindling.peer.core.chain.entry.PresentKeys;
 import org.kindling.peer.core.chain.entry.Preview;
@@ -21,6 +22,7 @@ import org.kindling.protocol.internal.MemberEntry;
 import org.kindling.protocol.ledger.NetworkSpec;
 import org.kindling.protocol.ledger.Payload;
 import org.kindling.protocol.ledger.Recovery;
+import org.kindling.protocol.ledger.Setting;
 import org.kindling.protocol.membership.MemberChange;
 import org.kindling.protocol.membership.MemberRole;
 import org.kindling.protocol.membership.MembershipRules;
@@ -99,6 +101,10 @@ public record ChangeMemberRule(Payload.ChangeMember payload) implements PayloadR
         context.members().assign(state, stakes, member, after(before));
         if (before.role().isEmpty() && content().role().isPresent()) {
             TreasuryGuard.admit(state, context.spec(), member, payload.change().approvals());
+        }
+        if (!before.isKnown() && after(before).is(MemberRole.ADMIN) && state.has(Feature.PRESENT_KEYS)) {
+            // It is usually the later key of a member, who has credit already.
+            state.choose(Setting.CREDIT_LIMIT, Optional.of(member), OptionalLong.of(0));
         }
         if (content().isNotice()) {
             state.giveNotice(member, state.clockMillis() + MemberRules.NOTICE_MILLIS);

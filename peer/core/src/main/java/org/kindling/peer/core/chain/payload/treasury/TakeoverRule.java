@@ -3,6 +3,7 @@ package org.kindling.peer.core.chain.payload.treasury;
 import java.util.Optional;
 import org.kindling.peer.core.chain.entry.StateEditor;
 import org.kindling.peer.core.chain.entry.StateView;
+import org.kindling.peer.core.chain.entry.StoredHolders;
 import org.kindling.peer.core.chain.entry.StoredTakeovers;
 import org.kindling.peer.core.chain.payload.Offices;
 import org.kindling.peer.core.chain.payload.PayloadRule;
@@ -81,6 +82,7 @@ record TakeoverRule(KeyRecovery recovery) implements PayloadRule {
     public void apply(StateEditor state, StakeChanges stakes, RuleContext context) {
         if (used(state).isPresent()) {
             handOver(state);
+            StoredHolders.note(state, account(), context.sender());
         } else {
             StoredTakeovers.vote(state, account(), namedKey(), context.sender());
         }

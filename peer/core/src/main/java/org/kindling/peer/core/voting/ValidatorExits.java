@@ -59,7 +59,8 @@ public final class ValidatorExits {
             return Exit.Stage.STAYS;
         }
         if (!head.mayVote(validator)) {
-            return mayVoteAtLastFinal(validator) ? Exit.Stage.NEEDED : Exit.Stage.DONE;
+            // A stake that still waits can take effect before its end does.
+            return head.mayPropose(validator) || mayVoteAtLastFinal(validator) ? Exit.Stage.NEEDED : Exit.Stage.DONE;
         }
         return head.hasSuccessors() ? Exit.Stage.NEEDED : Exit.Stage.LAST;
     }

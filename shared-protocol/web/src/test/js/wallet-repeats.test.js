@@ -68,6 +68,7 @@ test('the word of a peer lowers arrears, and neither raises them nor reopens wha
   assert.deepEqual([shown(700, 500).paid, shown(700, 500).arrears], [1, 500]);
   assert.equal(shown(0, 9_000).arrears, 1_000);
   assert.equal(shown(6_000, 0).state, 'paid');
+  assert.deepEqual([shown(6_000, 0).prepaid, shown(700, 500).prepaid], ['overdue', undefined]);
   assert.ok(isPayable({...proven(DUES, 1, 2), state: 'stopped', told: {needsConsent: true}}));
   assert.ok(!isPayable({...proven(DUES, 2, 2), state: 'stopped', told: {needsConsent: true}}));
 });

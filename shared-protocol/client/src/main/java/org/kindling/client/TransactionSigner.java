@@ -14,6 +14,8 @@ import org.kindling.protocol.crypto.KeyPair;
 import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.crypto.Signature;
 import org.kindling.protocol.identity.NetworkId;
+import org.kindling.protocol.internal.Feature;
+import org.kindling.protocol.internal.Payloads;
 import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Amount;
 import org.kindling.protocol.ledger.Height;
@@ -49,7 +51,7 @@ public final class TransactionSigner {
     private final Rules rules;
     private final Sender sender;
     private final long nonce;
-    private final Height expiry;
+    private final Expiries expiry;
     private final long feeMin;
 
     /**
@@ -82,7 +84,22 @@ public final class TransactionSigner {
         }
     }
 
-    private TransactionSigner(Rules rules, Sender sender, long nonce, Height expiry, long feeMin) {
+    /** From version 4 on, the expiry of a stop tells when it was signed, so it has the standard validity. */
+    private record Expiries(Height usual, Height ofStop) {
+        Expiries(Height all) {
+            this(all, all);
+        }
+
+        Height of(Payload payload) {
+            return Payloads.answer(payload)
+                            .filter(answer -> answer.action() == Payload.Answer.Action.STOP)
+                            .isPresent()
+                    ? ofStop
+                    : usual;
+        }
+    }
+
+    private TransactionSigner(Rules rules, Sender sender, long nonce, Expiries expiry, long feeMin) {
         this.rules = rules;
         this.sender = sender;
         this.nonce = nonce;
@@ -124,14 +141,14 @@ public final class TransactionSigner {
                         Optional.of(keys.present().keys().signers())
                                 .filter(signers -> !signers.equals(Signers.of(keys.firstKey())))))
                 .orElseGet(() -> Sender.of(wallet.key()));
-        TransactionSigner next = new TransactionSigner(
-                rules,
-                sender,
-                account.nextNonce(),
-                network.expiresByTime()
-                        ? expiryByTime(validFor)
-                        : rules.expiry(peer.head().height(), validFor),
-                0);
+        Height usual = network.expiresByTime()
+                ? expiryByTime(validFor)
+                : rules.expiry(peer.head().height(), validFor);
+        Height ofStop = Feature.TIMELY_STOPS.isIn(network.versionOfRules())
+                ? expiryByTime(SigningTerms.STANDARD.validFor())
+                : usual;
+        TransactionSigner next =
+                new TransactionSigner(rules, sender, account.nextNonce(), new Expiries(usual, ofStop), 0);
         if (!wallet.address().equals(Address.of(wallet.publicKey()))
                 && (account.keys().isEmpty() || !next.isSigner())) {
             throw new RefusedException(
@@ -154,12 +171,12 @@ public final class TransactionSigner {
      */
     public static TransactionSigner offline(NetworkSpec spec, KeyPair key, long nonce, long height, Duration validFor) {
         Rules rules = Rules.of(spec);
-        return new TransactionSigner(rules, Sender.of(key), nonce, rules.expiry(height, validFor), 0);
+        return new TransactionSigner(rules, Sender.of(key), nonce, new Expiries(rules.expiry(height, validFor)), 0);
     }
 
     /** The same for a network that has version 2 of the rules, where the clock of this machine gives the expiry. */
     public static TransactionSigner offline(NetworkSpec spec, KeyPair key, long nonce, Duration validFor) {
-        return new TransactionSigner(Rules.of(spec), Sender.of(key), nonce, expiryByTime(validFor), 0);
+        return new TransactionSigner(Rules.of(spec), Sender.of(key), nonce, new Expiries(expiryByTime(validFor)), 0);
     }
 
     /** With another nonce, which may replace a waiting transaction or leave a gap. */
@@ -169,7 +186,7 @@ public final class TransactionSigner {
 
     /** With another last block, or last time. */
     public TransactionSigner withExpiry(long height) {
-        return new TransactionSigner(rules, sender, nonce, Height.of(height), 0);
+        return new TransactionSigner(rules, sender, nonce, new Expiries(Height.of(height)), 0);
     }
 
     /** For callers that count on a reference to take a nonce of its own. */
@@ -259,6 +276,7 @@ public final class TransactionSigner {
     }
 
     private TransactionBody body(PublicKey from, Payload payload, Amount fee, Optional<Signers> signers) {
-        return new TransactionBody(rules.network(), rules.rulesId(), from, nonce, fee, expiry, payload, signers);
+        return new TransactionBody(
+                rules.network(), rules.rulesId(), from, nonce, fee, expiry.of(payload), payload, signers);
     }
 }

@@ -26,6 +26,7 @@ import org.kindling.cli.support.Memberships;
 import org.kindling.cli.support.Printer;
 import org.kindling.cli.transaction.Club;
 import org.kindling.cli.transaction.EarlierNames;
+import org.kindling.cli.transaction.HeldUpPayments;
 import org.kindling.cli.transaction.KeyChangeWords;
 import org.kindling.cli.transaction.Succession;
 import org.kindling.client.KindlingClient;
@@ -268,6 +269,9 @@ final class NetworkUpgradeCommand implements Runnable {
         if (Feature.MANDATES.isIn(version)) {
             Club.ifAny(peer).map(KeyChangeWords::ofUpgrade).orElse(List.of()).forEach(printer::message);
         }
+        if (Feature.FAILURES.isIn(version) && !Feature.FAILURES.isIn(before.version())) {
+            HeldUpPayments.ofUpgrade(peer).forEach(printer::message);
+        }
         if (version < RuleSet.LATEST_VERSION) {
             printer.message("for the latest rules: kindling network upgrade --rules " + RuleSet.LATEST_VERSION);
         }
@@ -280,7 +284,7 @@ final class NetworkUpgradeCommand implements Runnable {
                     tell the members what version 4 changes:
                       a replaced key loses its roles, its places as a signer and the orders that it gave
                       a stop ends all collection; arrears stay as a request
-                      a payment that cannot be made fails, and those behind it go on
+                      a payment that cannot be made fails, and those behind it go on; those held up now still wait
                       where the treasury needs several signatures, so does more credit
                       the treasury can reverse its later deposits, and close the account of a former member""");
             Succession.ofUpgrade(Club.underAnyRules(peer)).forEach(printer::message);

@@ -2,7 +2,12 @@ package org.kindling.cli.transaction;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import org.kindling.api.ApiRoute;
+import org.kindling.api.PeerRoutes;
 import org.kindling.api.ledger.AccountAnswer;
+import org.kindling.api.ledger.MempoolAnswer;
 import org.kindling.cli.option.LedgerWords;
 import org.kindling.cli.option.PeerOption;
 import org.kindling.cli.support.CommandFailed;
@@ -17,7 +22,7 @@ import org.kindling.protocol.ledger.Movement;
 import org.kindling.protocol.ledger.Payload;
 
 /** Payments behind a missing nonce. One that is sent again would fill the gap, and be paid twice. */
-final class HeldUpPayments {
+public final class HeldUpPayments {
     private HeldUpPayments() {}
 
     /** Refuses a payload that repeats one of them, and warns before any other. */
@@ -39,8 +44,7 @@ final class HeldUpPayments {
                                 && paid.to().text(words.prefix()).equals(held.to())))
                 .findFirst();
         AccountAnswer.HeldUp shown = twin.orElse(heldUp.get(0));
-        String waits = "a payment of " + words.unit().text(shown.amount()) + " to " + words.label(shown.to())
-                + " waits behind a missing nonce (transaction " + shown.id().hex() + ")";
+        String waits = waits(shown, words);
         Continuation command = Continuation.of(peer);
         // A mark or a journal tells equal payments apart.
         if (twin.isPresent()
@@ -57,5 +61,32 @@ final class HeldUpPayments {
         new Printer(peer.command())
                 .message("warning: " + waits + (heldUp.size() > 1 ? " with " + (heldUp.size() - 1) + " more" : "")
                         + "; this payment takes that nonce, so what waits is paid too");
+    }
+
+    /** Before an upgrade to version 4. It releases none of them, because they may have been settled in another way. */
+    public static List<String> ofUpgrade(PeerOption peer) {
+        Set<String> senders = new TreeSet<>();
+        ApiRoute.Target<Void, MempoolAnswer> first = PeerRoutes.MEMPOOL.at();
+        Optional<String> after = Optional.empty();
+        do {
+            ApiRoute.Target<Void, MempoolAnswer> target =
+                    after.map(next -> first.with("after", next)).orElse(first);
+            MempoolAnswer page = peer.query(client -> client.call(target));
+            page.transactions().forEach(waiting -> senders.add(waiting.sender()));
+            after = page.next();
+        } while (after.isPresent());
+        LedgerWords words = LedgerWords.of(peer);
+        return senders.stream()
+                .map(sender -> peer.query(client -> client.account(sender)))
+                .flatMap(account -> account.heldUp().orElse(List.of()).stream()
+                        .map(held -> "warning: " + waits(held, words) + ", also after the upgrade; "
+                                + words.label(account.address())
+                                + " releases it with: kindling wallet cancel WALLET --nonce " + account.nextNonce()))
+                .toList();
+    }
+
+    private static String waits(AccountAnswer.HeldUp held, LedgerWords words) {
+        return "a payment of " + words.unit().text(held.amount()) + " to " + words.label(held.to())
+                + " waits behind a missing nonce (transaction " + held.id().hex() + ")";
     }
 }

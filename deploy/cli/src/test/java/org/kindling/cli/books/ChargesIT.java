@@ -2,6 +2,8 @@ package org.kindling.cli.books;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -121,6 +123,17 @@ final class ChargesIT {
                 err: agrees to the dues of Otto
                 """);
         Clubs.awaitBalance(club, "Otto", "60.00 EUR");
+        LocalDate later = LocalDate.now(ZoneOffset.UTC).plusMonths(2);
+        club.play("""
+                me$ dues set ~/club/founder.wallet 5 Otto --category boat --every year --first %s --last %s
+                me$ treasury deposit ~/club/founder.wallet --to Otto=5 --wait available:1
+                me$ treasury debit ~/club/founder.wallet Otto 5 --kind dues --category boat
+                """, later, later.plusMonths(13));
+        Clubs.awaitBalance(club, "Otto", "60.00 EUR");
+        club.play("""
+                me$ dues list
+                out: 5.00 EUR by hand
+                """);
     }
 
     private static void withTwoSigners(TestNetwork club) throws IOException {

@@ -3,6 +3,8 @@ package org.kindling.cli.books;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneId;
 import java.util.List;
@@ -27,6 +29,7 @@ final class OrdersIT {
             List<String> dues = Clubs.requests(club, "dues set ~/club/founder.wallet 10" + years);
             duesKnowEveryPerson(club, dues);
             arrearsWaitForTheNewKey(club, dues.get(2));
+            prepaidDuesEnd(club, dues.get(0));
             aForcedWriteOffIsSignedAsAdvised(club);
         }
     }
@@ -42,6 +45,14 @@ final class OrdersIT {
             String order = said.replaceFirst("(?s).*order (\\w+) pays.*", "$1");
 
             assertThat(said).contains("warning: the account lacks the 20.00 EUR");
+            String dues = Clubs.requests(club, "dues set ~/club/founder.wallet 10 Cleo" + years)
+                    .get(0);
+            club.play("""
+                    me$ treasury deposit ~/club/founder.wallet --to Cleo=10 --wait available:1
+                    me$ wallet send ~/cleo.wallet --to treasury=10 --kind dues --wait available:1
+                    me$ request pay ~/cleo.wallet %s
+                    err: an earlier release collects them again
+                    """, dues);
             club.play("""
                     me$ order stop ~/anna.wallet %s --wait available:1
                     err: warning: under version 3
@@ -98,6 +109,23 @@ final class OrdersIT {
                 me$ request pay ~/new.wallet %s
                 """, order, first.plusMonths(14), order, order);
         Clubs.awaitBalance(club, "Cleo", "5.00 EUR");
+    }
+
+    private void prepaidDuesEnd(TestNetwork club, String order) throws Exception {
+        club.play("""
+                me$ wallet send ~/anna.wallet --to treasury=10 --kind dues --wait available:1
+                me$ dues set ~/club/founder.wallet 1 Anna --category boat --every year --first %s --last %s --wait final
+                me$ wallet send ~/anna.wallet --to treasury=3 --kind dues --category boat --wait available:1
+                me$ dues end ~/club/founder.wallet Anna --category boat
+                err: this ends 1.00 EUR
+                """, first, first.plusYears(2));
+        String stop = club.me()
+                .run("order stop ~/anna.wallet %s --valid-for 30d --wait available:1", order)
+                .text();
+
+        assertThat(Long.parseLong(
+                        club.me().run("tx %s --json", stop).text().replaceFirst("(?s).*\"expiry\"\\D+(\\d+).*", "$1")))
+                .isLessThanOrEqualTo(Instant.now().plus(Duration.ofDays(7)).toEpochMilli());
     }
 
     private void aForcedWriteOffIsSignedAsAdvised(TestNetwork club) throws Exception {

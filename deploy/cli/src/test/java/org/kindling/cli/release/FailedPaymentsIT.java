@@ -147,6 +147,8 @@ final class FailedPaymentsIT {
                 home$ wallet send ~/Ben.wallet --to Anna=30
                 exit: 4
                 err: would release it … --another … wallet cancel WALLET --nonce 0
+                home$ network upgrade --dry-run
+                err: (Anna) … also after the upgrade … wallet cancel WALLET --nonce 0
                 home$ wallet cancel ~/Ben.wallet --nonce 0
                 home$ tx %s --wait available:1
                 home$ wallet send ~/Ben.wallet --to Anna=1 --nonce 3

@@ -44,6 +44,7 @@ public final class ChainPeer {
     public final List<Transaction> waiting = new ArrayList<>();
     public final Set<Trait> traits = EnumSet.noneOf(Trait.class);
     public final List<PeerView.KnownPeer> known = new ArrayList<>();
+    public final List<Long> visitors = new ArrayList<>();
     private Hash certifiedHead = Hash.ZERO;
     private Optional<ValidatorStep.Certified> finality = Optional.empty();
 
@@ -94,6 +95,7 @@ public final class ChainPeer {
             case "head" -> new PeerView.Head(height, head.id(), head.stateRoot(), head.timeMillis(), BigInteger.ONE);
             case "account" -> state.account((Address) arguments[0]);
             case "knownPeers" -> known;
+            case "absentVisitorsMillis" -> visitors;
             case "headerAt" ->
                 club.chain().blocks().stream()
                         .map(Block::header)

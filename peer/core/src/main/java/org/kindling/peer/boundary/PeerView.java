@@ -223,6 +223,11 @@ public interface PeerView {
         return List.of();
     }
 
+    /** When each absent peer without a known address was last linked, Unix time; only in a network with members. */
+    default List<Long> absentVisitorsMillis() {
+        return List.of();
+    }
+
     /**
      * At most {@code most} branches beside the best chain whose tips are among its latest blocks, heaviest first,
      * without refused blocks. Empty in other implementations, which need not support it.

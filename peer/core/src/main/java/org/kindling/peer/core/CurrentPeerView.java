@@ -506,6 +506,11 @@ final class CurrentPeerView implements PeerView {
     }
 
     @Override
+    public List<Long> absentVisitorsMillis() {
+        return components.discovery.absentVisitorsMillis();
+    }
+
+    @Override
     public List<Branch> branches(int most) {
         return components.chain.branches(most);
     }

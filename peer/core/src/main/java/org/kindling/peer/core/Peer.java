@@ -10,6 +10,7 @@ import org.kindling.peer.boundary.step.Event;
 import org.kindling.peer.boundary.step.PeerSetup;
 import org.kindling.peer.boundary.step.Step;
 import org.kindling.peer.boundary.storage.StoredState;
+import org.kindling.peer.core.books.LateStops;
 import org.kindling.protocol.Check;
 
 /**
@@ -42,6 +43,7 @@ public final class Peer implements Actor {
         this.handlers = new Handlers(components, storedState, nowMillis);
         this.timers = new Timers(components, handlers);
         this.view = new CurrentPeerView(components, handlers, () -> nowMillis);
+        components.mempool.refuseEarly((state, transaction) -> LateStops.holds(view, state, transaction));
         storedState.base().ifPresent(base -> handlers.snapshotJoin.resume(base, nowMillis));
         handlers.transactions.restore(storedState);
         handlers.records.check(Optional.empty(), "capsule", setup.records(), nowMillis);

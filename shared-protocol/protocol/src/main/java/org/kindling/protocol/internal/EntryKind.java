@@ -154,6 +154,10 @@ public enum EntryKind {
     PAID_UP(Domain.BOOKS, 49, Scope.MARK),
     /** When the debt of an account last rose. */
     BORROWED(Domain.BOOKS, 50, Scope.ACCOUNT),
+    /** The units that were paid by hand for a request before a fork. No rule reads it. */
+    PAID_BEFORE_FORK(Domain.BOOKS, 51, Scope.MARK),
+    /** When the payer of an open request was removed, if that was before a fork. No rule reads it. */
+    LEFT_BEFORE_FORK(Domain.BOOKS, 52, Scope.ACCOUNT),
     /** How often a member was removed, then the time of each removal, one in each word. */
     REMOVALS(Domain.BOOKS, 25, Scope.ACCOUNT),
     /** How many orders were agreed. Its history has a line for each transaction that may bring a new request. */

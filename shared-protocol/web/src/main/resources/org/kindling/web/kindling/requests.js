@@ -19,6 +19,7 @@ import {accountIn} from './state.js';
  * @property {number} arrears the units that are due and not paid; also before the payer has consented
  * @property {string[]} cosigned the keys of the payer's signers that have voted for it
  * @property {Told} [told] what no proof shows
+ * @property {string} [prepaid] the proven state of dues that `asTold` shows as paid
  */
 /**
  * @typedef {object} Told the word of a peer
@@ -60,7 +61,7 @@ export function asTold(request) {
   const [periods, arrears] = [Math.max(paid, request.periods), Math.min(request.arrears, request.told.arrears)];
   const runs = isUnanswered(request) || request.state === 'active';
   const state = paid > request.paid && paid === (runs ? periods : schedule.periods) ? 'paid' : request.state;
-  return {...request, state, paid, periods, arrears};
+  return {...request, state, paid, periods, arrears, ...(runs && state === 'paid' && {prepaid: request.state})};
 }
 
 /** Only dues can be paid by hand. @type {(answer: any, terms: Fields<'Request'>, proven: number) => {told?: Told}} */

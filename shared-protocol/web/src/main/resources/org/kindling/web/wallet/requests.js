@@ -116,7 +116,7 @@ export function waiting(/** @type {Wallet} */ wallet) {
 async function requestScreen(wallet, request, account) {
   const terms = termsOf(request);
   const {payer, payee, amount, purpose, schedule} = terms;
-  const {state, paid, periods, arrears, cosigned} = request;
+  const {state, paid, periods, arrears, cosigned, prepaid} = request;
   const isPayer = hex(payer) === hex(account);
   const isOrder = schedule.months > 0;
   const mustAnswer = isPayer && isPayable(request);
@@ -179,13 +179,16 @@ async function requestScreen(wallet, request, account) {
       isNewOrder && arrears > 0 && p(t('dueAtOnce', due), 'bad'),
       mustAnswer && creditNote(wallet, payer, isOrder ? arrears : amount),
       isNewOrder && oldRulesNote(wallet),
+      mustAnswer && byHand > 0 && !wallet.has('mandates') && p(t('maybeTwice'), 'bad'),
       mustAnswer && p(t(isNewOrder ? 'consentOnce' : 'irreversible'), 'quiet'),
       isPayer && !mustAnswer && arrears > 0 && p(t('collectedLater', due)),
       mustAnswer && !cosigned.includes(hex(wallet.key.publicKey)) && confirmation(acceptLabel, accept),
       (mustAnswer || (isPayer && !isOrder && state === 'active')) && ending('decline', t('decline')),
       !isPayer && (arrears > 0 || isPayable(request)) && button(t('remind'), remind, 'main'),
-      isOrder && state === 'active' && ending('stop', t('stop'), stopNote),
-      !isPayer && isAlive(request) && ending('withdraw', t('withdrawRequest'), arrears > 0 && t('waives', due)),
+      isOrder && (prepaid ?? state) === 'active' && ending('stop', t('stop'), stopNote),
+      !isPayer &&
+        (isAlive(request) || Boolean(prepaid)) &&
+        ending('withdraw', t('withdrawRequest'), arrears > 0 && t('waives', due)),
       ...attached.content
     ]
   };

@@ -24,6 +24,7 @@ import org.kindling.protocol.Slug;
 import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.ledger.Charge;
 import org.kindling.protocol.ledger.Payload;
+import org.kindling.protocol.ledger.Progress;
 import org.kindling.protocol.ledger.Request;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
@@ -74,7 +75,7 @@ final class Answering {
         }
         Actor actor = actor(request, action, club);
         dispatch.plan(actor, club, Payload.Answer.class, () -> {
-            requirePossible(request, action);
+            requirePossible(request, action, club);
             if (!isForced || WriteOffPlan.isStanding(answer)) {
                 club.requireCertain(answer, "--force or 'kindling treasury write-off --force'");
             }
@@ -118,7 +119,7 @@ final class Answering {
     private void voteForTreasury(RequestAnswer request, Payload.Answer answer, Club club) {
         Charging charging = new Charging(dispatch, club, wallet.ofTreasury(club));
         dispatch.continuation().plan(Payload.Answer.class, () -> {
-            requirePossible(request, answer.action());
+            requirePossible(request, answer.action(), club);
             dispatch.printer()
                     .message("for the treasury, this agrees to " + new RequestWords(club).of(answer.request()));
             Sending.confirm("Go on?");
@@ -166,16 +167,18 @@ final class Answering {
                         .because(Fault.NOT_A_PARTY.slug()));
     }
 
-    private static void requirePossible(RequestAnswer request, Payload.Answer.Action action) {
-        boolean isActive = request.state() == RequestAnswer.State.ACTIVE;
+    private static void requirePossible(RequestAnswer request, Payload.Answer.Action action, Club club) {
+        Progress prepaid = Dues.prepaid(club, request);
+        boolean isOpen = prepaid.stage() == Progress.Stage.OPEN;
+        boolean isActive = request.state() == RequestAnswer.State.ACTIVE || prepaid.stage() == Progress.Stage.AGREED;
         boolean isPossible = switch (action) {
             case ACCEPT -> request.isPayable();
-            case DECLINE -> request.isPayable() || (isActive && request.months() == 0);
-            case WITHDRAW -> request.isAlive();
+            case DECLINE -> request.isPayable() || isOpen || (isActive && request.months() == 0);
+            case WITHDRAW -> request.isAlive() || prepaid.isAlive();
             case STOP -> isActive;
         };
         if (!isPossible) {
-            String remedy = request.isPayable()
+            String remedy = request.isPayable() || (isOpen && action == Payload.Answer.Action.STOP)
                     ? "; end it with 'kindling request decline' or 'withdraw'"
                     : isActive && request.months() > 0 ? "; 'kindling order stop' ends it" : "";
             throw new CommandFailed(

@@ -1,6 +1,7 @@
 package org.kindling.cli.books.request;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.kindling.api.books.BookingKind;
 import org.kindling.api.books.RequestAnswer;
@@ -11,8 +12,11 @@ import org.kindling.cli.member.Roster;
 import org.kindling.cli.option.PeerOption;
 import org.kindling.cli.support.Printer;
 import org.kindling.cli.transaction.Club;
+import org.kindling.club.DuesPlan;
 import org.kindling.club.DuesStanding;
 import org.kindling.protocol.crypto.PublicKey;
+import org.kindling.protocol.ledger.Payload;
+import org.kindling.protocol.ledger.Progress;
 
 /** The requests and orders of the kind dues, newest first. */
 record Dues(Club club, List<RequestAnswer> all) {
@@ -37,6 +41,23 @@ record Dues(Club club, List<RequestAnswer> all) {
     /** Nothing for a former member. */
     List<RequestAnswer> declined(PublicKey payer) {
         return club.role(payer).isEmpty() ? List.of() : DuesStanding.declined(of(payer), System.currentTimeMillis());
+    }
+
+    /** The stored progress of dues that count as paid only by hand, and would run on after a pay-back; else none. */
+    static Progress prepaid(Club club, RequestAnswer dues) {
+        return dues.state() == RequestAnswer.State.PAID && dues.paidByHand().isPresent()
+                ? club.progress(Club.terms(dues))
+                : Progress.NONE;
+    }
+
+    /** Empty if they have ended. */
+    Optional<Payload> ending(RequestAnswer order) {
+        Progress.Stage prepaid = prepaid(club, order).stage();
+        if (prepaid == Progress.Stage.OPEN) {
+            return Optional.of(new Payload.Answer(Club.terms(order), Payload.Answer.Action.WITHDRAW));
+        }
+        return Optional.of(DuesPlan.ending(order))
+                .filter(any -> DuesPlan.runs(order) || prepaid == Progress.Stage.AGREED);
     }
 
     /** The people who run a validator; lists of payees take them for machines. */

@@ -282,10 +282,10 @@ public final class DuesCommand {
                     .distinct()
                     .flatMap(payer ->
                             DuesPlan.orders(dues.all(), club.address(payer), Optional.ofNullable(category)).stream())
-                    .filter(DuesPlan::runs)
+                    .filter(order -> dues.ending(order).isPresent())
                     .toList();
             for (RequestAnswer order : running) {
-                dispatch.send(treasury, DuesPlan.ending(order), club);
+                dues.ending(order).ifPresent(ending -> dispatch.send(treasury, ending, club));
                 dispatch.printer()
                         .message("this ends " + new RequestWords(club).of(Club.terms(order))
                                 + (order.arrears() == 0

@@ -43,11 +43,17 @@ record RequestWords(Club club) {
     /** What an answer does to an order, beyond its terms. */
     List<String> effects(RequestAnswer order, Payload.Answer.Action action) {
         List<String> lines = new ArrayList<>();
-        order.paidByHand()
-                .ifPresent(units -> lines.add(club.text(units) + " were paid by hand"
-                        + (units % order.amount() == 0
-                                ? ", and are not collected again"
-                                : "; only whole periods count")));
+        order.paidByHand().ifPresent(units -> {
+            boolean isSafe = KeyChangeWords.hasMandates(club);
+            lines.add(club.text(units) + " were paid by hand"
+                    + (units % order.amount() != 0
+                            ? "; only whole periods count"
+                            : isSafe ? ", and are not collected again" : ""));
+            if (!isSafe && action == Payload.Answer.Action.ACCEPT) {
+                lines.add("warning: under version 3 of the rules, a validator of an earlier release collects them"
+                        + " again; 'kindling network upgrade' ends that");
+            }
+        });
         if (order.months() == 0) {
             return lines;
         }

@@ -13,6 +13,7 @@ import org.kindling.protocol.ledger.BlockHeader;
 import org.kindling.protocol.ledger.Height;
 import org.kindling.protocol.ledger.Payload;
 import org.kindling.protocol.ledger.Request;
+import org.kindling.protocol.ledger.Transaction;
 
 /**
  * Holds a collection back while a stop may be on its way (local policy). Rationale: a club whose peers are all present
@@ -25,8 +26,13 @@ public record LateStops(PeerView view, StateView state, long startedMillis) {
     /** A linked peer has announced its waiting transactions after so long. */
     private static final long HEARING_MILLIS = 12_000;
 
+    /** After the last day and after a start, peers that run have so long to link and to be heard. */
+    private static final long LAST_CALL_MILLIS = 60_000;
+
+    private static final long DAY_MILLIS = 86_400_000;
+
     /** A peer that was missing for so long before an order was last paid up is not expected back. */
-    private static final long GONE_MILLIS = 30 * 86_400_000L;
+    private static final long GONE_MILLIS = 30 * DAY_MILLIS;
 
     private static final int PEERS_MAX = 1_000;
 
@@ -36,6 +42,12 @@ public record LateStops(PeerView view, StateView state, long startedMillis) {
         return StateView.of(view::account).has(Feature.TIMELY_STOPS)
                 && (view.head().timeMillis() > lately
                         || view.links().stream().anyMatch(link -> link.sinceMillis() > lately));
+    }
+
+    /** Whether this is a collection that comes too early by the pauses of the ledger. Any program can sign one. */
+    public static boolean holds(PeerView view, StateView state, Transaction transaction) {
+        return transaction.body().payload() instanceof Payload.Collect claim
+                && new LateStops(view, state, 0).free(claim.order(), claim.first(), claim.periods()) < claim.periods();
     }
 
     /** How many of so many due periods, from the first one on, can be collected now. */
@@ -71,17 +83,33 @@ public record LateStops(PeerView view, StateView state, long startedMillis) {
         }
         long now = state.clockMillis();
         long resumed = resumedMillis(beginMillis);
-        if (now >= resumed + Mandates.GRACE_MILLIS) {
+        if (now >= Math.max(startedMillis, graceEndMillis(resumed)) + LAST_CALL_MILLIS) {
             return false;
         }
         long heard = resumed + HEARING_MILLIS;
         // A link that was noted by a clock far ahead tells nothing.
         long future = now + HEARING_MILLIS;
         return view.links().stream().anyMatch(link -> now < Math.max(heard, link.sinceMillis() + HEARING_MILLIS))
-                || view.knownPeers(PEERS_MAX).stream()
+                || lastLinksOfAbsent()
+                        .anyMatch(last -> last > Math.max(0, paidUp - GONE_MILLIS)
+                                && (last < heard || last > future || now < startedMillis + HEARING_MILLIS));
+    }
+
+    private Stream<Long> lastLinksOfAbsent() {
+        return Stream.concat(
+                view.absentVisitorsMillis().stream(),
+                view.knownPeers(PEERS_MAX).stream()
                         .filter(peer -> peer.node().isPresent() && !peer.isLinked())
-                        .mapToLong(PeerView.KnownPeer::lastLinkedMillis)
-                        .anyMatch(last -> last > Math.max(0, paidUp - GONE_MILLIS) && (last < heard || last > future));
+                        .map(PeerView.KnownPeer::lastLinkedMillis));
+    }
+
+    /** A further outage counts as a day at most, so that a validator that runs an hour a week collects, too. */
+    private long graceEndMillis(long resumedMillis) {
+        long end = resumedMillis;
+        for (long counted = 0; counted < Mandates.GRACE_MILLIS; counted += DAY_MILLIS) {
+            end = Math.max(end + DAY_MILLIS, resumedMillis(end + DAY_MILLIS));
+        }
+        return end;
     }
 
     /** The first time from this one on at which the ledger is known to have run. */

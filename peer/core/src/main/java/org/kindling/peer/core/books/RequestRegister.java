@@ -5,11 +5,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.kindling.peer.core.chain.entry.StateView;
+import org.kindling.peer.core.chain.entry.StoredBooks;
 import org.kindling.peer.core.chain.register.DuesByHand;
 import org.kindling.protocol.crypto.Hash;
-import org.kindling.protocol.internal.EntryKind;
 import org.kindling.protocol.internal.Payloads;
-import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Block;
 import org.kindling.protocol.ledger.BlockHeader;
 import org.kindling.protocol.ledger.Progress;
@@ -35,12 +34,8 @@ public final class RequestRegister {
 
         /** How many periods are due. None falls due after the payer's removal, also without its consent. */
         public int arrears(StateView state, long nowMillis) {
-            Progress progress = progress(state);
-            boolean hasLeft = progress.stage() == Progress.Stage.OPEN
-                    && state.member(request.payer()).isRemoved()
-                    && !state.isTreasury(request.payer());
-            Address removal = EntryKind.REMOVALS.at(request.from(), state.removals(request.from()));
-            return progress.arrears(request.schedule(), hasLeft ? state.number(removal) : nowMillis);
+            long until = StoredBooks.leftMillis(state, request).orElse(nowMillis);
+            return progress(state).arrears(request.schedule(), until == 0 ? timeMillis : until);
         }
     }
 

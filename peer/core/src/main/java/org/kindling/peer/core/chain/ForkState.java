@@ -256,7 +256,8 @@ public final class ForkState {
                     known.forEach(key -> loseIf(state.isGuilty(key), Fork.Loss.GUILT, key));
                     yield known.stream().map(Bond::guilt);
                 }
-                case CONSENT_ROUND -> carried();
+                case CONSENT_ROUND, LEFT_BEFORE_FORK -> carried();
+                case PAID_BEFORE_FORK -> books.paidByHand();
                 case PAID_UP -> books.paidUp();
                 case BORROWED -> accounts().map(account -> kind.at(account, 0));
                 case DEBT -> takeDebts();

@@ -13,6 +13,7 @@ import org.kindling.peer.boundary.PeerView;
 import org.kindling.peer.boundary.step.Outbox;
 import org.kindling.peer.boundary.step.PeerSetup;
 import org.kindling.peer.boundary.storage.SavedAddressBook;
+import org.kindling.peer.boundary.storage.SavedPeer;
 import org.kindling.peer.core.discovery.addressbook.AddressBook;
 import org.kindling.peer.core.discovery.addressbook.Contact;
 import org.kindling.peer.core.discovery.addressbook.LocalNetworkGroups;
@@ -75,6 +76,7 @@ public final class Discovery {
     private final LedgerRecords ledgerRecords;
     private final PeerExchange exchange;
     private final boolean isPunching;
+    private final boolean hasMembers;
     private final ManualPeers manualPeers;
     private final StaleTip staleTip;
     private final BookSaver bookSaver;
@@ -105,6 +107,7 @@ public final class Discovery {
         this.peerSources = new PeerSources(trackerSchedule, trackerAudit, seedSchedule, recordFilter, trackerHints);
         this.ledgerRecords = new LedgerRecords(network, book, connectedPeers);
         this.isPunching = setup.isPunching();
+        this.hasMembers = setup.spec().membership().isOn();
         this.exchange = new PeerExchange(limits, connectedPeers, choices, standIn::takeVacancy);
         this.manualPeers = new ManualPeers(setup, remembered.bans(), book);
         this.staleTip = new StaleTip(setup.spec().blockIntervalMillis(), dials, connectedPeers);
@@ -245,6 +248,9 @@ public final class Discovery {
         connectedPeers.established(session);
         if (session.isOutbound()) {
             updateGroups(List.of(session.remote()));
+        }
+        if (hasMembers) {
+            book.visited(session.node(), session.remote(), nowMillis);
         }
         book.met(session.node(), session.remote(), nowMillis);
         exchange.established(session, nowMillis, out);
@@ -410,6 +416,14 @@ public final class Discovery {
                         .thenComparing(PeerView.KnownPeer::lastTriedMillis)
                         .reversed())
                 .limit(most)
+                .toList();
+    }
+
+    /** See {@link PeerView#absentVisitorsMillis}. */
+    public List<Long> absentVisitorsMillis() {
+        return book.visitors()
+                .filter(peer -> !connectedPeers.isLinked(peer.node()))
+                .map(SavedPeer::lastMetMillis)
                 .toList();
     }
 

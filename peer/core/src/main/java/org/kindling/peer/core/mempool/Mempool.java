@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 import org.kindling.peer.boundary.Limits;
 import org.kindling.peer.boundary.MempoolPage;
@@ -76,6 +77,7 @@ public final class Mempool {
     private final Limits.Mempool limits;
     private final boolean areSendersMembers;
     private final MempoolIndex index;
+    private BiPredicate<StateTrie, Transaction> isEarly = (state, transaction) -> false;
     private long arrivals;
 
     public Mempool(NetworkSpec spec, Limits.Mempool limits) {
@@ -84,6 +86,11 @@ public final class Mempool {
         this.limits = limits;
         this.areSendersMembers = spec.membership().access() == MembershipRules.Access.COMMUNITY;
         this.index = new MempoolIndex(areSendersMembers);
+    }
+
+    /** Makes valid claims not {@link #admissible} while this holds for them. */
+    public void refuseEarly(BiPredicate<StateTrie, Transaction> test) {
+        isEarly = test;
     }
 
     // ------------------------------------------------------------------ admission
@@ -101,6 +108,7 @@ public final class Mempool {
         }
         WaitingTransaction entry = WaitingTransaction.of(transaction, Long.MAX_VALUE, origin);
         return verdict(fault(entry, state.funds(transaction), state, next)
+                .or(() -> isEarly.test(state, transaction) ? Optional.of(Fault.NOT_DUE) : Optional.empty())
                 .or(() -> roomFor(entry, state, next).suffices() ? Optional.empty() : Optional.of(Fault.MEMPOOL_FULL)));
     }
 

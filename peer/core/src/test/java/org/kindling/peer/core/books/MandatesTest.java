@@ -172,11 +172,21 @@ final class MandatesTest {
     }
 
     @Test
+    void aStopThatArrivesAfterACollectionStillEndsTheOrder() {
+        Transaction stop = stop(Duration.ofDays(7));
+        pass(Duration.ofDays(40));
+        assertThat(club.collect(DUES, 0, 2)).isEmpty();
+
+        assertThat(club.send(stop)).isEmpty();
+
+        assertThat(club.state().progress(DUES).isAlive()).isFalse();
+    }
+
+    @Test
     void aChosenExpiryDoesNotReachBeforeTheConsent() {
         pass(Duration.ofDays(1));
 
-        assertThat(club.send(stop(Duration.ofDays(-30)))).contains(Fault.TRANSACTION_EXPIRED);
-        assertThat(club.send(stop(Duration.ofMinutes(1)))).isEmpty();
+        assertThat(club.send(stop(Duration.ofDays(-30)))).isEmpty();
 
         assertThat(club.state().progress(DUES).periods()).isOne();
     }

@@ -22,13 +22,14 @@ import org.kindling.protocol.ledger.Payload.Answer.Action;
 import org.kindling.protocol.ledger.Purpose;
 import org.kindling.protocol.ledger.Purpose.Kind;
 import org.kindling.protocol.ledger.Request;
+import org.kindling.protocol.ledger.Signers;
 import org.kindling.protocol.ledger.Transaction;
 
 /** What is due of dues, beyond what the state says. */
 final class RequestRegisterTest {
     private static final Request DUES = dues(ANNA);
 
-    private final ClubFixture club = new ClubFixture();
+    private ClubFixture club = new ClubFixture();
 
     RequestRegisterTest() {
         club.must(FOUNDER, transfer(ANNA, 5_000));
@@ -54,7 +55,9 @@ final class RequestRegisterTest {
         club.must(ANNA, payment);
 
         assertThat(paid(DUES)).isEqualTo(periods);
-        assertThat(club.fork().state().progress(DUES).paid()).isEqualTo(periods);
+        club = club.fork();
+        club.must(ANNA, new Payload.Answer(DUES, Action.ACCEPT));
+        assertThat(paid(DUES)).isEqualTo(periods);
     }
 
     @Test
@@ -92,5 +95,37 @@ final class RequestRegisterTest {
 
         assertThat(entry(DUES).arrears(club.state(), club.state().clockMillis()))
                 .isOne();
+        club = club.fork().fork();
+        assertThat(entry(DUES).arrears(club.state(), club.state().clockMillis()))
+                .isOne();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"50, false, 0", "150, false, 1", "150, true, 1"})
+    void aPartOfAPeriodGoesToTheDuesThatFollow(long units, boolean forks, int kept) {
+        Request half = new Request(DUES.payer(), DUES.payee(), Amount.of(50), DUES.purpose(), DUES.schedule(), 0);
+        club.must(ANNA, booking(FOUNDER, units, Kind.DUES));
+        club = forks ? club.fork() : club;
+
+        club.must(FOUNDER, ask(half));
+        club.answer(FOUNDER, DUES, Action.WITHDRAW);
+
+        assertThat(List.of(paid(DUES), paid(half))).containsExactly(kept, 1);
+        club = club.fork();
+        assertThat(List.of(paid(DUES), paid(half))).containsExactly(kept, 1);
+    }
+
+    @Test
+    void aPaymentOfSeveralSignersCountsOnceItIsCollected() {
+        club.setKeys(ANNA, new Signers(2, ClubFixture.keysOf(ANNA, BEN)), Duration.ZERO);
+        Request payment = Request.of(ANNA.publicKey(), booking(FOUNDER, 100, Kind.DUES), 0);
+        Payload vote = new Payload.Cosign(ANNA.publicKey(), new Payload.Answer(payment, Action.ACCEPT));
+
+        club.must(ANNA, vote);
+        club.must(BEN, vote);
+        assertThat(paid(DUES)).isZero();
+        club.collect(payment, 0, 1);
+
+        assertThat(paid(DUES)).isOne();
     }
 }

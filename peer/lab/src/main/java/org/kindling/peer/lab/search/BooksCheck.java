@@ -33,6 +33,10 @@ final class BooksCheck {
     private static final Duration TREASURY_DELAY = Duration.ofSeconds(4);
     private static final int SETTLE_SLOTS = 8;
     private static final int END_SLOTS = 60;
+
+    /** They outlast the three days in which a stop could arrive from a lost machine. */
+    private static final int PAUSES_MAX = 4;
+
     private static final KeyPair OWNER = Founding.key("Carl");
 
     private final SmallClub club;
@@ -135,7 +139,7 @@ final class BooksCheck {
     /**
      * In a club whose peers agree: short recoveries end, what is due is collected, and the audit finds nothing.
      *
-     * @param passWeeks outlasts the days in which a stop could arrive from a lost machine; false if peers disagree then
+     * @param passWeeks a pause, which counts as a day of waiting for a lost machine; false if peers disagree then
      */
     void finish(LabPeer at, BooleanSupplier passWeeks) {
         Address treasury = Founding.addressOf(Founding.FOUNDER);
@@ -152,8 +156,14 @@ final class BooksCheck {
         BooleanSupplier collects = () -> isCollected(at, now) || club.await(() -> isCollected(at, now), END_SLOTS);
         boolean missesPeer = club.machines().size() < club.founding().machines()
                 && club.audit(at).powers().areBounded();
-        if (!collects.getAsBoolean() && (!missesPeer || passWeeks.getAsBoolean() && !collects.getAsBoolean())) {
-            club.fail(ClubProperty.BOOKS, "a due period is not collected, although the payer has the funds");
+        for (int pauses = 0; !collects.getAsBoolean(); pauses++) {
+            if (!missesPeer || pauses == PAUSES_MAX) {
+                club.fail(ClubProperty.BOOKS, "a due period is not collected, although the payer has the funds");
+                break;
+            }
+            if (!passWeeks.getAsBoolean()) {
+                break;
+            }
         }
         LedgerAudit audit = club.audit(at);
         audit.findings(view(at)).forEach(finding -> club.fail(ClubProperty.BOOKS, finding));

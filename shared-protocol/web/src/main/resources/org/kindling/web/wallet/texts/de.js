@@ -472,6 +472,7 @@ export default {
   collectedLater: '{amount} sind fällig. Sie werden gezahlt, sobald das Konto das Geld hat.',
   agreeAgain: 'Braucht eine neue Zustimmung',
   paidByHand: 'Von Hand gezahlt',
+  maybeTwice: 'Von Hand Gezahltes wird vielleicht erneut eingezogen.',
   notCollected: 'Gezahlt wird es nur nach einer neuen Zustimmung.',
   stillCollected:
     'Bis der Verein seine Regeln erneuert, wird alles bis zum endgültigen Ende Fällige eingezogen, auch später noch.',

@@ -452,6 +452,7 @@ export default {
   collectedLater: '{amount} are due. They are paid as soon as the account has the money.',
   agreeAgain: 'Needs a new consent',
   paidByHand: 'Paid by hand',
+  maybeTwice: 'What was paid by hand may be collected again.',
   notCollected: 'It is paid only if the payer agrees again.',
   stillCollected:
     'Until this club upgrades its rules, all that falls due before a stop is final is taken, also from later deposits.',

@@ -460,6 +460,7 @@ export default {
   collectedLater: 'Hay {amount} pendientes. Se pagarán en cuanto la cuenta tenga el dinero.',
   agreeAgain: 'Hay que aceptarla de nuevo',
   paidByHand: 'Pagado a mano',
+  maybeTwice: 'Lo pagado a mano podría cobrarse de nuevo.',
   notCollected: 'Solo se paga si se acepta de nuevo.',
   stillCollected:
     'Hasta que el club actualice sus reglas, se cobra todo lo que venza antes del cese definitivo, también más tarde.',

@@ -469,6 +469,7 @@ export default {
   collectedLater: '{amount} sont dus. Ils seront payés dès que le compte aura l’argent.',
   agreeAgain: 'À accepter de nouveau',
   paidByHand: 'Payé à la main',
+  maybeTwice: 'Ce qui est payé à la main peut être prélevé à nouveau.',
   notCollected: 'Ce n’est payé qu’après un nouvel accord.',
   stillCollected:
     'Tant que le club garde ses anciennes règles, tout ce qui est dû avant l’arrêt définitif est prélevé, même après.',

@@ -15,6 +15,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.kindling.peer.boundary.PeerView;
 import org.kindling.peer.club.ChainPeer;
 import org.kindling.peer.core.books.ClubFixture;
+import org.kindling.peer.core.books.LateStops;
 import org.kindling.peer.core.books.RequestRegister;
 import org.kindling.protocol.identity.Endpoint;
 import org.kindling.protocol.identity.NodeId;
@@ -22,6 +23,7 @@ import org.kindling.protocol.ledger.Payload;
 import org.kindling.protocol.ledger.Payload.Answer.Action;
 import org.kindling.protocol.ledger.Request;
 import org.kindling.protocol.ledger.RuleSet;
+import org.kindling.protocol.ledger.Transaction;
 
 /** The validators were off from the first of twelve periods into the second. */
 final class LateStopsTest {
@@ -30,6 +32,7 @@ final class LateStopsTest {
     private final ClubFixture club = new ClubFixture(new RuleSet(4, THIRD.idleMillis()), 1);
     private final ChainPeer peer = new ChainPeer(club);
     private final long beforeMillis = peer.now();
+    private long startedMillis;
 
     LateStopsTest() {
         club.must(FOUNDER, transfer(ANNA, 1_000));
@@ -41,15 +44,15 @@ final class LateStopsTest {
     private int collectedAfter(Duration time) {
         RequestRegister register = new RequestRegister();
         club.chain().blocks().forEach(register::add);
-        return new StandingOrders(() -> false)
+        return new StandingOrders(() -> false, startedMillis)
                 .due(peer.view(), register.entries(), peer.now() + time.toMillis()).stream()
                         .mapToInt(claim -> ((Payload.Collect) claim.body().payload()).periods())
                         .sum();
     }
 
     @ParameterizedTest
-    @CsvSource({"none, PT0S, 2", "linked, PT0S, 1", "linked, PT15S, 2", "away, P2D, 1", "away, P3D, 2"})
-    void theNewPeriodWaitsForOtherPeersAtMostThreeDays(String other, Duration time, int periods) {
+    @CsvSource({"none, PT0S, 2", "linked, PT0S, 1", "linked, PT15S, 2", "away, P2D, 1", "away, P9D, 1"})
+    void theNewPeriodWaitsForOtherPeers(String other, Duration time, int periods) {
         peer.traits.add(other.equals("linked") ? ChainPeer.Trait.PLAIN : ChainPeer.Trait.UNLINKED);
         if (other.equals("away")) {
             peer.known.add(new PeerView.KnownPeer(
@@ -70,5 +73,23 @@ final class LateStopsTest {
         peer.waiting.add(club.signed(ANNA, 0, new Payload.Answer(DUES, Action.STOP)));
 
         assertThat(collectedAfter(Duration.ofDays(4))).isZero();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"P1D", "P6D"})
+    void aPeerWithoutAnAddressIsAwaitedOnThreeFurtherDaysAndAfterAStart(Duration gap) {
+        peer.visitors.add(beforeMillis);
+        Transaction foreign = club.signed(DUES.collector(), 0, new Payload.Collect(DUES, 0, 2));
+
+        for (int day = 0; day < 3; day++) {
+            assertThat(collectedAfter(Duration.ofMinutes(2))).isOne();
+            assertThat(LateStops.holds(peer.view(), club.state(), foreign)).isTrue();
+            club.skip(gap);
+            club.grow();
+        }
+
+        assertThat(collectedAfter(Duration.ofMinutes(2))).isEqualTo(2);
+        startedMillis = peer.now() + Duration.ofMinutes(2).toMillis();
+        assertThat(collectedAfter(Duration.ofMinutes(2))).isOne();
     }
 }

@@ -150,15 +150,14 @@ public final class Mandates {
         return Math.min(state.clockMillis(), Math.max(earliest, time.lastMillis() - VALIDITY_MILLIS));
     }
 
-    /** Whether a block at this height is too late for a transaction. A stop outlasts an outage. */
+    /** Whether a block at this height is too late for a transaction. A stop does not expire by time. */
     public static boolean isExpired(StateView state, Transaction transaction, Height height) {
         Expiry expiry = transaction.body().validUntil();
         return state.isPast(expiry, height)
                 && Payloads.answer(transaction.body().payload())
                         .filter(answer -> answer.action() == Payload.Answer.Action.STOP
                                 && state.has(Feature.TIMELY_STOPS)
-                                && expiry instanceof Expiry.AtTime time
-                                && time.lastMillis() + delayMillisMax(state, answer.request()) >= state.clockMillis())
+                                && expiry instanceof Expiry.AtTime)
                         .isEmpty();
     }
 

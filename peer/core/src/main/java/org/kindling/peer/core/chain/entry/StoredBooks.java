@@ -1,6 +1,7 @@
 package org.kindling.peer.core.chain.entry;
 
 import java.util.Optional;
+import java.util.OptionalLong;
 import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.internal.EntryKind;
 import org.kindling.protocol.ledger.Address;
@@ -67,6 +68,18 @@ public final class StoredBooks {
         Progress stored = Progress.of(state.number(entry(request)));
         return stored.afterRemovals(
                 request.schedule(), EntryKind.stoppers(request, stored).stream().mapToLong(state::number));
+    }
+
+    /** When the payer of an open request was removed; 0 if that is not known, and empty for all other requests. */
+    public static OptionalLong leftMillis(StateView state, Request request) {
+        if (!state.member(request.payer()).isRemoved()
+                || state.isTreasury(request.payer())
+                || state.progress(request).stage() != Progress.Stage.OPEN) {
+            return OptionalLong.empty();
+        }
+        int count = state.removals(request.from());
+        return OptionalLong.of(
+                state.number((count == 0 ? EntryKind.LEFT_BEFORE_FORK : EntryKind.REMOVALS).at(request.from(), count)));
     }
 
     static void noteRemoval(StateEditor state, PublicKey member) {

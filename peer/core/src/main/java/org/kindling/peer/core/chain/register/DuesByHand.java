@@ -5,12 +5,17 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.kindling.peer.core.chain.entry.StateView;
 import org.kindling.protocol.crypto.Hash;
+import org.kindling.protocol.internal.EntryKind;
+import org.kindling.protocol.internal.PayloadKind;
 import org.kindling.protocol.internal.Payloads;
 import org.kindling.protocol.ledger.Address;
+import org.kindling.protocol.ledger.Movement;
 import org.kindling.protocol.ledger.Payload;
 import org.kindling.protocol.ledger.Progress;
 import org.kindling.protocol.ledger.Purpose;
@@ -22,12 +27,23 @@ import org.kindling.protocol.ledger.Transaction;
  * state does not know this; it follows from the transactions, oldest first.
  */
 public final class DuesByHand {
+    /** A position at which no dues had ended. */
+    private static final long BEFORE_FORK = -1;
+
     private final Map<Address, Payer> payers = new TreeMap<>();
+
+    /** Single requests that began with a vote. They stand for bookings, of several signers or for a kept account. */
+    private final Set<Hash> proposed = new TreeSet<>();
+
     private Optional<Address> treasury = Optional.empty();
     private long position;
 
     /** @param endedAt the position of its stop, refusal or withdrawal; 0 if there was none */
-    private record Asked(Request request, long position, long endedAt) {}
+    private record Asked(Request request, long position, long endedAt, boolean isInherited) {
+        boolean isOf(String category) {
+            return request.purpose().category().equalsIgnoreCase(category);
+        }
+    }
 
     private record Paid(Hash transaction, String category, long units, long position, long timeMillis) {}
 
@@ -51,18 +67,45 @@ public final class DuesByHand {
         /** What was paid for a request. A booking pays the oldest dues of its category first, declined ones last. */
         public long units(StateView state, Request request) {
             Map<Request, Long> shares = new LinkedHashMap<>();
-            for (Paid payment : paid) {
-                long left = payment.units() - returned(state, payment);
-                for (boolean takesDeclined : List.of(false, true)) {
-                    for (Asked dues : meantBy(payment)) {
-                        long room = room(state, dues, payment, takesDeclined) - shares.getOrDefault(dues.request(), 0L);
-                        long share = Math.max(0, Math.min(left, room));
-                        shares.merge(dues.request(), share, Long::sum);
-                        left -= share;
-                    }
+            for (Asked dues : asked) {
+                if (dues.isInherited()) {
+                    spread(state, state.number(inheritedEntry(dues.request())), List.of(dues), BEFORE_FORK, shares);
                 }
             }
+            for (Paid payment : paid) {
+                spread(state, payment.units() - returned(state, payment), meantBy(payment), payment.position(), shares);
+            }
+            asked.forEach(dues -> passOn(state, dues, shares));
             return shares.getOrDefault(request, 0L);
+        }
+
+        /** Dues that have ended keep whole periods. A part of one that is no longer owed goes to later dues. */
+        private void passOn(StateView state, Asked dues, Map<Request, Long> shares) {
+            Request request = dues.request();
+            long share = shares.getOrDefault(request, 0L);
+            long part = share % request.amount().units();
+            if (part > 0 && share > room(state, dues, dues.endedAt(), /* takesDeclined= */ false)) {
+                List<Asked> later = asked.stream()
+                        .skip(asked.indexOf(dues) + 1L)
+                        .filter(next -> next.isOf(request.purpose().category()))
+                        .toList();
+                shares.put(request, share - spread(state, part, later, dues.endedAt(), shares));
+            }
+        }
+
+        /** Adds units to the shares of these dues as of a position, and returns how many have found room. */
+        private static long spread(
+                StateView state, long units, List<Asked> meant, long position, Map<Request, Long> shares) {
+            long left = units;
+            for (boolean takesDeclined : List.of(false, true)) {
+                for (Asked dues : meant) {
+                    long room = room(state, dues, position, takesDeclined) - shares.getOrDefault(dues.request(), 0L);
+                    long share = Math.max(0, Math.min(left, room));
+                    shares.merge(dues.request(), share, Long::sum);
+                    left -= share;
+                }
+            }
+            return units - left;
         }
 
         /** That of the state, with the whole periods that were paid by hand. */
@@ -90,18 +133,17 @@ public final class DuesByHand {
         /** Dues that were asked for before the payment, or whose first period had begun. */
         private List<Asked> meantBy(Paid payment) {
             return asked.stream()
-                    .filter(dues -> dues.request().purpose().category().equalsIgnoreCase(payment.category()))
+                    .filter(dues -> dues.isOf(payment.category()))
                     .filter(dues -> dues.position() < payment.position()
                             || (dues.request().schedule().isRecurring()
                                     && dues.request().schedule().dueAt(payment.timeMillis()) > 0))
                     .toList();
         }
 
-        private static long room(StateView state, Asked dues, Paid payment, boolean takesDeclined) {
+        private static long room(StateView state, Asked dues, long position, boolean takesDeclined) {
             Request request = dues.request();
             Progress stored = state.progress(request);
-            boolean isWhole =
-                    dues.endedAt() > payment.position() || (takesDeclined && stored.stage() == Progress.Stage.DECLINED);
+            boolean isWhole = dues.endedAt() > position || (takesDeclined && stored.stage() == Progress.Stage.DECLINED);
             return request.times((isWhole ? request.schedule().periods() : stored.periods()) - stored.paid())
                     .units();
         }
@@ -111,7 +153,7 @@ public final class DuesByHand {
         }
     }
 
-    /** Whether {@link #add} needs a booking or an answer that brings no new request. */
+    /** Whether {@link #add} needs a payload that brings no new request. */
     public static boolean reads(Payload payload) {
         return payload.statedPurpose()
                 .filter(purpose -> purpose.kind() == Purpose.Kind.DUES || purpose.kind() == Purpose.Kind.CORRECTION)
@@ -121,20 +163,28 @@ public final class DuesByHand {
     /** What counts for this request. */
     public Payer of(Request request) {
         Payer payer = payer(request.from());
-        return request.purpose().kind() == Purpose.Kind.DUES && !payer.paid.isEmpty() ? payer : Payer.NONE;
+        boolean mayHavePaid = !payer.paid.isEmpty() || payer.asked.stream().anyMatch(Asked::isInherited);
+        return mayHavePaid && isAsked(request) ? payer : Payer.NONE;
+    }
+
+    /** Whether this request asks for dues, and is no payment of them. */
+    public boolean isAsked(Request request) {
+        return payer(request.from()).asked.stream()
+                .anyMatch(dues -> dues.request().equals(request));
+    }
+
+    /** The entry in which a fork inherits what was paid for a request. */
+    public static Address inheritedEntry(Request request) {
+        return EntryKind.PAID_BEFORE_FORK.at(request.from(), request.id());
     }
 
     /** Adds the next transaction, of a block with this time. */
     public void add(Transaction transaction, long timeMillis) {
         position++;
         Payload payload = transaction.body().payload();
-        Optional<Payload.Answer.Action> action = Payloads.answer(payload).map(Payload.Answer::action);
         for (Request request : Payloads.requests(transaction.body())) {
             if (request.purpose().kind() == Purpose.Kind.DUES) {
-                addDues(
-                        request,
-                        action.filter(any -> any != Payload.Answer.Action.ACCEPT)
-                                .isPresent());
+                addDues(request, transaction, timeMillis);
             } else if (reads(payload)) {
                 request.corrects()
                         .ifPresent(id -> addPaidBack(
@@ -148,19 +198,29 @@ public final class DuesByHand {
                 .ifPresent(booking -> addBooking(transaction, booking, timeMillis));
     }
 
-    private void addDues(Request request, boolean ends) {
+    private void addDues(Request request, Transaction transaction, long timeMillis) {
+        Optional<Payload.Answer> answer = Payloads.answer(transaction.body().payload());
+        boolean isNew = !isAsked(request);
+        if (isNew && answer.filter(Payload.Answer::pays).isPresent()) {
+            proposed.add(request.id());
+        }
+        if (isNew && proposed.contains(request.id())) {
+            addPaid(transaction, request.purpose(), timeMillis);
+            return;
+        }
+        boolean ends = answer.filter(any -> any.action() != Payload.Answer.Action.ACCEPT)
+                .isPresent();
         Payer payer = payer(request.from());
         List<Asked> all = new ArrayList<>(payer.asked);
-        if (all.stream().noneMatch(dues -> dues.request().equals(request))) {
-            all.add(new Asked(request, position, 0));
+        if (isNew) {
+            all.add(new Asked(request, position, 0, PayloadKind.of(transaction) == PayloadKind.INHERIT));
         }
         all.replaceAll(dues -> ends && dues.endedAt() == 0 && dues.request().equals(request)
-                ? new Asked(request, dues.position(), position)
+                ? new Asked(request, dues.position(), position, dues.isInherited())
                 : dues);
         payers.put(request.from(), new Payer(all, payer.paid, payer.paidBack));
     }
 
-    /** A booking without a category is for the payer's only one. */
     private void addBooking(Transaction transaction, Payload.Booking booking, long timeMillis) {
         if (booking.purpose().kind() == Purpose.Kind.CORRECTION) {
             booking.corrects()
@@ -169,18 +229,29 @@ public final class DuesByHand {
                                     transaction.sender(),
                                     each.to(),
                                     new PaidBack(id, each.amount().units(), Optional.empty()))));
+        } else {
+            addPaid(transaction, booking.purpose(), timeMillis);
+        }
+    }
+
+    /** A payment without a category is for the payer's only one. A vote moves nothing. */
+    private void addPaid(Transaction transaction, Purpose purpose, long timeMillis) {
+        List<Movement> moved = Movement.of(transaction.body());
+        if (moved.isEmpty()) {
             return;
         }
-        Payer payer = payer(transaction.sender());
+        Address from = moved.get(0).from();
+        Payer payer = payer(from);
         List<String> known = payer.asked.stream()
                 .map(dues -> dues.request().purpose().category())
                 .distinct()
                 .toList();
-        String stated = booking.purpose().category();
+        String stated = purpose.category();
         String category = stated.isEmpty() && known.size() == 1 ? known.get(0) : stated;
-        treasury = Optional.of(booking.payments().get(0).to());
-        Paid payment = new Paid(transaction.id(), category, booking.units().units(), position, timeMillis);
-        payers.put(transaction.sender(), new Payer(payer.asked, with(payer.paid, payment), payer.paidBack));
+        treasury = Optional.of(moved.get(0).to());
+        long units = moved.stream().mapToLong(each -> each.amount().units()).sum();
+        Paid payment = new Paid(transaction.id(), category, units, position, timeMillis);
+        payers.put(from, new Payer(payer.asked, with(payer.paid, payment), payer.paidBack));
     }
 
     private void addPaidBack(Address from, Address to, PaidBack back) {

@@ -21,7 +21,6 @@ import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Inheritance;
 import org.kindling.protocol.ledger.Payload;
 import org.kindling.protocol.ledger.Progress;
-import org.kindling.protocol.ledger.Purpose;
 import org.kindling.protocol.ledger.Request;
 import org.kindling.protocol.ledger.Setting;
 import org.kindling.protocol.ledger.Transaction;
@@ -87,6 +86,11 @@ public final class ForkBooks {
                 .flatMap(entry -> Stream.of(entry, EntryKind.PAUSED_BEFORE.at(entry, 0)));
     }
 
+    /** The entries of payments by hand, which each fork counts anew. */
+    public Stream<Address> paidByHand() {
+        return requests.values().stream().map(DuesByHand::inheritedEntry);
+    }
+
     /** The entries of proposals, which end with the roles. */
     public Stream<Address> proposals(StateView state) {
         return voted.stream().flatMap(entry -> StoredBytes.addresses(state, StoredSettings.proposalWords(entry)));
@@ -95,8 +99,7 @@ public final class ForkBooks {
     /** The requests that can still be paid, and all dues. Rationale: no period must be asked for a second time. */
     public List<Request> requests(StateView state) {
         return requests.values().stream()
-                .filter(request ->
-                        state.progress(request).isAlive() || request.purpose().kind() == Purpose.Kind.DUES)
+                .filter(request -> state.progress(request).isAlive() || byHand.isAsked(request))
                 .toList();
     }
 
@@ -107,7 +110,10 @@ public final class ForkBooks {
                 .flatMap(some -> some)
                 .forEach(entry -> values.put(entry, state.number(entry)));
         requests.forEach((entry, request) -> {
-            Progress now = byHand.of(request).progress(state, request);
+            values.put(DuesByHand.inheritedEntry(request), byHand.of(request).units(state, request));
+            StoredBooks.leftMillis(state, request)
+                    .ifPresent(millis -> values.put(EntryKind.LEFT_BEFORE_FORK.at(request.from(), 0), millis));
+            Progress now = state.progress(request);
             values.put(entry, new Progress(now.stage(), now.paid(), now.periods(), 0).stored());
         });
         charges.carry(state, values);

@@ -10,10 +10,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.kindling.peer.boundary.Limits;
 import org.kindling.peer.boundary.storage.SavedAddressBook;
 import org.kindling.peer.boundary.storage.SavedPeer;
 import org.kindling.peer.core.discovery.task.RandomChoices;
+import org.kindling.protocol.BoundedMap;
 import org.kindling.protocol.Bytes;
 import org.kindling.protocol.identity.Door;
 import org.kindling.protocol.identity.Endpoint;
@@ -54,6 +56,10 @@ import org.kindling.protocol.identity.PeerRecord;
  */
 public final class AddressBook {
     private static final int OWN_ENDPOINTS_MAX = 64;
+    private static final int VISITORS_MAX = 256;
+
+    /** The source under which a visitor is saved. */
+    private static final String VISITOR = "visitor";
 
     private final NodeId self;
     private final Limits.Discovery limits;
@@ -63,6 +69,7 @@ public final class AddressBook {
     private final AddressTables addressTables;
     private final PeerSelector peerSelector;
     private final Map<NodeId, Contact> identified = new LinkedHashMap<>();
+    private final BoundedMap<NodeId, SavedPeer> visitors = new BoundedMap<>(VISITORS_MAX);
     private final UnidentifiedAddresses unidentifiedAddresses;
     private final Set<Endpoint> ownEndpoints = new LinkedHashSet<>();
     private int manual;
@@ -92,6 +99,10 @@ public final class AddressBook {
     }
 
     private void restore(SavedPeer peer) {
+        if (peer.source().equals(VISITOR)) {
+            visitors.put(peer.node(), peer);
+            return;
+        }
         if (peer.node().equals(self) || identified.containsKey(peer.node())) {
             return;
         }
@@ -319,8 +330,25 @@ public final class AddressBook {
         if (contact != null) {
             hasNewLink |= contact.lastMetMillis() == 0 && addressTables.triedSize() < limits.triedWanted();
             contact.met(remote, nowMillis);
+            visitors.remove(node);
+            isChanged = true;
+        } else if (visitors.containsKey(node)) {
+            visited(node, remote, nowMillis);
+        }
+    }
+
+    /** Remembers a linked peer that is no contact, as one behind NAT. Such a <em>visitor</em> is never dialled. */
+    public void visited(NodeId node, Endpoint remote, long nowMillis) {
+        if (!identified.containsKey(node)) {
+            hasNewLink |= !visitors.containsKey(node);
+            visitors.renew(
+                    node, new SavedPeer(node, remote, Optional.empty(), VISITOR, nowMillis, 0, /* isAnchor= */ false));
             isChanged = true;
         }
+    }
+
+    public Stream<SavedPeer> visitors() {
+        return visitors.values().stream();
     }
 
     public Optional<Contact> find(NodeId node) {
@@ -401,7 +429,10 @@ public final class AddressBook {
 
     /** The part of the book to save. */
     public SavedAddressBook toSave() {
-        return SavedContacts.select(secret, limits.rememberedMax(), identified.values(), addressTables::isTried);
+        SavedAddressBook contacts =
+                SavedContacts.select(secret, limits.rememberedMax(), identified.values(), addressTables::isTried);
+        return new SavedAddressBook(
+                secret, Stream.concat(contacts.peers().stream(), visitors()).toList());
     }
 
     public void saved() {

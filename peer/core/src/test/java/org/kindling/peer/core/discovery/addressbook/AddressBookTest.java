@@ -387,4 +387,16 @@ class AddressBookTest {
 
         assertThat(other.toSave().secret()).isNotEqualTo(book.toSave().secret());
     }
+
+    @Test
+    void aVisitorIsRememberedAndNeverDialled() {
+        RemotePeer visitor = at(1, "10.0.0.1");
+        book.visited(visitor.node(), visitor.endpoint(), NOW);
+        book.met(visitor.node(), visitor.endpoint(), NOW + 1);
+
+        AddressBook restored = bookWith(book.toSave());
+
+        assertThat(restored.visitors()).map(SavedPeer::lastMetMillis).containsExactly(NOW + 1);
+        assertThat(restored.contacts()).isEmpty();
+    }
 }

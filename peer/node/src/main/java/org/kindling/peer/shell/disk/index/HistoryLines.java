@@ -246,7 +246,8 @@ public final class HistoryLines {
             Request request = payload.request();
             if (payload.pays()) {
                 credit(List.of(new Payment(request.payee(), request.amount())));
-            } else if (payload.action() == Payload.Answer.Action.ACCEPT || DuesByHand.reads(payload)) {
+            }
+            if ((payload.action() == Payload.Answer.Action.ACCEPT && !payload.pays()) || DuesByHand.reads(payload)) {
                 concern(EntryKind.REQUESTS.at());
             }
             concern(request.from());
@@ -257,7 +258,9 @@ public final class HistoryLines {
         public Map<Address, Flow> collect(Payload.Collect payload) {
             flows.merge(payload.order().from(), new Flow(payload.amount(), Amount.ZERO), Flow::plus);
             credit(List.of(new Payment(payload.order().payee(), payload.amount())));
-            return flows;
+            return DuesByHand.reads(payload) && !payload.order().schedule().isRecurring()
+                    ? concern(EntryKind.REQUESTS.at())
+                    : flows;
         }
 
         @Override

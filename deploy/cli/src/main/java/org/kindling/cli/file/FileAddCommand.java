@@ -121,7 +121,7 @@ final class FileAddCommand implements Callable<Integer> {
         }
         CommandFailed partial = new CommandFailed(
                         ExitCode.REFUSED,
-                        "left out " + Count.of(count, "file") + " with a secret or an earlier removal, as named above;"
+                        "left out " + Count.of(count, "file") + ", as named above;"
                                 + " move such files away, or add one by itself with --force")
                 .because("files-left-out")
                 .with(sent.isEmpty() ? WriteReport.NOT_MADE : new WriteReport(Outcome.UNKNOWN, sent, Optional.empty()));

@@ -12,8 +12,6 @@ import org.kindling.cli.support.CommandFailed;
 
 /** Recognises photos and videos, and those that tell where they were taken. */
 final class Photos {
-    static final int MAGIC_BYTES = 12;
-
     /** JPEG, PNG, WebP, TIFF and raw formats; HEIF, MP4 and QuickTime. */
     private static final Pattern MAGIC =
             Pattern.compile("(?s)\\xff\\xd8\\xff|\\x89PNG|RIFF....WEBP|II\\*\0|MM\0\\*|....ftyp");

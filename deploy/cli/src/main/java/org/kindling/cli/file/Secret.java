@@ -23,7 +23,9 @@ enum Secret {
     INVITATION("an invitation"),
     NETWORK("the spec of a network, or a file of a peer"),
     PASSWORD("the password of a partnership"),
-    AUDIT("the proof for an auditor, with all balances and passwords");
+    AUDIT("the proof for an auditor, with all balances and passwords"),
+    /** An archive that may have any of the others. */
+    UNSEARCHED("packed content that cannot be searched for secrets");
 
     /** A wallet file, the code that moves the wallet of a phone, a seed of JavaScript, and PEM; without gaps. */
     private static final Pattern KEYS =

@@ -2,8 +2,8 @@ package org.kindling.cli.file;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import java.io.BufferedInputStream;
 import java.io.ByteArrayInputStream;
-import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PushbackInputStream;
@@ -14,14 +14,16 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.zip.GZIPInputStream;
-import java.util.zip.ZipException;
 import java.util.zip.ZipInputStream;
+import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
+import org.apache.commons.compress.compressors.bzip2.BZip2CompressorInputStream;
 import org.kindling.files.TextFile;
 
 /**
- * Looks for a {@link Secret} in one file, also inside ZIP, gzip, tar, office documents and attachments of mails.
+ * Looks for a {@link Secret} in one file, also inside ZIP, gzip, bzip2, tar, office documents and mails.
  *
- * <p>It guards against accidents: it reads no pictures, no compressed text of a PDF, and nothing encrypted.
+ * <p>It guards against accidents: it reads no pictures and no compressed text of a PDF. An archive that it cannot read
+ * to its last entry is {@link Secret#UNSEARCHED}.
  */
 final class SecretSearch {
     /** Holds the largest spec and capsule file. */
@@ -40,6 +42,18 @@ final class SecretSearch {
 
     private static final Pattern ATTACHMENT =
             Pattern.compile("ncoding: (?i:base64)(?s:.{0,999}?)\\n\\r?\\n([A-Za-z0-9+/\\r\\n]++)");
+
+    private static final int TAR_HEADER_BYTES = 512;
+    private static final Pattern BZIP2 = Pattern.compile("BZh[1-9]1AY&SY");
+
+    /** xz, LZMA, Zstandard, 7z, RAR, LZ4, lzip, compress, CAB, and a split ZIP. */
+    private static final Pattern OTHER_ARCHIVE = Pattern.compile(
+            "\\xfd7zXZ|(?s:\\]\0\0..)\\xff{8}|\\(\\xb5/\\xfd|7z\\xbc\\xaf|Rar!\\x1a|\\x04\"M\\x18|LZIP\\x01"
+                    + "|\\x1f\\x9d\\x90|MSCF\0|PK\\x07\\x08|PK00PK");
+
+    private interface Entries {
+        boolean advance() throws IOException;
+    }
 
     private long searched;
     private long skipped;
@@ -63,35 +77,54 @@ final class SecretSearch {
                 // An archive around this content goes on.
             }
         };
-        byte[] start = in.readNBytes(Photos.MAGIC_BYTES);
+        byte[] start = in.readNBytes(TAR_HEADER_BYTES);
         in.unread(start);
         String magic = new String(start, ISO_8859_1);
         try {
-            if (depth > DEPTH_MAX || Photos.begins(magic)) {
+            if (Photos.begins(magic)) {
                 return Optional.empty();
             }
-            if (magic.startsWith("\037\213")) {
-                try (InputStream unpacked = new GZIPInputStream(in)) {
+            if (depth > DEPTH_MAX || OTHER_ARCHIVE.matcher(magic).lookingAt()) {
+                return Optional.of(Secret.UNSEARCHED);
+            }
+            boolean isGzip = magic.startsWith("\037\213\010");
+            if (isGzip || BZIP2.matcher(magic).lookingAt()) {
+                try (InputStream unpacked = isGzip
+                        ? new GZIPInputStream(in)
+                        : new BZip2CompressorInputStream(new BufferedInputStream(in), true)) {
                     return search(unpacked, depth + 1);
                 }
             }
-            return magic.startsWith("PK\3\4") ? entries(in, depth) : windows(in, depth);
-        } catch (ZipException | EOFException | IllegalArgumentException damagedOrEncrypted) {
-            return Optional.empty();
+            if (magic.startsWith("PK\3\4")) {
+                // Commons Compress also reads a stored entry without a size, but keeps all of it in memory.
+                try (ZipInputStream zip = new ZipInputStream(in, ISO_8859_1)) {
+                    return entries(zip, () -> zip.getNextEntry() != null, depth);
+                }
+            }
+            if (TarArchiveInputStream.matches(start, start.length)) {
+                try (TarArchiveInputStream tar = new TarArchiveInputStream(in, ISO_8859_1.name())) {
+                    return entries(tar, () -> tar.getNextEntry() != null, depth);
+                }
+            }
+            return windows(in, depth);
+        } catch (IOException | IllegalArgumentException damagedOrEncrypted) {
+            return Optional.of(Secret.UNSEARCHED);
         }
     }
 
-    private Optional<Secret> entries(InputStream archive, int depth) throws IOException {
-        try (ZipInputStream zip = new ZipInputStream(archive, ISO_8859_1)) {
-            while (searched < SEARCHED_BYTES_MAX && skipped < SKIPPED_BYTES_MAX && zip.getNextEntry() != null) {
-                Optional<Secret> found = search(zip, depth + 1);
-                if (found.isPresent() || searched >= SEARCHED_BYTES_MAX) {
-                    return found;
-                }
-                skipped += OVERLAP_BYTES + zip.skip(Math.max(0, SKIPPED_BYTES_MAX - skipped));
+    private Optional<Secret> entries(InputStream archive, Entries entries, int depth) throws IOException {
+        while (entries.advance()) {
+            Optional<Secret> found =
+                    searched < SEARCHED_BYTES_MAX ? search(archive, depth + 1) : Optional.of(Secret.UNSEARCHED);
+            if (found.isPresent()) {
+                return found;
             }
-            return Optional.empty();
+            skipped += OVERLAP_BYTES + archive.skip(Math.max(0, SKIPPED_BYTES_MAX - skipped));
+            if (skipped >= SKIPPED_BYTES_MAX) {
+                return Optional.of(Secret.UNSEARCHED);
+            }
         }
+        return Optional.empty();
     }
 
     private Optional<Secret> windows(PushbackInputStream in, int depth) throws IOException {

@@ -41,6 +41,7 @@ final class Sources {
     private final Consumer<LeftOut> notes;
     private final Map<String, Source> byName = new LinkedHashMap<>();
     private final List<String> problems = new ArrayList<>();
+    private boolean hasSecrets;
 
     /**
      * An entry of a folder that is not added.
@@ -177,11 +178,11 @@ final class Sources {
             } else if (Files.isDirectory(entry)) {
                 folder(entry, name + "/");
             } else {
-                secretIn(entry)
-                        .ifPresentOrElse(
-                                secret -> notes.accept(
-                                        new LeftOut(entry, "which has " + secret, /* isExpected= */ false)),
-                                () -> file(entry, name));
+                Optional<String> found = secretIn(entry);
+                hasSecrets |= found.isPresent();
+                found.ifPresentOrElse(
+                        secret -> notes.accept(new LeftOut(entry, "which has " + secret, /* isExpected= */ false)),
+                        () -> file(entry, name));
             }
         }
     }
@@ -230,6 +231,11 @@ final class Sources {
     private List<Source> result() {
         if (!problems.isEmpty()) {
             throw new CommandFailed(ExitCode.USAGE, "nothing was added: " + String.join("\n  ", problems));
+        }
+        if (byName.isEmpty() && hasSecrets) {
+            throw new CommandFailed(
+                            ExitCode.REFUSED, "left out all files, as named above; add one by itself with --force")
+                    .because("files-left-out");
         }
         if (byName.isEmpty()) {
             throw new CommandFailed(ExitCode.USAGE, "there is no file to add");

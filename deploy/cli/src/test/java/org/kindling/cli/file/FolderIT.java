@@ -23,6 +23,9 @@ import java.util.TreeMap;
 import java.util.zip.GZIPOutputStream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
+import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
+import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
+import org.apache.commons.compress.compressors.CompressorStreamFactory;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -109,9 +112,33 @@ final class FolderIT {
             for (int round = 0; round < 50; round++) {
                 byte[] damaged = Arrays.copyOf(whole, 1 + random.nextInt(whole.length));
                 damaged[random.nextInt(damaged.length)] = (byte) random.nextInt();
-                assertThat(search(damaged)).isEmpty();
+                boolean isArchive = whole[0] == 'P' || whole[0] == 0x1f;
+                assertThat(search(damaged).filter(found -> !isArchive || found != Secret.UNSEARCHED))
+                        .isEmpty();
             }
         }
+    }
+
+    @Test
+    void anArchiveIsSearchedOrLeftOut() throws IOException {
+        byte[] key = zipped(Files.readAllBytes(Path.of(club.founder())));
+        byte[] streamedAndStored = key.clone();
+        streamedAndStored[8] = 0;
+        byte[] encrypted = key.clone();
+        encrypted[6] |= 1;
+        write("packed/all.tar.xz", "\3757zXZ\0");
+
+        for (String packing : List.of("", "gz", "bzip2")) {
+            assertThat(search(tar(key, packing))).as(packing).contains(Secret.KEY);
+            assertThat(search(tar(zipped(new byte[9]), packing))).as(packing).isEmpty();
+        }
+        assertThat(List.of(streamedAndStored, encrypted, zipped(zipped(zipped(zipped(key))))))
+                .allSatisfy(bytes -> assertThat(search(bytes)).contains(Secret.UNSEARCHED));
+        club.play("""
+        me$ file add ~/club/founder.wallet ~/packed
+        err: all.tar.xz' … cannot be searched … --force
+        exit: 4
+        """);
     }
 
     @Test
@@ -252,6 +279,23 @@ final class FolderIT {
                 zipped(document),
                 "gzip",
                 gzip.toByteArray()));
+    }
+
+    private static byte[] tar(byte[] content, String packing) throws IOException {
+        ByteArrayOutputStream archive = new ByteArrayOutputStream();
+        try (TarArchiveOutputStream tar = new TarArchiveOutputStream(
+                packing.isEmpty()
+                        ? archive
+                        : new CompressorStreamFactory().createCompressorOutputStream(packing, archive))) {
+            tar.putArchiveEntry(new TarArchiveEntry("folder/"));
+            tar.closeArchiveEntry();
+            TarArchiveEntry entry = new TarArchiveEntry("folder/content");
+            entry.setSize(content.length);
+            tar.putArchiveEntry(entry);
+            tar.write(content);
+            tar.closeArchiveEntry();
+        }
+        return archive.toByteArray();
     }
 
     private static byte[] zipped(byte[] content) throws IOException {

@@ -87,7 +87,9 @@ final class ImportIT {
                 admin@me$ member revoke '<script> =1+1' --wait final
                 admin@me$ import members ~/members.csv
                 out: its code was withdrawn
-                err: no sheet
+                err: no sheet … left out: <script> =1+1; … --skip 4
+                exit: 1
+                admin@me$ import members ~/members.csv --skip 4
                 """);
     }
 

@@ -1,10 +1,10 @@
 package org.kindling.club;
 
+import java.nio.ByteBuffer;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -13,22 +13,36 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.kindling.api.books.StatementAnswer.Kind;
 import org.kindling.protocol.Bytes;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.ledger.Address;
+import org.kindling.protocol.ledger.Charge;
+import org.kindling.protocol.ledger.Progress;
 import org.kindling.protocol.ledger.Purpose;
+import org.kindling.protocol.ledger.Request;
 
-/** Matches the transfers of a bank's file with the treasury's bookings. A booking explains one transfer at most. */
+/**
+ * Matches the transfers of a bank's file with the treasury's bookings.
+ *
+ * <p>Only a mark or the user's answer explains a booking. Any other one, made or begun, of any member, makes a question
+ * of each row that it fits.
+ */
 public final class BankMatching {
     /** How far apart a debit and its return, or a refund and its withdrawal, may be. SEPA allows eight weeks. */
     public static final int DAYS_APART_MAX = 70;
 
     /** How long before the bank's date a deposit may have been booked by hand. */
     private static final int DAYS_EARLY_MAX = 14;
+
+    /** How far the dates that two formats give one transfer may differ: a weekend with its holidays. */
+    private static final int DAYS_SHIFTED_MAX = 4;
+
+    /** The last bits of a reversal's serial count the requests that were withdrawn; the others name its row. */
+    private static final int ATTEMPT_BITS = 8;
 
     /** The marks of rows with ids end alike if the ids have one source. */
     private static final int SOURCE_BYTES = 4;
@@ -40,34 +54,59 @@ public final class BankMatching {
     private final Map<Hash, Entry> marked = new LinkedHashMap<>();
     private final Map<Hash, List<Entry>> corrections = new LinkedHashMap<>();
 
-    /** The entries that explain no transfer yet, by the bank's date, or else by their member. */
-    private final Map<Object, Set<Entry>> free = new LinkedHashMap<>();
+    /** By the bank's date; without one, deposits by their amount and debits by their kind. */
+    private final Map<Object, List<Candidate>> unexplained = new LinkedHashMap<>();
 
+    private final Set<Hash> claimed = new LinkedHashSet<>();
+    private final Set<Entry> taken = new LinkedHashSet<>();
+    private final Set<Entry> offered = new LinkedHashSet<>();
     private final Map<Integer, Match> matches = new LinkedHashMap<>();
 
     /** What the user has said of a row. */
     public enum Choice {
         NONE,
-        /** It is for this member, and is none of the bookings that look like it. */
-        ASSIGNED,
+        /** It is none of the bookings that look like it. */
+        NEW,
         /** It is the booking that was offered. */
         SAME
     }
 
     /**
+     * By what the ledger may know a row.
+     *
+     * @param marks a new booking gets the first
+     * @param days all that the row states
+     * @param amounts likewise, without signs
+     */
+    public record Traces(List<Hash> marks, List<LocalDate> days, List<Long> amounts) {}
+
+    /**
      * @param units negative if the money has left the bank account
-     * @param marks all under which it may have been booked; a new booking gets the first
+     * @param isAssigned whether the user has named the member for this line
      */
     public record Transfer(
             int line,
             LocalDate date,
             long units,
             boolean isReturn,
-            List<Hash> marks,
+            Traces traces,
             Optional<Address> member,
-            Choice choice) {}
+            boolean isAssigned,
+            Choice choice) {
+        public List<Hash> marks() {
+            return traces.marks();
+        }
 
-    /** A deposit to a member, or a correction or a withdrawal from one. */
+        private boolean takesBack() {
+            return units < 0 && (isReturn || isAssigned);
+        }
+    }
+
+    /**
+     * A deposit to a member, or a correction or a withdrawal from one.
+     *
+     * @param begun its request, while that waits for signers or for its collection
+     */
     public record Entry(
             Hash id,
             int part,
@@ -76,7 +115,21 @@ public final class BankMatching {
             long units,
             Purpose purpose,
             Optional<Hash> corrects,
-            Optional<Hash> mark) {
+            Optional<Hash> mark,
+            Optional<Request> begun) {
+        public static Entry of(Request begun, Instant time) {
+            return new Entry(
+                    begun.id(),
+                    0,
+                    time,
+                    begun.purpose().kind() == Purpose.Kind.DEPOSIT ? begun.payee() : begun.from(),
+                    begun.amount().units(),
+                    begun.purpose(),
+                    begun.corrects(),
+                    markOf(begun),
+                    Optional.of(begun));
+        }
+
         public Optional<BankDate> bankDate() {
             return BankDate.of(Kind.valueOf(purpose.kind().name()), purpose.reference());
         }
@@ -92,21 +145,19 @@ public final class BankMatching {
 
     public enum Finding {
         NEW,
-        /** New, because the equal deposit has another id. */
-        SECOND,
         /** Its mark is used. */
         MARKED,
         /** The user assigns it to another member than the one who has it. */
         WITH_OTHER_MEMBER,
         /** The same, and that member has paid it back. */
         TO_REBOOK,
-        /** A booking without its mark stands for it. */
+        /** A debit, or a deposit without its mark, stands for it. */
         SAME,
         MAYBE_SAME,
         NO_MEMBER,
-        /** It returns a deposit. */
+        /** It returns a deposit; the entry is that, or the reversal that is begun. */
         TO_REVERSE,
-        /** It fits a deposit, but is larger or is not called a return. */
+        /** It fits a deposit, but is larger, is late, or is not called a return. */
         MAYBE_RETURN,
         RETURN_WITHOUT_DEPOSIT,
         /** Paid to a member, without a withdrawal. */
@@ -114,7 +165,7 @@ public final class BankMatching {
     }
 
     /**
-     * @param entry the booking that it concerns; empty also for one before a fork, and for a new deposit of this file
+     * @param entry the booking that it concerns; empty also for one before a fork, and for a deposit yet to be made
      * @param units how much of the transfer that is about, without a sign
      */
     public record Match(Finding finding, Hash mark, Optional<Entry> entry, long units) {}
@@ -122,48 +173,75 @@ public final class BankMatching {
     /** A deposit that can still be returned. */
     private record Credit(LocalDate date, long units, Optional<Entry> entry) {}
 
+    /** @param units of a deposit by hand also what its corrections have left */
+    private record Candidate(Entry entry, LocalDate day, boolean isDated, long units) {}
+
     private BankMatching(List<Entry> entries, Predicate<Hash> isUsed) {
         this.entries = entries;
         this.isUsed = isUsed;
         for (Entry entry : entries) {
-            entry.mark().ifPresent(mark -> marked.put(mark, entry));
-            entry.corrects()
-                    .ifPresent(id -> corrections
-                            .computeIfAbsent(id, any -> new ArrayList<>())
-                            .add(entry));
-            if (!entry.purpose().reference().startsWith(REBOOKED)) {
-                free.computeIfAbsent(place(entry), any -> new LinkedHashSet<>()).add(entry);
-            }
+            entry.mark().ifPresent(mark -> marked.merge(mark, entry, (one, other) -> isMade(one) ? one : other));
+            entry.corrects().ifPresent(id -> listAt(corrections, id).add(entry));
         }
+        entries.stream()
+                .filter(entry -> !entry.purpose().reference().startsWith(REBOOKED))
+                .forEach(this::index);
     }
 
     /**
      * The match of each line.
      *
      * @param entries oldest first
-     * @param isUsed whether a mark that no entry shows is booked or begun
+     * @param isUsed whether a mark that no entry shows is booked
      */
     public static Map<Integer, Match> of(List<Transfer> transfers, List<Entry> entries, Predicate<Hash> isUsed) {
         BankMatching matching = new BankMatching(entries, isUsed);
-        List<Transfer> ordered = transfers.stream()
-                .sorted(Comparator.comparing((Transfer each) -> each.member().isEmpty())
-                        .thenComparing(Transfer::date))
+        List<Transfer> moving =
+                transfers.stream().filter(row -> row.units() != 0).toList();
+        moving.forEach(matching::byMark);
+        matching.dropExplained();
+        // The latest row fits the fewest bookings by hand, so it chooses first.
+        List<Transfer> rows = matching.open(moving)
+                .sorted(Comparator.comparing(Transfer::date).reversed())
                 .toList();
-        List<Transfer> incoming =
-                ordered.stream().filter(each -> each.units() > 0).toList();
-        List<Transfer> outgoing = ordered.stream()
-                .filter(each -> each.units() < 0)
-                .sorted(Comparator.comparing(each -> !each.isReturn()))
-                .toList();
-        incoming.forEach(matching::byMark);
-        matching.open(incoming).forEach(matching::byDate);
-        matching.byHand(incoming);
-        outgoing.forEach(matching::byDebit);
-        Map<Address, List<Credit>> credits = matching.credits(incoming);
-        matching.open(outgoing)
-                .forEach(each ->
-                        matching.byDeposit(each, each.member().map(credits::get).orElseGet(ArrayList::new)));
+        matching.byAnswer(
+                rows.stream().filter(row -> row.choice() == Choice.SAME).toList());
+        matching.open(rows)
+                .filter(row -> row.choice() == Choice.NONE && row.units() < 0)
+                .forEach(matching::byOwnDebit);
+        matching.open(rows).filter(row -> row.choice() == Choice.NONE).forEach(matching::ask);
+        matching.open(rows)
+                .filter(row -> row.member().isEmpty() || row.units() > 0)
+                .forEach(row -> matching.match(
+                        row, row.member().isEmpty() ? Finding.NO_MEMBER : Finding.NEW, Optional.empty(), row.units()));
+        matching.byDeposits(moving);
         return matching.matches;
+    }
+
+    /** A reversal whose serial names the row with this mark. The rules prescribe the mark of the request itself. */
+    public static Request forRow(Request reversal, Hash mark, Function<Request, Progress> state) {
+        for (long serial = Acts.serial(mark) >> ATTEMPT_BITS << ATTEMPT_BITS; ; serial++) {
+            Request request = new Request(
+                    reversal.payer(),
+                    reversal.payee(),
+                    reversal.amount(),
+                    reversal.purpose(),
+                    reversal.schedule(),
+                    serial,
+                    reversal.corrects(),
+                    reversal.once());
+            Progress progress = state.apply(request);
+            if (progress.equals(Progress.NONE) || progress.isAlive()) {
+                return request;
+            }
+        }
+    }
+
+    /** The mark of the {@link Entry} for a request. */
+    public static Optional<Hash> markOf(Request request) {
+        return Charge.reversedKind(request).isPresent() && request.serial() >> ATTEMPT_BITS > 0
+                ? Optional.of(ofSerial(request.serial()))
+                : request.once().filter(any -> request.purpose().kind() == Purpose.Kind.DEPOSIT);
     }
 
     /** The mark of a row with an id, whose end tells where such ids come from. */
@@ -178,114 +256,185 @@ public final class BankMatching {
         return REBOOKED + new BankDate(date).transferReference();
     }
 
-    private void byMark(Transfer row) {
-        Optional<Hash> used = row.marks().stream()
-                .filter(marked::containsKey)
-                .findFirst()
-                .or(() -> row.marks().stream().filter(isUsed).findFirst());
-        if (used.isEmpty()) {
+    private void index(Entry entry) {
+        boolean isDated = entry.bankDate().isPresent();
+        if (isDated || !entry.is(Purpose.Kind.DEPOSIT)) {
+            listAt(unexplained, isDated ? entry.day() : entry.purpose().kind())
+                    .add(new Candidate(entry, entry.day(), isDated, entry.units()));
             return;
         }
-        Hash mark = used.get();
-        // An earlier peer shows no marks.
-        Optional<Entry> entry = Optional.ofNullable(marked.get(mark))
-                .or(() -> equalDeposits(row)
-                        .filter(each -> each.mark().isEmpty())
-                        .max(Comparator.comparing(each -> isFor(row, each))));
-        entry.ifPresent(this::take);
-        while (marked.containsKey(next(mark))) {
-            mark = next(mark);
-            entry = Optional.ofNullable(marked.get(mark));
+        // It may have been mistyped, corrected, and then returned.
+        long units = entry.units();
+        listAt(unexplained, units).add(new Candidate(entry, entry.day(), false, units));
+        for (Entry correction : corrections(entry).toList()) {
+            units -= correction.units();
+            listAt(unexplained, units).add(new Candidate(entry, entry.day(), false, units));
         }
-        Finding finding = entry.filter(each -> row.choice() == Choice.ASSIGNED && !isFor(row, each))
-                .map(each -> rest(each) <= 0 && !isReturned(each) ? Finding.TO_REBOOK : Finding.WITH_OTHER_MEMBER)
+    }
+
+    private void dropExplained() {
+        unexplained
+                .values()
+                .forEach(all -> all.removeIf(each -> taken.contains(each.entry())
+                        || each.entry().mark().filter(claimed::contains).isPresent()));
+    }
+
+    private void byMark(Transfer row) {
+        if (row.units() > 0) {
+            Stream.concat(
+                            row.marks().stream().filter(marked::containsKey),
+                            row.marks().stream().filter(isUsed))
+                    .findFirst()
+                    .ifPresent(mark -> markedDeposit(row, mark));
+            return;
+        }
+        row.marks().stream()
+                .map(mark -> ofSerial(Acts.serial(mark)))
+                .filter(marked::containsKey)
+                .findFirst()
+                .map(marked::get)
+                .ifPresent(entry -> {
+                    claimed.add(entry.mark().orElseThrow());
+                    boolean agrees = isFor(row, entry)
+                            && (row.isAssigned() || (row.isReturn() && entry.units() == -row.units()));
+                    match(
+                            row,
+                            !isMade(entry) && agrees ? Finding.TO_REVERSE : Finding.SAME,
+                            Optional.of(entry),
+                            entry.units());
+                });
+    }
+
+    private void markedDeposit(Transfer row, Hash first) {
+        claimed.add(first);
+        Hash mark = first;
+        while (made(next(mark)).isPresent()) {
+            mark = next(mark);
+        }
+        // An earlier peer shows no marks.
+        Optional<Entry> entry = marked.containsKey(mark)
+                ? made(mark)
+                : best(
+                                row,
+                                each -> isExact(row, each)
+                                        && isFree(each)
+                                        && each.entry().mark().isEmpty())
+                        .map(Candidate::entry);
+        entry.ifPresent(taken::add);
+        Finding finding = entry.filter(each -> row.isAssigned() && !isFor(row, each))
+                .map(each -> isPaidBack(each) ? Finding.TO_REBOOK : Finding.WITH_OTHER_MEMBER)
                 .orElse(Finding.MARKED);
         matches.put(
-                row.line(), new Match(finding, finding == Finding.TO_REBOOK ? next(mark) : mark, entry, row.units()));
+                row.line(),
+                new Match(
+                        finding,
+                        finding == Finding.TO_REBOOK ? next(mark) : mark,
+                        entry,
+                        entry.map(Entry::units).orElse(row.units())));
     }
 
-    private void byDate(Transfer row) {
-        List<Entry> equal = equalDeposits(row)
-                .filter(each -> row.member().isEmpty() || isFor(row, each))
+    /** The answers do not name their bookings, so they explain them only if no others fit. */
+    private void byAnswer(List<Transfer> same) {
+        same.forEach(row -> take(row, each -> isFor(row, each.entry()) && isExact(row, each)));
+        open(same).forEach(row -> take(row, each -> isFor(row, each.entry())));
+        open(same).forEach(row -> take(row, each -> true));
+        open(same).forEach(row -> match(row, Finding.NO_MEMBER, Optional.empty(), 0));
+        if (same.stream().allMatch(row -> best(row, this::isFree).isEmpty())) {
+            dropExplained();
+        }
+    }
+
+    /** The member was debited this amount by hand. That books nothing, and explains nothing for other rows. */
+    private void byOwnDebit(Transfer row) {
+        take(
+                row,
+                each -> isFor(row, each.entry())
+                        && each.entry().mark().isEmpty()
+                        && (each.entry().is(Purpose.Kind.CORRECTION) || !row.isReturn())
+                        && each.units() == -row.units()
+                        && Math.abs(days(row.date(), each.day())) <= (each.isDated() ? 0 : DAYS_APART_MAX));
+    }
+
+    private void take(Transfer row, Predicate<Candidate> condition) {
+        best(row, condition.and(this::isFree)).ifPresent(found -> {
+            taken.add(found.entry());
+            match(row, Finding.SAME, Optional.of(found.entry()), found.units());
+        });
+    }
+
+    private void ask(Transfer row) {
+        boolean wouldBook = row.member().isPresent() && (row.units() > 0 || row.takesBack());
+        best(row, each -> wouldBook || (isExact(row, each) && isFree(each))).ifPresent(found -> {
+            offered.add(found.entry());
+            match(row, Finding.MAYBE_SAME, Optional.of(found.entry()), found.units());
+        });
+    }
+
+    /** The likeliest unexplained booking that fits a row. */
+    private Optional<Candidate> best(Transfer row, Predicate<Candidate> condition) {
+        Stream<LocalDate> days = Stream.concat(
+                row.traces().days().stream(),
+                row.date().minusDays(DAYS_SHIFTED_MAX).datesUntil(row.date().plusDays(DAYS_SHIFTED_MAX + 1)));
+        return Stream.<Object>concat(
+                        days.distinct(), Stream.of(row.units(), Purpose.Kind.CORRECTION, Purpose.Kind.WITHDRAWAL))
+                .flatMap(place -> unexplained.getOrDefault(place, List.of()).stream())
+                .filter(each -> fitsAmount(row, each) && fitsDay(row, each) && !hasOtherId(row, each.entry()))
+                .filter(condition)
+                .max(Comparator.comparing((Candidate each) -> isFor(row, each.entry()))
+                        .thenComparing(each -> isExact(row, each))
+                        .thenComparingLong(Candidate::units)
+                        .thenComparing(each -> isFree(each) && !offered.contains(each.entry()))
+                        .thenComparingLong(each -> -Math.abs(days(row.date(), each.day()))));
+    }
+
+    private static boolean fitsAmount(Transfer row, Candidate booking) {
+        if (booking.entry().is(Purpose.Kind.DEPOSIT)) {
+            return row.units() > 0 && row.traces().amounts().contains(booking.units());
+        }
+        // A return may include a fee.
+        return booking.entry().is(Purpose.Kind.CORRECTION) || row.choice() == Choice.SAME
+                ? booking.units() <= -row.units()
+                : booking.units() == -row.units();
+    }
+
+    private static boolean fitsDay(Transfer row, Candidate booking) {
+        if (booking.isDated()) {
+            return row.traces().days().contains(booking.day()) || isFor(row, booking.entry());
+        }
+        long early = days(booking.day(), row.date());
+        if (booking.entry().is(Purpose.Kind.WITHDRAWAL) && !row.isReturn()) {
+            return early <= DAYS_APART_MAX;
+        }
+        return early <= (row.units() > 0 ? DAYS_EARLY_MAX : 1);
+    }
+
+    private static boolean hasOtherId(Transfer row, Entry entry) {
+        return entry.mark()
+                .filter(mark -> source(mark) == source(row.marks().get(0)))
+                .isPresent();
+    }
+
+    private static boolean isExact(Transfer row, Candidate booking) {
+        return booking.isDated() && booking.day().equals(row.date()) && booking.units() == Math.abs(row.units());
+    }
+
+    /** Finds what the remaining outgoing rows return, first for those that leave no doubt. */
+    private void byDeposits(List<Transfer> transfers) {
+        Map<Address, List<Credit>> credits =
+                credits(transfers.stream().filter(row -> row.units() > 0).toList());
+        List<Transfer> rows = open(transfers)
+                .sorted(Comparator.comparing((Transfer row) -> !row.takesBack()).thenComparing(Transfer::date))
                 .toList();
-        Optional<Entry> same = equal.stream()
-                .filter(each -> row.choice() != Choice.ASSIGNED
-                        && each.mark()
-                                .filter(other ->
-                                        source(other) == source(row.marks().get(0)))
-                                .isEmpty())
-                .findFirst();
-        if (same.isPresent()) {
-            offer(row, same.get());
-        } else {
-            match(
-                    row,
-                    row.member().isEmpty() ? Finding.NO_MEMBER : equal.isEmpty() ? Finding.NEW : Finding.SECOND,
-                    Optional.empty(),
-                    row.units());
+        for (boolean mustBeClear : List.of(true, false)) {
+            open(rows)
+                    .forEach(row -> byDeposit(row, listAt(credits, row.member().orElseThrow()), mustBeClear));
         }
-    }
-
-    /** Offers each deposit without a bank's date for the nearest row. */
-    private void byHand(List<Transfer> incoming) {
-        Map<List<?>, List<Transfer>> alike = incoming.stream()
-                .filter(this::isNew)
-                .collect(Collectors.groupingBy(
-                        row -> List.of(row.member().orElseThrow(), row.units()),
-                        LinkedHashMap::new,
-                        Collectors.toCollection(ArrayList::new)));
-        for (Entry entry : entries) {
-            // One that was taken back may be a debit that was returned.
-            long units = rest(entry) > 0
-                    ? rest(entry)
-                    : corrections(entry)
-                            .reduce((earlier, later) -> later)
-                            .orElse(entry)
-                            .units();
-            List<Transfer> rows = alike.get(List.of(entry.member(), units));
-            if (rows != null
-                    && entry.is(Purpose.Kind.DEPOSIT)
-                    && free.getOrDefault(entry.member(), Collections.emptySet()).contains(entry)) {
-                rows.stream()
-                        .filter(row -> days(entry.day(), row.date()) <= DAYS_EARLY_MAX)
-                        .min(Comparator.comparing((Transfer row) -> row.choice() != Choice.SAME)
-                                .thenComparingLong(row -> Math.abs(days(entry.day(), row.date()))))
-                        .ifPresent(row -> {
-                            rows.remove(row);
-                            if (row.choice() != Choice.ASSIGNED) {
-                                offer(row, entry);
-                            }
-                        });
-            }
-        }
-    }
-
-    private void offer(Transfer row, Entry entry) {
-        take(entry);
-        match(row, row.choice() == Choice.SAME ? Finding.SAME : Finding.MAYBE_SAME, Optional.of(entry), row.units());
-    }
-
-    /** Finds the correction or the withdrawal by which the member was debited already. */
-    private void byDebit(Transfer row) {
-        long paid = -row.units();
-        Stream<Entry> dated = free(row.date())
-                .filter(each -> isFor(row, each) || (row.member().isEmpty() && row.isReturn()))
-                .filter(each -> each.units() == paid || (each.is(Purpose.Kind.CORRECTION) && each.units() < paid));
-        Stream<Entry> byHand = row.member().stream()
-                .flatMap(this::free)
-                .filter(each -> row.choice() == Choice.SAME
-                        ? each.units() <= paid
-                        : each.units() == paid && Math.abs(days(row.date(), each.day())) <= DAYS_APART_MAX)
-                .filter(each ->
-                        each.is(Purpose.Kind.CORRECTION) ? days(row.date(), each.day()) >= -1 : !row.isReturn());
-        Stream.concat(dated, byHand)
-                .filter(each -> !each.is(Purpose.Kind.DEPOSIT))
-                .max(Comparator.comparing((Entry each) -> each.bankDate().isPresent())
-                        .thenComparingLong(Entry::units))
-                .ifPresent(entry -> {
-                    take(entry);
-                    match(row, Finding.SAME, Optional.of(entry), entry.units());
-                });
+        open(rows)
+                .forEach(row -> match(
+                        row,
+                        row.takesBack() ? Finding.RETURN_WITHOUT_DEPOSIT : Finding.REFUND,
+                        Optional.empty(),
+                        -row.units()));
     }
 
     private Map<Address, List<Credit>> credits(List<Transfer> incoming) {
@@ -293,69 +442,55 @@ public final class BankMatching {
         Map<Entry, LocalDate> dates = new LinkedHashMap<>();
         for (Transfer row : incoming) {
             Match match = Objects.requireNonNull(matches.get(row.line()));
-            match.entry().ifPresent(entry -> dates.put(entry, row.date()));
+            match.entry()
+                    .filter(any -> match.finding() != Finding.MAYBE_SAME)
+                    .ifPresent(entry -> dates.put(entry, row.date()));
             row.member()
-                    .filter(any -> match.entry().isEmpty())
-                    .ifPresent(member -> credits.computeIfAbsent(member, any -> new ArrayList<>())
-                            .add(new Credit(row.date(), row.units(), Optional.empty())));
+                    .filter(any -> match.entry().isEmpty() && !marked.containsKey(match.mark()))
+                    .ifPresent(member ->
+                            listAt(credits, member).add(new Credit(row.date(), row.units(), Optional.empty())));
         }
         entries.stream()
                 .filter(entry -> entry.is(Purpose.Kind.DEPOSIT) && rest(entry) > 0)
-                .forEach(entry -> credits.computeIfAbsent(entry.member(), any -> new ArrayList<>())
-                        .add(new Credit(dates.getOrDefault(entry, entry.day()), rest(entry), Optional.of(entry))));
+                .forEach(entry -> listAt(credits, entry.member())
+                        .add(new Credit(
+                                dates.getOrDefault(entry, entry.day()),
+                                rest(entry),
+                                Optional.of(entry).filter(BankMatching::isMade))));
         return credits;
     }
 
-    private void byDeposit(Transfer row, List<Credit> credits) {
-        long paid = -row.units();
-        boolean isAssigned = row.choice() == Choice.ASSIGNED;
-        Optional<Credit> found = credits.stream()
-                .filter(each -> each.units() == paid || (each.units() < paid && (row.isReturn() || isAssigned)))
-                .filter(each -> !each.date().isAfter(row.date()) && days(each.date(), row.date()) <= DAYS_APART_MAX)
-                .max(Comparator.comparingLong(Credit::units).thenComparing(Credit::date));
-        if (found.isEmpty()) {
-            match(
-                    row,
-                    row.member().isEmpty()
-                            ? Finding.NO_MEMBER
-                            : row.isReturn() || isAssigned ? Finding.RETURN_WITHOUT_DEPOSIT : Finding.REFUND,
-                    Optional.empty(),
-                    paid);
-            return;
-        }
-        credits.remove(found.get());
-        match(
-                row,
-                isAssigned || (row.isReturn() && found.get().units() == paid)
-                        ? Finding.TO_REVERSE
-                        : Finding.MAYBE_RETURN,
-                found.get().entry(),
-                found.get().units());
+    private void byDeposit(Transfer row, List<Credit> credits, boolean mustBeClear) {
+        Predicate<Credit> isLike =
+                each -> each.units() == -row.units() && days(each.date(), row.date()) <= DAYS_APART_MAX;
+        credits.stream()
+                .filter(each -> each.units() <= -row.units() && !each.date().isAfter(row.date()))
+                .filter(mustBeClear ? isLike.and(any -> row.takesBack()) : isLike.or(any -> row.takesBack()))
+                .max(Comparator.comparingLong(Credit::units).thenComparing(Credit::date))
+                .ifPresent(found -> {
+                    credits.remove(found);
+                    match(
+                            row,
+                            mustBeClear || row.isAssigned() ? Finding.TO_REVERSE : Finding.MAYBE_RETURN,
+                            found.entry(),
+                            found.units());
+                });
     }
 
     private void match(Transfer row, Finding finding, Optional<Entry> entry, long units) {
         matches.put(row.line(), new Match(finding, row.marks().get(0), entry, units));
     }
 
-    private boolean isNew(Transfer row) {
-        return List.of(Finding.NEW, Finding.SECOND)
-                .contains(Objects.requireNonNull(matches.get(row.line())).finding());
-    }
-
     private Stream<Transfer> open(List<Transfer> rows) {
         return rows.stream().filter(row -> !matches.containsKey(row.line()));
     }
 
-    private Stream<Entry> equalDeposits(Transfer row) {
-        return free(row.date()).filter(each -> each.is(Purpose.Kind.DEPOSIT) && each.units() == row.units());
+    private boolean isFree(Candidate booking) {
+        return !taken.contains(booking.entry());
     }
 
-    private Stream<Entry> free(Object place) {
-        return free.getOrDefault(place, Collections.emptySet()).stream();
-    }
-
-    private void take(Entry entry) {
-        Optional.ofNullable(free.get(place(entry))).ifPresent(others -> others.remove(entry));
+    private Optional<Entry> made(Hash mark) {
+        return Optional.ofNullable(marked.get(mark)).filter(BankMatching::isMade);
     }
 
     private long rest(Entry deposit) {
@@ -367,12 +502,24 @@ public final class BankMatching {
                 .filter(each -> each.member().equals(deposit.member()));
     }
 
-    private boolean isReturned(Entry deposit) {
-        return corrections(deposit).anyMatch(each -> each.bankDate().isPresent());
+    /** To the treasury, and not by the bank. */
+    private boolean isPaidBack(Entry deposit) {
+        return rest(deposit) <= 0
+                && corrections(deposit)
+                        .allMatch(each -> isMade(each) && each.bankDate().isEmpty());
     }
 
-    private static Object place(Entry entry) {
-        return entry.bankDate().isPresent() ? entry.day() : entry.member();
+    private static boolean isMade(Entry entry) {
+        return entry.begun().isEmpty();
+    }
+
+    private static <K, V> List<V> listAt(Map<K, List<V>> lists, K key) {
+        return lists.computeIfAbsent(key, any -> new ArrayList<>());
+    }
+
+    private static Hash ofSerial(long serial) {
+        return Hash.sha256(
+                ByteBuffer.allocate(Long.BYTES).putLong(serial >> ATTEMPT_BITS).array());
     }
 
     private static boolean isFor(Transfer row, Entry entry) {

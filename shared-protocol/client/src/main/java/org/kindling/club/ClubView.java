@@ -7,7 +7,6 @@ import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.ledger.AccountKeys;
 import org.kindling.protocol.ledger.Address;
-import org.kindling.protocol.ledger.Payment;
 import org.kindling.protocol.ledger.Signers;
 import org.kindling.protocol.membership.MemberRole;
 
@@ -42,9 +41,6 @@ public interface ClubView extends BooksView {
 
     /** Whether any signer of the account has used this mark, also before a fork. */
     boolean isBooked(PublicKey account, Hash mark);
-
-    /** How often an account has lately made this payment with this reference. */
-    long timesPaid(PublicKey account, Payment payment, String reference);
 
     default Signers signers(PublicKey account) {
         return keys(account).signers();

@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.kindling.api.books.RequestAnswer;
 import org.kindling.protocol.crypto.Hash;
@@ -29,12 +28,6 @@ public final class ImportPlan {
     private final Map<Hash, List<RequestAnswer>> begun = new LinkedHashMap<>();
     private final Set<Hash> booked = new LinkedHashSet<>();
 
-    /** How many rows of the list are booked, without their marks. */
-    private final Map<Row, Integer> bookedAlike = new LinkedHashMap<>();
-
-    /** Recipient, amount and reference of what is begun under marks that the list lacks. */
-    private final Set<List<?>> begunElsewhere = new LinkedHashSet<>();
-
     private final Map<Address, List<Payment>> planned = new LinkedHashMap<>();
     private final List<Payload.Booking> bookings = new ArrayList<>();
 
@@ -48,21 +41,13 @@ public final class ImportPlan {
             return new Row(mark, amount, purpose, recipient);
         }
 
-        private Row withoutMark() {
-            return new Row(Hash.ZERO, amount, purpose, to);
-        }
-
         Payload.Booking booking(Address recipient) {
             return Payload.Booking.to(recipient, amount, purpose).onlyOnce(mark);
         }
     }
 
-    /**
-     * @param signer the key that signs for the account here
-     * @param rewordable the marks of those rows that a bank words differently in each of its formats, which gives one
-     *     transfer several marks
-     */
-    public record Wish(PublicKey account, PublicKey signer, List<Row> rows, Set<Hash> rewordable) {}
+    /** @param signer the key that signs for the account here */
+    public record Wish(PublicKey account, PublicKey signer, List<Row> rows) {}
 
     public enum Reason {
         BOOKED_BEFORE,
@@ -74,8 +59,6 @@ public final class ImportPlan {
         BEGUN_OTHERWISE,
         /** Its request was declined or withdrawn. */
         DECLINED,
-        /** An equal payment is booked or begun under a mark that this list lacks. */
-        IN_OTHER_EXPORT,
         PAYS_ITSELF,
         NOT_FROM_TREASURY,
         NOT_TO_TREASURY,
@@ -91,7 +74,7 @@ public final class ImportPlan {
         @Override
         public boolean refuses() {
             return switch (reason) {
-                case BOOKED_BEFORE, SIGNED_BEFORE, AGREES, BEGUN_OTHERWISE, DECLINED, IN_OTHER_EXPORT -> false;
+                case BOOKED_BEFORE, SIGNED_BEFORE, AGREES, BEGUN_OTHERWISE, DECLINED -> false;
                 case PAYS_ITSELF, NOT_FROM_TREASURY, NOT_TO_TREASURY, NO_SUCH_DEBT, DEBT_UNCERTAIN, BALANCE_TOO_LOW ->
                     true;
             };
@@ -102,21 +85,15 @@ public final class ImportPlan {
         this.club = club;
         this.wish = wish;
         this.isShared = club.signers(wish.account()).needed() > 1;
-        Set<Hash> marks = wish.rows().stream().map(Row::mark).collect(Collectors.toCollection(LinkedHashSet::new));
         for (RequestAnswer request : club.begun(wish.account())) {
             Request terms = BooksView.terms(request);
             terms.once()
                     .ifPresent(mark -> begun.computeIfAbsent(mark, any -> new ArrayList<>())
                             .add(request));
-            if (terms.once().filter(mark -> !marks.contains(mark)).isPresent()) {
-                begunElsewhere.add(
-                        List.of(terms.payee(), terms.amount(), terms.purpose().reference()));
-            }
         }
         for (Row row : wish.rows()) {
             if (club.isBooked(wish.account(), row.mark())) {
                 booked.add(row.mark());
-                bookedAlike.merge(row.withoutMark(), 1, Integer::sum);
             }
         }
     }
@@ -176,9 +153,6 @@ public final class ImportPlan {
         if (kind.isToTreasury() && !row.to().equals(club.treasuryKey().map(Address::of))) {
             return Optional.of(Reason.NOT_TO_TREASURY);
         }
-        if (wish.rewordable().contains(row.mark()) && isElsewhere(row, payment)) {
-            return Optional.of(Reason.IN_OTHER_EXPORT);
-        }
         // Whatever the rows above pay to a debtor lessens its debt first.
         Stream<Payment> together =
                 Stream.concat(planned.getOrDefault(payment.to(), List.of()).stream(), Stream.of(payment));
@@ -186,11 +160,5 @@ public final class ImportPlan {
                 .map(reason -> reason == WriteOffPlan.Reason.NO_SUCH_DEBT ? Reason.NO_SUCH_DEBT : Reason.DEBT_UNCERTAIN)
                 .or(() -> Optional.of(Reason.BALANCE_TOO_LOW)
                         .filter(any -> row.amount().units() > funds));
-    }
-
-    private boolean isElsewhere(Row row, Payment payment) {
-        String reference = row.purpose().reference();
-        return club.timesPaid(wish.account(), payment, reference) > bookedAlike.getOrDefault(row.withoutMark(), 0)
-                || begunElsewhere.contains(List.of(payment.to(), row.amount(), reference));
     }
 }

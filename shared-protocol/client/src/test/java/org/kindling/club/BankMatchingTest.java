@@ -20,24 +20,25 @@ import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.ledger.Purpose;
 
 /**
- * A row reads {@code day:member:amount:mark}, with {@code r} for a return, and {@code !} or {@code =} for the user's
- * choice. An entry has {@code hand} or {@code back} in place of a mark; a debit corrects the first one.
+ * A row reads {@code day:member:amount:mark}, with {@code r} for a return, and {@code !}, {@code +} or {@code =} for
+ * assigned, new or same. An entry has {@code hand} or {@code back} in place of a mark; a debit corrects the
+ * first one.
  */
 final class BankMatchingTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
         # ledger                      | file                          | findings
         5:Ben:9:a                     | 5:Ben:9:b 5:Ben:9:a           | new marked
-        5:Ben:9:a                     | 5:Ben:9:b 5:Ben:9:c           | maybe-same new
-        5:Ben:9:id1                   | 5:Ben:9:id2                   | second
+        5:Ben:9:a                     | 5:Ben:9:b 5:Ben:9:c           | maybe-same maybe-same
+        5:Ben:9:id1                   | 5:Ben:9:id2                   | new
         5:Ben:9:a                     | 5:Ben:9:id2                   | maybe-same
         5:Ben:9:a                     | 5:?:9:b 5:?:8:c               | maybe-same no-member
         5:Ben:9:a                     | 5:Anna:9:a!                   | with-other-member
         5:Ben:9:a 6:Ben:-9:hand       | 5:Anna:9:a!                   | to-rebook
         5:Ben:9:a 6:Ben:-9:back       | 5:Anna:9:a!                   | with-other-member
-        36:Ben:9:hand                 | 5:Ben:9:a 35:Ben:9:b          | new maybe-same
+        36:Ben:9:hand                 | 5:Ben:9:a 35:Ben:9:b          | maybe-same maybe-same
         36:Ben:9:hand                 | 5:Ben:9:a= 35:Ben:9:b         | same new
-        36:Ben:9:hand                 | 35:Ben:9:a! 65:Ben:9:b        | new new
+        36:Ben:9:hand                 | 35:Ben:9:a+ 65:Ben:9:b        | new new
         6:Ben:90:hand 7:Ben:-81:hand  | 5:Ben:9:a                     | maybe-same
         6:Ben:9:hand 8:Ben:-9:back    | 5:Ben:9:a= 8:Ben:-9:r         | same same
         5:Ben:9:a                     | 8:Ben:-9:r 9:Ben:-9:r         | to-reverse return-without-deposit
@@ -45,8 +46,15 @@ final class BankMatchingTest {
         5:Ben:9:a                     | 8:Ben:-12:r!                  | to-reverse
         5:Ben:9:a                     | 8:Ben:-9:b 9:Ben:-4:c         | maybe-return refund
         5:Ben:9:a                     | 4:Ben:-9:r 99:Ben:-9:b        | return-without-deposit refund
-        5:Ben:9:a 8:Ben:-9:back       | 1:Ben:9:b 8:Ben:-12:r         | new same
-        5:Ben:9:a 9:Ben:-9:hand       | 1:Ben:9:b 8:Ben:-9:r          | new same
+        5:Ben:9:a 8:Ben:-9:back       | 1:Ben:9:b 8:Ben:-12:r         | maybe-same maybe-same
+        6:Ben:9:a 8:Ben:-9:back       | 1:Ben:9:b 8:Ben:-12:r=        | new same
+        5:Anna:9:a                    | 5:Ben:9:b! 5:Ben:8:c 6:Ben:9:d | maybe-same new new
+        5:Anna:9:a 5:Ben:9:c          | 5:Anna:9:b 5:Ben:9:c          | maybe-same marked
+        6:Anna:9:hand                 | 5:Ben:9:a 5:?:9:b             | maybe-same no-member
+        5:Ben:9:a                     | 99:Ben:-9:r                   | maybe-return
+        5:Ben:9:a                     | 99:Ben:-9:r!                  | to-reverse
+        5:Ben:9:a                     | 8:Ben:-12:r 8:Ben:-9:r        | return-without-deposit to-reverse
+        6:Ben:9:a 9:Ben:-9:hand       | 1:Ben:9:b 8:Ben:-9:r          | new same
         """)
     void aBookingExplainsOneTransfer(String ledger, String file, String findings) {
         List<BankMatching.Entry> entries = new ArrayList<>();
@@ -64,7 +72,8 @@ final class BankMatchingTest {
                     Math.abs(row.units()),
                     Purpose.of(isDeposit ? Purpose.Kind.DEPOSIT : Purpose.Kind.CORRECTION, reference),
                     entries.stream().findFirst().map(BankMatching.Entry::id),
-                    row.marks().stream().findFirst()));
+                    row.marks().stream().findFirst().filter(any -> isDeposit),
+                    Optional.empty()));
         }
         String[] rows = file.split(" ", -1);
 
@@ -88,19 +97,23 @@ final class BankMatchingTest {
     }
 
     private static BankMatching.Transfer row(int line, String text) {
-        String[] cells = text.split("[:!=]", -1);
+        String[] cells = text.split("[:!=+]", -1);
         return new BankMatching.Transfer(
                 line,
                 LocalDate.ofYearDay(2021, Integer.parseInt(cells[0])),
                 Long.parseLong(cells[2]),
                 cells[3].equals("r"),
-                List.of(
-                        cells[3].startsWith("id")
-                                ? BankMatching.markWithSource(hash(cells[3]), Hash.ZERO)
-                                : hash(cells[3])),
+                new BankMatching.Traces(
+                        List.of(
+                                cells[3].startsWith("id")
+                                        ? BankMatching.markWithSource(hash(cells[3]), Hash.ZERO)
+                                        : hash(cells[3])),
+                        List.of(LocalDate.ofYearDay(2021, Integer.parseInt(cells[0]))),
+                        List.of(Math.abs(Long.parseLong(cells[2])))),
                 Optional.of(cells[1]).filter(name -> !name.equals("?")).map(ExampleClub::address),
-                text.endsWith("!")
-                        ? BankMatching.Choice.ASSIGNED
+                text.endsWith("!"),
+                text.endsWith("+")
+                        ? BankMatching.Choice.NEW
                         : text.endsWith("=") ? BankMatching.Choice.SAME : BankMatching.Choice.NONE);
     }
 

@@ -25,7 +25,6 @@ import org.kindling.protocol.ledger.AccountKeys;
 import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Amount;
 import org.kindling.protocol.ledger.Payload;
-import org.kindling.protocol.ledger.Payment;
 import org.kindling.protocol.ledger.Progress;
 import org.kindling.protocol.ledger.Purpose;
 import org.kindling.protocol.ledger.Request;
@@ -323,13 +322,5 @@ final class ExampleClub implements ClubView {
     @Override
     public boolean isBooked(PublicKey account, Hash mark) {
         return booked.stream().anyMatch(booking -> booking.once().equals(Optional.of(mark)));
-    }
-
-    @Override
-    public long timesPaid(PublicKey account, Payment payment, String reference) {
-        return booked.stream()
-                .filter(booking -> booking.payments().contains(payment)
-                        && booking.purpose().reference().equals(reference))
-                .count();
     }
 }

@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -26,8 +25,8 @@ import org.kindling.protocol.ledger.Purpose;
 import org.kindling.protocol.ledger.Request;
 
 /**
- * A row reads {@code mark:recipient:amount}, then perhaps a kind other than deposit, and a reference. A mark in
- * capitals is that of a bank's row. The account has 100 units.
+ * A row reads {@code mark:recipient:amount}, then perhaps a kind other than deposit, and a reference. The
+ * account has 100 units.
  */
 final class ImportPlanTest {
     private static final String DEBTORS = """
@@ -41,10 +40,8 @@ final class ImportPlanTest {
             Club | a:Anna:5         | a:Anna:5 b:Anna:5                      | b    | booked-before a
             Club | a:Anna:5         | a:Ben:5                                |      | booked-before a
             Club | a:Anna:5         | a:?:5 b:?:5                            |      | booked-before a
-            Club | A:Anna:5         | B:Anna:5 C:Anna:6 D:Ben:5              | C D  | in-other-export B
             Club | A:Anna:5         | b:Anna:5 C:Anna:5:deposit:May          | b C  |
             Club | A:Anna:5         | B:Anna:5 A:Anna:5                      | B    | booked-before A
-            Club | A:Anna:5 C:Ben:5 | B:Anna:5 C:Ben:5                       |      | in-other-export B, booked-before C
             Club | c:Anna:9         | a:Anna:60 b:Ben:40 c:Anna:9            | a b  | booked-before c
             Club |                  | a:Anna:60 b:Ben:41                     |      | balance-too-low b
             Club |                  | a:Anna:5 b:Club:5                      |      | pays-itself b
@@ -74,7 +71,6 @@ final class ImportPlanTest {
             2 | A:Cleo:5         | Ben  | OPEN     | A:?:5                         |      | begun-otherwise A
             2 | A:Ben:5 A:Cleo:5 | Ben  | OPEN     | A:Cleo:5                      | A    | agrees A
             1 | A:Cleo:5         | Ben  | OPEN     | A:Cleo:5                      |      | begun-otherwise A
-            2 | A:Cleo:5         | Ben  | OPEN     | B:Cleo:5 C:Cleo:6 D:Ben:5     | C D  | in-other-export B
             2 | A:Cleo:5         | Ben  | OPEN     | b:Cleo:5 C:Cleo:5:deposit:May | b C  |
             2 | A:Cleo:5         |      | OPEN     | A:Cleo:5                      | A    |
             2 | A:Cleo:5         | Ben  | DECLINED | A:Cleo:5 B:Cleo:5             | B    | declined A
@@ -101,12 +97,8 @@ final class ImportPlanTest {
 
     private static void check(ExampleClub club, PublicKey account, String text, String sent, String objections) {
         List<ImportPlan.Row> rows = rows(text);
-        Set<Hash> ofBank = rows.stream()
-                .map(ImportPlan.Row::mark)
-                .filter(mark -> letter(mark).matches("[A-Z]"))
-                .collect(Collectors.toSet());
 
-        Plan<ImportPlan.Finding> plan = ImportPlan.of(club, new ImportPlan.Wish(account, key("Anna"), rows, ofBank));
+        Plan<ImportPlan.Finding> plan = ImportPlan.of(club, new ImportPlan.Wish(account, key("Anna"), rows));
 
         assertThat(plan.payloads())
                 .isEqualTo(rows.stream()

@@ -63,6 +63,14 @@ final class Assignments {
         return assigned.containsKey(Integer.toString(line));
     }
 
+    /** Whether an incoming line is assigned to the member that it names anyway, which is how a34d8bc says --new. */
+    boolean confirms(BankRow row) {
+        BankRow.Transfer transfer = row.transfer().orElseThrow();
+        return hasLine(row.line())
+                && transfer.units() > 0
+                && byName(row, transfer).equals(of(row));
+    }
+
     private static boolean isMeant(String rows, BankRow row) {
         return rows.matches(LINE) ? Integer.parseInt(rows) == row.line() : Payers.contains(row.subject(), rows);
     }
@@ -75,7 +83,7 @@ final class Assignments {
                         .map(Map.Entry::getValue)
                         .distinct()
                         .toList());
-        if (chosen.isEmpty()) {
+        if (chosen.isEmpty() || (row.mayNameHolder() && !hasLine(row.line()))) {
             return byName(row, row.transfer().orElseThrow());
         }
         return chosen.size() == 1
@@ -123,9 +131,12 @@ final class Assignments {
             return Assignment.asking(member.name() + " is no longer a member; its address: " + member.address());
         }
         boolean hasComeBack = transfer.isReturn() && transfer.units() > 0;
-        if (!found.isSure() || hasComeBack) {
-            boolean hasWords =
-                    !hasComeBack && !party.contains("=") && party.codePoints().anyMatch(Character::isLetter);
+        boolean mayBeHolder = row.mayNameHolder();
+        if (!found.isSure() || hasComeBack || mayBeHolder) {
+            boolean hasWords = !hasComeBack
+                    && !mayBeHolder
+                    && !party.contains("=")
+                    && party.codePoints().anyMatch(Character::isLetter);
             return Assignment.asking((hasComeBack ? "a payment has come back; is it a deposit of " : "") + member.name()
                     + "? If so, add --assign "
                     + ShellWord.of((hasWords ? party : Integer.toString(row.line())) + "=" + member.name()));

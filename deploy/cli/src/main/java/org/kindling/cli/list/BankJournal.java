@@ -47,8 +47,8 @@ final class BankJournal {
             BankRow.Transfer transfer = row.transfer().orElseThrow();
             Booked known = booked.get(row.line());
             Map<Account, Long> postings = new LinkedHashMap<>(Map.of(JournalText.BANK, transfer.change()));
-            Account other = open.contains(row.line()) ? UNMATCHED : transfer.units() > 0 ? INCOME : EXPENSES;
-            long units = known == null ? transfer.units() : known.units();
+            Account other = open.contains(row.line()) ? UNMATCHED : transfer.change() > 0 ? INCOME : EXPENSES;
+            long units = known != null ? known.units() : row.cause().isEmpty() ? transfer.units() : transfer.change();
             postings.merge(
                     known == null ? other : known.isInBank() ? JournalText.BANK : JournalText.CASH, -units, Long::sum);
             postings.put(FEES, units - transfer.change());

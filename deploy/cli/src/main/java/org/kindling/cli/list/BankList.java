@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.kindling.cli.list.bank.BankFile;
 import org.kindling.cli.list.bank.BankRow;
 import org.kindling.cli.list.csv.Words;
@@ -21,6 +22,7 @@ final class BankList {
     private final BankFile file;
     private final String category;
     private final Marks marks = new Marks();
+    private final Map<Integer, Marks> releasedMarks = new HashMap<>();
     private final boolean readsAsReleased;
     private final Map<List<?>, Integer> firstLines = new HashMap<>();
 
@@ -28,14 +30,25 @@ final class BankList {
      * @param row {@link RowState#UNMATCHED} if it is incoming money
      * @param marks of a transfer: all under which it may have been booked, the preferred one first
      */
-    record Entry(BookingRow row, BankRow bank, List<Hash> marks) {}
+    record Entry(BookingRow row, BankRow bank, List<Hash> marks) {
+        BankMatching.Traces traces() {
+            BankRow.Transfer transfer = bank.transfer().orElseThrow();
+            BankRow.Readings others = bank.texts().readings();
+            return new BankMatching.Traces(
+                    marks,
+                    Stream.concat(Stream.of(transfer.date()), others.days().stream())
+                            .toList(),
+                    Stream.concat(Stream.of(Math.abs(transfer.units())), others.amounts().stream())
+                            .toList());
+        }
+    }
 
     private BankList(BankFile file, String category) {
         this.file = file;
         this.category = category;
         this.readsAsReleased = file.rows().stream()
                 .filter(row -> row.transfer().filter(known -> known.units() > 0).isPresent())
-                .allMatch(row -> row.texts().released().equals(stable(row.texts())));
+                .allMatch(BankList::readsAsReleased);
     }
 
     /** @param category of the deposits; may be empty */
@@ -44,7 +57,7 @@ final class BankList {
     }
 
     private Entry entry(BankRow row) {
-        if (row.transfer().isEmpty()) {
+        if (row.transfer().isEmpty() || !row.cause().isEmpty()) {
             return without(row, row.isBad() ? RowState.BAD : RowState.SKIPPED, row.cause(), List.of());
         }
         BankRow.Transfer transfer = row.transfer().get();
@@ -71,8 +84,16 @@ final class BankList {
     private List<Hash> marks(BankRow.Transfer transfer, BankRow.Texts texts) {
         String money = transfer.date() + "\n" + transfer.units();
         List<Hash> all = new ArrayList<>(List.of(marks.next("transfer", money, String.join("\n", stable(texts)))));
-        if (!texts.released().isEmpty()) {
-            all.add(readsAsReleased ? 0 : 1, marks.next("deposit", money, String.join("\n", texts.released())));
+        List<Optional<BankRow.Released>> readings =
+                transfer.units() > 0 ? texts.readings().released() : List.of();
+        for (int at = 0; at < readings.size(); at++) {
+            Marks counted = releasedMarks.computeIfAbsent(at, any -> new Marks());
+            int rank = readsAsReleased && at == 0 ? 0 : all.size();
+            readings.get(at)
+                    .ifPresent(read -> all.add(
+                            rank,
+                            counted.next(
+                                    "deposit", read.date() + "\n" + read.units(), String.join("\n", read.texts()))));
         }
         if (!transfer.id().isEmpty()) {
             all.add(
@@ -81,6 +102,16 @@ final class BankList {
                             marks.next("id", money, transfer.id()), new Marks().next("source", file.idSource())));
         }
         return all;
+    }
+
+    private static boolean readsAsReleased(BankRow row) {
+        BankRow.Transfer now = row.transfer().orElseThrow();
+        List<BankRow.Released> all = row.texts().readings().released().stream()
+                .flatMap(Optional::stream)
+                .toList();
+        return !all.isEmpty()
+                && all.get(0).texts().equals(stable(row.texts()))
+                && all.stream().allMatch(read -> read.date().equals(now.date()) && read.units() == now.units());
     }
 
     private static List<String> stable(BankRow.Texts texts) {

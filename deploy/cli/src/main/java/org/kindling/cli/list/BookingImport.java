@@ -4,12 +4,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
-import java.util.stream.Collectors;
 import org.kindling.api.books.RequestAnswer;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.Count;
@@ -69,7 +66,7 @@ final class BookingImport {
     }
 
     /** The rows with what the plan says of them, once the transactions of an interrupted run are in blocks. */
-    List<BookingRow> planned(List<BookingRow> read, Predicate<BookingRow> isRewordable) {
+    List<BookingRow> planned(List<BookingRow> read) {
         club.awaitBlock(actor.sender());
         club.awaitTreasury();
         List<BookingRow> rows = read.stream()
@@ -77,12 +74,8 @@ final class BookingImport {
                 .toList();
         List<ImportPlan.Row> wanted =
                 rows.stream().flatMap(row -> row.wanted().stream()).toList();
-        Set<Hash> rewordable = rows.stream()
-                .filter(isRewordable)
-                .flatMap(row -> row.mark().stream())
-                .collect(Collectors.toSet());
         plan = ImportPlan.of(
-                club, new ImportPlan.Wish(actor.account(), actor.key().publicKey(), wanted, rewordable));
+                club, new ImportPlan.Wish(actor.account(), actor.key().publicKey(), wanted));
         Map<Hash, ImportPlan.Finding> found = new HashMap<>();
         plan.objections().forEach(each -> found.put(each.mark(), each));
         return rows.stream()
@@ -110,8 +103,6 @@ final class BookingImport {
                         name + ", to " + club.name(request.payee()) + " (" + purpose + "); pay or decline that");
             }
             case DECLINED -> row.as(RowState.SKIPPED, "its request was declined or withdrawn");
-            case IN_OTHER_EXPORT ->
-                row.as(RowState.UNMATCHED, "this member has such a deposit already, from another file");
             case PAYS_ITSELF -> row.as(RowState.BAD, "the recipient is the account that pays");
             case NOT_FROM_TREASURY ->
                 row.as(
@@ -216,7 +207,7 @@ final class BookingImport {
 
     /** Reports what the ledger has, and not what was sent: a transaction may have been dropped. */
     private List<BookingRow> finish(List<BookingRow> rows, UnaryOperator<List<BookingRow>> sequel) {
-        List<BookingRow> after = planned(rows, row -> false);
+        List<BookingRow> after = planned(rows);
         List<BookingRow> dropped = after.stream()
                 .filter(row -> row.state() == RowState.NEW || row.state() == RowState.BAD)
                 .toList();

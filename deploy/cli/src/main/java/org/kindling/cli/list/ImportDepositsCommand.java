@@ -80,6 +80,14 @@ final class ImportDepositsCommand implements Runnable {
     private Set<Integer> same = new HashSet<>();
 
     @Option(
+            names = "--new",
+            paramLabel = "LINE",
+            split = ",",
+            converter = Count.FromOne.class,
+            description = "Lines that are none of the earlier bookings, although the preview offers one.")
+    private Set<Integer> distinct = new HashSet<>();
+
+    @Option(
             names = "--incoming",
             paramLabel = "WORD",
             description = "What the column of directions says of money that has arrived; repeatable.")
@@ -141,10 +149,7 @@ final class ImportDepositsCommand implements Runnable {
         Reconciliation ledger = reconciled(entries, members, new Reconciliation(dispatch, club, actor));
         BookingImport bookings = new BookingImport(list, dispatch, club, actor);
         List<BookingRow> rows = bookings.planned(
-                entries.stream().map(entry -> ledger.explained(entry.row())).toList(),
-                row -> actor.isShared()
-                        && !members.hasLine(row.line())
-                        && !ledger.is(row.line(), BankMatching.Finding.SECOND));
+                entries.stream().map(entry -> ledger.explained(entry.row())).toList());
         bookings.run(rows, advice(rows, ledger, club), ledger::reverse).ifPresent(after -> {
             if (journal != null) {
                 write(journal, file, ledger, after, club.words().unit());
@@ -195,9 +200,21 @@ final class ImportDepositsCommand implements Runnable {
                 ledger.add(
                         entry,
                         members.of(entry.bank()),
+                        members.hasLine(line),
                         same.contains(line)
                                 ? BankMatching.Choice.SAME
-                                : members.hasLine(line) ? BankMatching.Choice.ASSIGNED : BankMatching.Choice.NONE);
+                                : distinct.contains(line) || members.confirms(entry.bank())
+                                        ? BankMatching.Choice.NEW
+                                        : BankMatching.Choice.NONE);
+            }
+        }
+        for (int line : distinct) {
+            if (same.contains(line) || !ledger.has(line)) {
+                throw new CommandFailed(
+                        ExitCode.USAGE,
+                        "--new names line " + line + ", which "
+                                + (same.contains(line) ? "--same names too" : "is no transfer")
+                                + "; nothing was changed");
             }
         }
         ledger.refresh();
@@ -213,8 +230,15 @@ final class ImportDepositsCommand implements Runnable {
 
     private static List<String> advice(List<BookingRow> rows, Reconciliation ledger, Club club) {
         List<String> advice = new ArrayList<>();
-        List<BookingRow> unmatched =
-                rows.stream().filter(row -> row.state() == RowState.UNMATCHED).toList();
+        Map<Boolean, List<BookingRow>> byDoubt = rows.stream()
+                .filter(row -> row.state() == RowState.UNMATCHED)
+                .collect(Collectors.partitioningBy(row -> ledger.is(row.line(), BankMatching.Finding.MAYBE_SAME)));
+        List<BookingRow> doubted = byDoubt.getOrDefault(true, List.of());
+        if (!doubted.isEmpty()) {
+            advice.add("an earlier booking fits " + BookingRow.lines(doubted)
+                    + "; list those that are booked after --same, and the others after --new");
+        }
+        List<BookingRow> unmatched = byDoubt.getOrDefault(false, List.of());
         if (!unmatched.isEmpty()) {
             advice.add("unmatched rows are not booked (" + BookingRow.lines(unmatched)
                     + "); to book one, repeat the command with --assign "
@@ -250,6 +274,7 @@ final class ImportDepositsCommand implements Runnable {
         }
         dispatch.printer()
                 .message("wrote '" + target + "'; " + BankJournal.closing(file, unit)
+                        + "; join journals with 'include', because each -f of hledger counts its own opening balance"
                         + "; write it again if one of its rows is booked later");
     }
 }

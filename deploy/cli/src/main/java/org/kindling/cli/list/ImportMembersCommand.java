@@ -11,6 +11,8 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.kindling.api.PeerRoutes;
 import org.kindling.api.status.StatusAnswer;
@@ -110,7 +112,8 @@ final class ImportMembersCommand implements Runnable {
         NetworkSpec spec = AdminOption.spec(peer);
         Roster roster = Roster.of(peer, printer);
         ListedInvitations invitations = new ListedInvitations(roster, spec.id(), signer);
-        List<Person> people = MemberList.read(table, list::isSkipped).stream()
+        List<Person> listed = MemberList.read(table, list::isSkipped);
+        List<Person> people = listed.stream()
                 .map(person -> person.state() == RowState.NEW ? invitations.compared(person) : person)
                 .toList();
         if (!isConfirmed(people)) {
@@ -133,6 +136,25 @@ final class ImportMembersCommand implements Runnable {
             after.add(person.state() == RowState.NEW ? person.as(RowState.INVITED, "") : person);
         }
         finish(after, sheet, roster.people().network());
+        requireAll(listed, people);
+    }
+
+    private static void requireAll(List<Person> listed, List<Person> compared) {
+        List<Person> left = IntStream.range(0, listed.size())
+                .filter(at -> listed.get(at).state() == RowState.NEW)
+                .mapToObj(compared::get)
+                .filter(person -> person.state() == RowState.SKIPPED)
+                .toList();
+        if (!left.isEmpty()) {
+            throw new CommandFailed(
+                            ExitCode.FAILED,
+                            "left out: " + left.stream().map(Person::name).collect(Collectors.joining(", "))
+                                    + "; do what the note of each row says, or add --skip "
+                                    + left.stream()
+                                            .map(person -> Integer.toString(person.line()))
+                                            .collect(Collectors.joining(",")))
+                    .because("rows-left-out");
+        }
     }
 
     private Path sheet() {

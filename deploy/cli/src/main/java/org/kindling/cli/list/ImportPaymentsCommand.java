@@ -106,9 +106,7 @@ final class ImportPaymentsCommand implements Runnable {
                 new PaymentList.Terms(words.unit(), words.prefix(), purpose.of(kind), round, dates.order());
         Payers names = Payers.of(club, List.of());
         List<BookingRow> rows =
-                bookings
-                        .planned(PaymentList.read(table, terms, text -> recipient(text, names, words)), row -> false)
-                        .stream()
+                bookings.planned(PaymentList.read(table, terms, text -> recipient(text, names, words))).stream()
                         .map(row -> row.state() == RowState.NEW && row.note().isEmpty() ? noted(row, club, actor) : row)
                         .toList();
         bookings.run(rows, advice(rows), UnaryOperator.identity());

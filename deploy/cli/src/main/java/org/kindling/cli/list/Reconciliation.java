@@ -1,15 +1,16 @@
 package org.kindling.cli.list;
 
 import java.time.Instant;
+import java.time.LocalDate;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 import org.kindling.api.books.BookingKind;
 import org.kindling.api.books.RequestAnswer;
 import org.kindling.cli.list.bank.BankRow;
@@ -32,9 +33,11 @@ import org.kindling.protocol.Slug;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.internal.Feature;
 import org.kindling.protocol.ledger.Address;
+import org.kindling.protocol.ledger.Amount;
 import org.kindling.protocol.ledger.Charge;
 import org.kindling.protocol.ledger.Payload;
 import org.kindling.protocol.ledger.Purpose;
+import org.kindling.protocol.ledger.Request;
 
 /** The rows of a bank's file beside the ledger: what the preview says of each, and the reversal of returned ones. */
 final class Reconciliation {
@@ -52,7 +55,7 @@ final class Reconciliation {
         this.treasury = treasury;
     }
 
-    void add(BankList.Entry entry, Assignments.Assignment assignment, BankMatching.Choice choice) {
+    void add(BankList.Entry entry, Assignments.Assignment assignment, boolean isAssigned, BankMatching.Choice choice) {
         BankRow.Transfer money = entry.bank().transfer().orElseThrow();
         int line = entry.row().line();
         transfers.put(
@@ -62,8 +65,9 @@ final class Reconciliation {
                         money.date(),
                         money.units(),
                         money.isReturn(),
-                        entry.marks(),
+                        entry.traces(),
                         assignment.member(),
+                        isAssigned,
                         choice));
         if (!assignment.question().isEmpty()) {
             questions.put(line, assignment.question());
@@ -73,14 +77,9 @@ final class Reconciliation {
     /** Compares the rows with the ledger as it is now. */
     void refresh() {
         new Charging(dispatch, club, treasury).awaitVotes();
-        // Read first, so that a request is seen here or, once it is collected, among the entries.
-        List<RequestAnswer> requests = club.requests(Address.of(treasury.account()), /* isOnlyAlive= */ true);
-        Set<Hash> begun = requests.stream()
-                .filter(request -> request.kind() == BookingKind.DEPOSIT)
-                .flatMap(request -> Club.terms(request).once().stream())
-                .collect(Collectors.toSet());
+        // A return may concern a deposit of any age.
         entries = transfers.values().stream()
-                .map(Transfer::date)
+                .map(row -> row.units() < 0 && (row.isReturn() || row.isAssigned()) ? LocalDate.EPOCH : row.date())
                 .min(Comparator.naturalOrder())
                 .map(first -> TreasuryEntries.since(first, club, dispatch.peer()))
                 .orElse(List.of());
@@ -92,7 +91,11 @@ final class Reconciliation {
         matches = BankMatching.of(
                 List.copyOf(transfers.values()),
                 entries,
-                mark -> begun.contains(mark) || (lacksMarks && club.isBooked(treasury.account(), mark)));
+                mark -> lacksMarks && club.isBooked(treasury.account(), mark));
+    }
+
+    boolean has(int line) {
+        return transfers.containsKey(line);
     }
 
     boolean is(int line, Finding finding) {
@@ -126,8 +129,7 @@ final class Reconciliation {
         String booking = booking(match, name);
         String amount = club.text(match.units());
         return switch (match.finding()) {
-            case NEW, SECOND ->
-                row.to(holder.orElseThrow(), transfer.choice() == BankMatching.Choice.ASSIGNED ? "assigned" : "");
+            case NEW -> row.to(holder.orElseThrow(), transfer.isAssigned() ? "assigned" : "");
             case MARKED -> known(row, transfer, match);
             case TO_REBOOK ->
                 marked(row, match, BankMatching.rebookedReference(transfer.date()))
@@ -140,11 +142,15 @@ final class Reconciliation {
                         name + " got it; repeat the command after: kindling "
                                 + (canReverse() ? "treasury reverse" : "wallet pay-back") + " WALLET " + id);
             case SAME ->
-                row.as(
-                        transfer.units() > 0 ? RowState.BOOKED_BEFORE : RowState.SKIPPED,
-                        (transfer.units() > 0 ? "" : "outgoing; ") + "it is " + booking);
+                isBegun(match)
+                        ? row.as(RowState.BEGUN, "it is " + booking + "; 'kindling request pay' agrees to that")
+                        : row.as(
+                                transfer.units() > 0 ? RowState.BOOKED_BEFORE : RowState.SKIPPED,
+                                (transfer.units() > 0 ? "" : "outgoing; ") + "it is " + booking);
             case MAYBE_SAME ->
-                row.to(holder.orElseThrow(), "")
+                transfer.member()
+                        .map(member -> row.to(member, ""))
+                        .orElse(row)
                         .as(
                                 RowState.UNMATCHED,
                                 "is it " + booking
@@ -153,7 +159,7 @@ final class Reconciliation {
                                                         .isPresent()
                                                 ? ", from another file"
                                                 : ", booked by hand")
-                                        + "? If so, add --same " + row.line() + "; if not, " + assign);
+                                        + "? If so, add --same " + row.line() + "; if not, --new " + row.line());
             case NO_MEMBER ->
                 transfer.units() < 0 && !questions.containsKey(row.line())
                         ? row
@@ -164,8 +170,9 @@ final class Reconciliation {
             case RETURN_WITHOUT_DEPOSIT ->
                 row.as(
                         RowState.UNMATCHED,
-                        "a return, but " + name + " has no such deposit in the " + BankMatching.DAYS_APART_MAX
-                                + " days before; import that first");
+                        "a return, but " + name
+                                + " has no earlier deposit left that it fits; import that, or --assign"
+                                + " the line to the member who got it");
             case REFUND -> refund(row, transfer, match, name);
         };
     }
@@ -186,7 +193,7 @@ final class Reconciliation {
         return canReverse()
                         && reversal(transfer, match)
                                 .flatMap(Plan::refusal)
-                                .filter(reason -> reason != ChargePlan.Reason.ALREADY_RETURNED)
+                                .filter(reason -> reason != ChargePlan.Reason.ALREADY_RETURNED || !isBegun(match))
                                 .isEmpty()
                 ? row.as(RowState.TO_REVERSE, "returns " + club.text(match.units()) + ": " + booking)
                 : row.as(
@@ -195,15 +202,20 @@ final class Reconciliation {
                                 + payment(match, "correction", new BankDate(transfer.date()).returnReference()));
     }
 
+    private static boolean isBegun(Match match) {
+        return match.entry().flatMap(BankMatching.Entry::begun).isPresent();
+    }
+
     private static Optional<Address> holder(Transfer transfer, Match match) {
         return match.entry().map(BankMatching.Entry::member).or(transfer::member);
     }
 
     private static String booking(Match match, String name) {
         return match.entry()
-                .map(entry -> "the " + Slug.of(entry.purpose().kind()) + " "
-                        + entry.id().shortHex() + " of " + name + " on " + entry.day())
-                .orElse("a deposit of " + name + " in this file");
+                .map(entry -> (isBegun(match) ? "the begun " : "the ")
+                        + Slug.of(entry.purpose().kind()) + " " + entry.id().shortHex() + " of " + name + " on "
+                        + entry.day())
+                .orElse("a deposit of " + name + " that is yet to be booked");
     }
 
     private BookingRow refund(BookingRow row, Transfer transfer, Match match, String name) {
@@ -243,13 +255,17 @@ final class Reconciliation {
                 .map(deposit -> club.firstKey(club.text(deposit.member()))
                         .map(member -> ChargePlan.reversal(
                                 club,
-                                club.charges(member, Optional.of(deposit.id())),
+                                club.charges(member, Optional.of(depositId(deposit))),
                                 new ChargePlan.Reversal(
-                                        deposit.id(),
-                                        Optional.empty(),
+                                        depositId(deposit),
+                                        Optional.of(Amount.of(match.units())),
                                         deposit.purpose().category(),
                                         new BankDate(transfer.date()).returnReference())))
                         .orElse(Plan.against(ChargePlan.Reason.NOT_REVERSIBLE)));
+    }
+
+    private static Hash depositId(BankMatching.Entry entry) {
+        return entry.begun().flatMap(Request::corrects).orElse(entry.id());
     }
 
     /** Takes back the returned deposits, and tells what has become of their rows. */
@@ -266,7 +282,11 @@ final class Reconciliation {
             if (match.finding() == Finding.TO_REVERSE) {
                 reversal(Objects.requireNonNull(transfers.get(row.line())), match).stream()
                         .flatMap(plan -> plan.payloads(Payload.Cosign.class).stream())
-                        .forEach(vote -> charging.vote(vote.requests().get(0)));
+                        .map(vote -> match.entry()
+                                .flatMap(BankMatching.Entry::begun)
+                                .orElseGet(() ->
+                                        BankMatching.forRow(vote.requests().get(0), match.mark(), club::progress)))
+                        .forEach(charging::vote);
                 charging.awaitVotes();
             }
         }
@@ -276,6 +296,7 @@ final class Reconciliation {
                         ? row
                         : row.as(
                                 is(row.line(), Finding.SAME)
+                                                && !isBegun(Objects.requireNonNull(matches.get(row.line())))
                                         ? RowState.REVERSED
                                         : treasury.isShared() ? RowState.BEGUN : RowState.UNMATCHED,
                                 row.note()))
@@ -303,8 +324,11 @@ final class Reconciliation {
     /** What the ledger has of each line. */
     Map<Integer, BankJournal.Booked> booked() {
         Map<Hash, BankMatching.Entry> marked = new HashMap<>();
-        entries.forEach(entry -> entry.mark().ifPresent(mark -> marked.put(mark, entry)));
+        entries.stream()
+                .filter(entry -> entry.begun().isEmpty())
+                .forEach(entry -> entry.mark().ifPresent(mark -> marked.put(mark, entry)));
         Map<Integer, BankJournal.Booked> booked = new HashMap<>();
+        Set<BankMatching.Entry> counted = new HashSet<>();
         matches.forEach((line, match) -> {
             Transfer transfer = Objects.requireNonNull(transfers.get(line));
             // Of a row that was booked for a second member, the first booking has the bank's date.
@@ -315,10 +339,16 @@ final class Reconciliation {
                     .or(match::entry);
             boolean isBooked = switch (match.finding()) {
                 case MARKED -> first.isPresent() || club.isBooked(treasury.account(), match.mark());
-                case SAME, MAYBE_SAME, WITH_OTHER_MEMBER, TO_REBOOK -> true;
-                case NEW, SECOND, NO_MEMBER, TO_REVERSE, MAYBE_RETURN, RETURN_WITHOUT_DEPOSIT, REFUND -> false;
+                case SAME, WITH_OTHER_MEMBER, TO_REBOOK -> true;
+                case MAYBE_SAME ->
+                    first.filter(entry -> !counted.contains(entry))
+                            .flatMap(BankMatching.Entry::bankDate)
+                            .filter(date -> transfer.traces().days().contains(date.day()))
+                            .isPresent();
+                case NEW, NO_MEMBER, TO_REVERSE, MAYBE_RETURN, RETURN_WITHOUT_DEPOSIT, REFUND -> false;
             };
-            if (isBooked) {
+            if (isBooked && !isBegun(match)) {
+                first.ifPresent(counted::add);
                 booked.put(
                         line,
                         new BankJournal.Booked(

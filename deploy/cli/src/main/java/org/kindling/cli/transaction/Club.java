@@ -438,13 +438,6 @@ public final class Club extends PeerBooks implements ClubView {
         return unchecked(() -> list(Optional.empty(), isOnlyAlive));
     }
 
-    @Override
-    public long timesPaid(PublicKey account, Payment payment, String reference) {
-        return equalPayments(account, payment)
-                .filter(line -> line.reference().equals(Optional.of(reference)))
-                .count();
-    }
-
     /** Those from this account among the last hundred lines of the recipient, newest first. */
     public Stream<HistoryAnswer.Line> equalPayments(PublicKey account, Payment payment) {
         return histories.computeIfAbsent(payment.to(), this::history).stream()

@@ -81,6 +81,77 @@ final class BankFilesTest {
     }
 
     @Test
+    void aRowKeepsItsReleasedMarkIfAnotherDateOrAmountIsReadNow() {
+        Map.<String, Map<Column, String>>of(
+                        "Entry date;Value date;Name;Amount;Net",
+                        Map.of(),
+                        "F. Operativa;F. Valor;Name;Importe;Net",
+                        Map.of(Column.DATE, "1"),
+                        "Entry date;Value date;Name;Amount;Inflow",
+                        Map.of(),
+                        "Entry date;Value date;Wer;Amount;Betrag",
+                        Map.of(Column.AMOUNT, "5", Column.PAYER, "3"))
+                .forEach((headings, chosen) -> {
+                    BankList.Entry row = BankList.read(
+                                    Lists.bank(utf8(headings + "\n20.04.2021;18.04.2021;Ben;5,00;4,00"), chosen), "")
+                            .get(0);
+
+                    assertThat(row.marks())
+                            .as(headings)
+                            .contains(Hash.sha256(utf8("kindling-import-1\ndeposit\n2021-04-18\n500\nben\n\n1")));
+                    assertThat(row.traces().days()).containsOnly(LocalDate.of(2021, 4, 18), LocalDate.of(2021, 4, 20));
+                    assertThat(row.traces().amounts()).containsOnly(400L, 500L);
+                });
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "Lisa;Ben, Ben;Lisa, Lisa, false",
+        "Lisa;Ben, Lisa;Ben, Lisa, false",
+        "Ben;Ben, Ben;Shop, Ben / Shop, true"
+    })
+    void theHolderOfTheAccountIsNotThePartyOfAReturn(String deposit, String back, String party, boolean isAsked) {
+        BankRow row = Lists.bank(
+                        utf8("Date;Payer;Recipient;Text;Amount\n2021-01-13;" + deposit + ";Camp;7\n2021-01-14;" + back
+                                + ";Storno;-7"),
+                        Map.of())
+                .rows()
+                .get(1);
+
+        assertThat(row.texts().party()).isEqualTo(party);
+        assertThat(row.mayNameHolder()).isEqualTo(isAsked);
+    }
+
+    @Test
+    void equalPartsOfABatchAreTwoAndARepeatedBatchIsRefused() {
+        String batch = entry(
+                        "10",
+                        "CRDT",
+                        "BOOK",
+                        part("<Amt Ccy='EUR'>5</Amt>", "Ben").repeat(2))
+                .replace("<Ntry>", "<Ntry><AcctSvcrRef>AB1001</AcctSvcrRef>");
+
+        assertThat(Lists.deposits(utf8(camt(batch + batch, 0).replaceAll("<Bal>.*</Bal>", ""))))
+                .extracting(BookingRow::state)
+                .containsExactly(RowState.UNMATCHED, RowState.UNMATCHED, RowState.BAD, RowState.BAD);
+    }
+
+    @Test
+    void aPendingRowMayMoveTheBalanceAndIsNotBooked() {
+        byte[] file = utf8("""
+            Date;Name;Status;Amount;Balance
+            2021-01-13;Anna;Completed;5;15
+            2021-01-14;Hold;Pending;-3;12
+            2021-01-15;Shop;Pending;-3;12
+            2021-01-16;Ben;Pending;7;19
+            2021-01-17;Shop;Completed;-1;18
+            """);
+
+        assertThat(Lists.bank(file, Map.of()).closing()).contains(1800L);
+        assertThat(Lists.items(Lists.deposits(file))).hasSize(1);
+    }
+
+    @Test
     void otherFormatsAreRefusedByTheirNames() {
         Map.of(
                         "BEGIN:VCARD\nFN:Anna",

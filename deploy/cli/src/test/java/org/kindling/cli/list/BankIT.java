@@ -59,6 +59,7 @@ final class BankIT {
                     out: income … dues … 15.00 … expenses … 2.50 … arrears … Surplus: 12.50 EUR
                     """.formatted(day, fingerprint));
             aRowOfAClosedYearGoesToTheWrongMember(club);
+            aReceiptIsAddedAfterThePeriod(club, fingerprint);
         }
     }
 
@@ -104,7 +105,30 @@ final class BankIT {
                     """);
 
             Clubs.awaitBalance(club, "Cleo", "0.00 EUR");
+            aDepositIsBookedBetweenTheVotesForAReturn(club);
         }
+    }
+
+    private void aDepositIsBookedBetweenTheVotesForAReturn(TestNetwork club) throws IOException {
+        Files.writeString(directory.resolve("old.csv"), HEADINGS + day.minusDays(30) + ",Cleo,Dues,4,,");
+        Files.writeString(directory.resolve("new.csv"), HEADINGS + day + ",Cleo,Dues,4,,");
+        bank("Cleo,Returned debit,-4,,");
+
+        club.play("""
+                me$ import deposits ~/old.csv ~/anna.wallet --yes
+                me$ import deposits ~/old.csv ~/ben.wallet --yes
+                me$ import deposits ~/bank.csv ~/anna.wallet --yes
+                me$ import deposits ~/new.csv ~/anna.wallet --yes
+                me$ import deposits ~/new.csv ~/ben.wallet --yes
+                me$ import deposits ~/bank.csv ~/ben.wallet --yes
+                err: 1 reversed
+                me$ import deposits ~/bank.csv ~/anna.wallet --yes
+                out: it is the correction
+                me$ request list Cleo
+                no out: Bank return
+                """);
+
+        Clubs.awaitBalance(club, "Cleo", "4.00 EUR");
     }
 
     @Test
@@ -186,6 +210,24 @@ final class BankIT {
                 out: was closed: 1
                 """.formatted(line, first.json().at("/rows/0/transaction").asText(), day));
         Clubs.awaitBalance(club, "Ben", "7.00 EUR");
+    }
+
+    private void aReceiptIsAddedAfterThePeriod(TestNetwork club, String fingerprint) throws IOException {
+        bank("Ben,Camp,30,AB1008,182");
+        club.play(IMPORT + " --assign 2=Anna\nout: of Cleo … booked by hand … --new 2\nexit: 1");
+        String deposit = club.me()
+                .run(IMPORT.substring("me$ ".length()) + " --new 2 --json")
+                .json()
+                .at("/rows/0/transaction")
+                .asText();
+
+        club.play("""
+                me$ file add ~/club/founder.wallet ~/bank.csv --name slip.csv --payment %3$s --wait final
+                me$ statement --since %1$s --until %1$s --file ~/late.html --with-proof
+                $ verify ~/late.html.proof ~/late.html --fingerprint %2$s
+                """.formatted(day, fingerprint, deposit));
+
+        assertThat(directory.resolve("late.html")).content().contains("slip.csv");
     }
 
     private void bank(String... rows) throws IOException {

@@ -1,9 +1,11 @@
 package org.kindling.cli.list.bank;
 
 import java.time.LocalDate;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -11,20 +13,34 @@ import java.util.stream.Stream;
  * A row of a bank's file.
  *
  * @param line of a table; in CAMT, the number of the transaction
- * @param cause why it has no transfer; otherwise empty text
+ * @param cause why it has no transfer, or one that only moves the balance; otherwise empty text
  * @param isBad whether it is not understood
  */
 public record BankRow(int line, Texts texts, Optional<Transfer> transfer, String cause, boolean isBad) {
+    private static final String UNSETTLED = "pending or cancelled";
+
     /**
      * @param party the payer of incoming money, and the payee of outgoing money; may be empty
      * @param others cells of unknown meaning, by the number of their column
-     * @param released the payer and the references of a table, as a34d8bc has put them into the mark
+     * @param holder the name on the side of the club's account; may be empty
      */
-    public record Texts(String party, List<String> references, Map<Integer, String> others, List<String> released) {
+    public record Texts(
+            String party, List<String> references, Map<Integer, String> others, String holder, Readings readings) {
         public String text() {
             return references.stream().filter(part -> !part.isEmpty()).collect(Collectors.joining(" "));
         }
     }
+
+    /**
+     * What an earlier import may have taken from the row.
+     *
+     * @param released as a34d8bc read it: with the columns that are chosen now, and then with fewer of them
+     * @param amounts without signs
+     */
+    public record Readings(List<Optional<Released>> released, List<LocalDate> days, List<Long> amounts) {}
+
+    /** The parts of a mark of a34d8bc; the texts are the payer and the references. */
+    public record Released(LocalDate date, long units, List<String> texts) {}
 
     /**
      * Money that the bank has booked, in the currency of the network.
@@ -52,7 +68,16 @@ public record BankRow(int line, Texts texts, Optional<Transfer> transfer, String
     }
 
     static BankRow unsettled(int line, Texts texts) {
-        return ignored(line, texts, "pending or cancelled");
+        return ignored(line, texts, UNSETTLED);
+    }
+
+    boolean isUnsettled() {
+        return cause.equals(UNSETTLED);
+    }
+
+    /** A pending row that moves the balance, and is no deposit or return. */
+    BankRow held(LocalDate date, long change) {
+        return new BankRow(line, texts, Optional.of(new Transfer(date, 0, -change, "", false)), cause, false);
     }
 
     static BankRow foreign(int line, Texts texts, String currency, BankFile.Terms terms) {
@@ -67,6 +92,47 @@ public record BankRow(int line, Texts texts, Optional<Transfer> transfer, String
 
     static BankRow bad(int line, Texts texts, IllegalArgumentException cause) {
         return new BankRow(line, texts, Optional.empty(), String.valueOf(cause.getMessage()), true);
+    }
+
+    /**
+     * Finds the party of each return, which keeps the roles of its original at some banks, and swaps them at others.
+     *
+     * @param owners names of the account's holder, besides those in the other rows
+     */
+    static List<BankRow> withPartiesOfReturns(List<BankRow> rows, List<String> owners) {
+        Set<String> holders = new HashSet<>(owners);
+        rows.stream()
+                .filter(row -> row.transfer.isPresent()
+                        && !row.isReturn()
+                        && row.cause.isEmpty()
+                        && !row.texts.holder().equals(row.texts.party()))
+                .forEach(row -> holders.add(row.texts.holder()));
+        return rows.stream()
+                .map(row -> row.isReturn() ? row.without(holders) : row)
+                .toList();
+    }
+
+    private BankRow without(Set<String> holders) {
+        List<String> names = Stream.of(texts.holder(), texts.party())
+                .filter(name -> !name.isEmpty())
+                .distinct()
+                .toList();
+        List<String> others =
+                names.stream().filter(name -> !holders.contains(name)).toList();
+        String party = String.join(" / ", others.size() == 1 ? others : names);
+        return of(
+                line,
+                new Texts(party, texts.references(), texts.others(), others.size() == 1 ? "" : party, texts.readings()),
+                transfer.orElseThrow());
+    }
+
+    /** Whether it is a return whose party cannot be told from the holder of the account. */
+    public boolean mayNameHolder() {
+        return isReturn() && !texts.holder().isEmpty();
+    }
+
+    private boolean isReturn() {
+        return transfer.filter(Transfer::isReturn).isPresent();
     }
 
     public String subject() {

@@ -24,7 +24,6 @@ import org.kindling.protocol.Printable;
 
 /** Reads a bank's table. A row is a transfer only if its date, state, currency and direction are established. */
 final class BankTable {
-    private static final Table.Layout RELEASED = new Table.Layout(List.of(), List.of(Column.PAYER, Column.REFERENCE));
     private static final List<Column> MONEY = List.of(Column.AMOUNT, Column.CREDIT, Column.DEBIT);
     private static final String UNCHECKED =
             "; export all rows of one account, or add --column balance=none if some are left out on purpose";
@@ -36,7 +35,7 @@ final class BankTable {
     private final BankColumns columns;
     private final BankColumns.Judged judged;
     private final Table table;
-    private final Table released;
+    private final EarlierReadings earlier;
     private final List<Table.Row> rows;
     private final Set<Integer> balanceLines;
     private final AmountColumn amounts;
@@ -61,11 +60,11 @@ final class BankTable {
         this.columns = new BankColumns(headed, chosen, terms.directions(), dated);
         this.judged = columns.judged();
         this.table = judged.table();
-        this.released = headed.as(RELEASED, chosen);
         this.rows = table.rows();
         this.amounts = new AmountColumn(
                 terms.unit(),
                 MONEY.stream().flatMap(column -> table.cells(column).stream()).toList());
+        this.earlier = new EarlierReadings(table, chosen, terms, amounts);
         this.dates = new DateColumn(table.cells(Column.DATE), terms.order());
         this.statedCurrencies = Stream.concat(
                         Stream.of(table.heading(Column.BALANCE).replace(" ", ": ")),
@@ -107,8 +106,9 @@ final class BankTable {
         if (checksBalances && isComplete) {
             // A fee has either sign, or is a part of the amount already.
             read = Stream.<LongUnaryOperator>of(Math::abs, fee -> -fee, fee -> 0)
-                    .filter(any -> table.has(Column.FEE))
+                    .limit(table.has(Column.FEE) ? Long.MAX_VALUE : 1)
                     .map(taken -> withFees(written, taken))
+                    .flatMap(each -> Stream.of(each, withHolds(each, -1), withHolds(each, 1)))
                     .filter(each ->
                             steps(each).flatMap(RunningBalances::opening).isPresent())
                     .findFirst()
@@ -118,7 +118,42 @@ final class BankTable {
         if (!judged.isSigned() && !table.has(Column.DIRECTION)) {
             notes.add("no amount is negative and no column tells a direction, so all rows count as incoming");
         }
-        return new BankFile(read, opening, Words.stable(table.heading(Column.ID)), notes);
+        // The mark of an id has the date and the amount, too.
+        String source = Stream.of(Column.ID, Column.DATE, Column.AMOUNT, Column.CREDIT)
+                .map(column -> table.heading(column).isEmpty()
+                        ? table.positionsOf(column).toString()
+                        : Words.stable(table.heading(column)))
+                .collect(Collectors.joining(" "));
+        return new BankFile(BankRow.withPartiesOfReturns(read, List.of()), opening, source, notes);
+    }
+
+    /**
+     * With the pending rows that move the balance, as the holds of PayPal do.
+     *
+     * @param before where the preceding row is: -1 for above, 1 for below
+     */
+    private List<BankRow> withHolds(List<BankRow> read, int before) {
+        List<BankRow> all = new ArrayList<>(read);
+        for (int at = 0; at < rows.size(); at++) {
+            Table.Row row = rows.get(at);
+            String previous = at + before < 0 || at + before == rows.size()
+                    ? ""
+                    : rows.get(at + before).cell(Column.BALANCE);
+            if (read.get(at).isUnsettled() && !List.of("", previous).contains(row.cell(Column.BALANCE))) {
+                try {
+                    long units = signed(row.cell(money(row)));
+                    all.set(
+                            at,
+                            read.get(at)
+                                    .held(
+                                            dates.date(row.cell(Column.DATE)),
+                                            money(row) == Column.DEBIT ? -Math.abs(units) : units));
+                } catch (IllegalArgumentException unreadable) {
+                    return read;
+                }
+            }
+        }
+        return all;
     }
 
     private static List<BankRow> withFees(List<BankRow> written, LongUnaryOperator taken) {
@@ -186,7 +221,7 @@ final class BankTable {
                 .filter(row -> row.all().stream().anyMatch(label::is))
                 .flatMap(row -> row.all().stream()
                         .flatMap(cell -> balance(cell).stream())
-                        .reduce((earlier, later) -> later)
+                        .reduce((first, later) -> later)
                         .map(units -> row.all().stream().anyMatch(BankWords.OUTGOING::is) ? -Math.abs(units) : units)
                         .stream())
                 .distinct()
@@ -267,7 +302,7 @@ final class BankTable {
                         texts.text() + " " + String.join(" ", texts.others().values()));
         return BankRow.of(
                 row.line(),
-                isIncoming || row.cell(Column.PAYEE).isEmpty() || isReturn ? texts : texts(index, Column.PAYEE),
+                isIncoming || row.cell(Column.PAYEE).isEmpty() ? texts : texts(index, Column.PAYEE),
                 new BankRow.Transfer(
                         dates.date(row.cell(Column.DATE)),
                         isIncoming ? units : -units,
@@ -348,17 +383,8 @@ final class BankTable {
                 row.cell(party),
                 references,
                 others,
-                List.of(
-                        released.positionsOf(Column.PAYER).stream()
-                                .findFirst()
-                                .map(row::at)
-                                .map(Words::stable)
-                                .orElse(""),
-                        released.positionsOf(Column.REFERENCE).stream()
-                                .map(row::at)
-                                .map(Words::stable)
-                                .sorted()
-                                .collect(Collectors.joining())));
+                row.cell(party == Column.PAYER ? Column.PAYEE : Column.PAYER),
+                earlier.of(row));
     }
 
     private boolean isContinuation(int index) {

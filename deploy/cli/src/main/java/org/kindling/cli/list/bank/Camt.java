@@ -40,7 +40,11 @@ final class Camt {
         Camt reader = new Camt(terms);
         statements.forEach(reader::statement);
         return new BankFile(
-                reader.rows,
+                BankRow.withPartiesOfReturns(
+                        reader.rows,
+                        statements.stream()
+                                .flatMap(each -> each.texts("Acct/Ownr/Nm").stream())
+                                .toList()),
                 reader.opening,
                 statements.get(0).name(),
                 List.of("CAMT: the number of a transaction stands for its line"));
@@ -108,16 +112,22 @@ final class Camt {
             return List.of(BankRow.foreign(line, texts(entry, only, "Dbtr"), currency, terms));
         }
         if (parts.size() < 2) {
-            return List.of(row(line, entry, only, total.get()));
+            return List.of(row(line, entry, only, total.get(), 1));
         }
         List<BankRow> batch = new ArrayList<>();
+        Map<List<?>, Integer> alike = new HashMap<>();
         long sum = 0;
         for (XmlElement part : parts) {
             long units = sign(part.text("CdtDbtInd").isEmpty() ? entry : part)
                     * units(part, "Amt", "AmtDtls/TxAmt/Amt", "AmtDtls/InstdAmt/Amt")
                             .orElse(0L);
             sum += units;
-            batch.add(row(line + batch.size(), entry, part, units));
+            batch.add(row(
+                    line + batch.size(),
+                    entry,
+                    part,
+                    units,
+                    alike.merge(List.of(id(entry, part), units), 1, Integer::sum)));
         }
         Check.argument(
                 sum == total.get(),
@@ -127,30 +137,39 @@ final class Camt {
         return batch;
     }
 
-    private BankRow row(int line, XmlElement entry, XmlElement part, long units) {
+    private static String id(XmlElement entry, XmlElement part) {
+        return BankWords.id(entry.text("AcctSvcrRef")) + BankWords.id(part.text("Refs/AcctSvcrRef"));
+    }
+
+    /** @param number among the parts of its batch with this id and amount */
+    private BankRow row(int line, XmlElement entry, XmlElement part, long units, int number) {
         boolean isReturn = List.of("true", "1").contains(entry.text("RvslInd"))
                 || !part.all("RtrInf").isEmpty()
                 || List.of("UPDD", "RRTN").contains(entry.text("BkTxCd/Domn/Fmly/SubFmlyCd"));
-        // A return keeps the roles of its original at some banks, and swaps them at others.
-        BankRow.Texts texts = texts(entry, part, isReturn ? "Dbtr Cdtr" : units > 0 ? "Dbtr" : "Cdtr");
+        BankRow.Texts texts = texts(entry, part, units > 0 ? "Dbtr" : "Cdtr");
         long fee = units(part, "AmtDtls/InstdAmt/Amt")
                 .filter(original -> isReturn && original > 0 && original < -units)
                 .map(original -> -units - original)
                 .orElse(0L);
+        String id = id(entry, part);
         String day = entry.text("BookgDt/Dt", "BookgDt/DtTm");
         LocalDate date = new DateColumn(List.of(), Optional.empty()).date(day.substring(0, Math.min(10, day.length())));
         return BankRow.of(
                 line,
                 texts,
-                new BankRow.Transfer(date, units + fee, fee, BankWords.id(entry.text("AcctSvcrRef")), isReturn));
+                new BankRow.Transfer(
+                        date, units + fee, fee, id.isEmpty() || number == 1 ? id : id + "/" + number, isReturn));
     }
 
-    private static BankRow.Texts texts(XmlElement entry, XmlElement part, String roles) {
-        String party = Stream.of(roles.split(" ", -1))
-                .flatMap(role -> Stream.of(role, "Ultmt" + role))
+    private static String names(XmlElement part, String side) {
+        return Stream.of(side, "Ultmt" + side)
                 .flatMap(role -> part.texts("RltdPties/" + role + "/Nm", "RltdPties/" + role + "/Pty/Nm").stream())
                 .distinct()
                 .collect(Collectors.joining(" / "));
+    }
+
+    private static BankRow.Texts texts(XmlElement entry, XmlElement part, String side) {
+        String party = names(part, side);
         List<String> own =
                 part.texts("RmtInf/Ustrd", "RmtInf/Strd/CdtrRefInf/Ref", "RmtInf/Strd/AddtlRmtInf", "AddtlTxInf");
         boolean needsMore = party.isEmpty() && entry.all("NtryDtls/TxDtls").size() < 2;
@@ -159,7 +178,12 @@ final class Camt {
                 Stream.concat(own.stream(), needsMore ? entry.texts("AddtlNtryInf").stream() : Stream.empty())
                         .toList(),
                 Map.of(),
-                List.of());
+                names(part, side.equals("Dbtr") ? "Cdtr" : "Dbtr"),
+                new BankRow.Readings(
+                        List.of(),
+                        EarlierReadings.days(
+                                entry.texts("ValDt/Dt", "ValDt/DtTm"), new DateColumn(List.of(), Optional.empty())),
+                        List.of()));
     }
 
     private static int sign(XmlElement element) {

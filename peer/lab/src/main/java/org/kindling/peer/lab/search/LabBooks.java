@@ -22,11 +22,9 @@ import org.kindling.peer.core.chain.register.PledgeRegister;
 import org.kindling.peer.lab.engine.LabPeer;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.PublicKey;
-import org.kindling.protocol.internal.Payloads;
 import org.kindling.protocol.ledger.AccountKeys;
 import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Block;
-import org.kindling.protocol.ledger.Payment;
 import org.kindling.protocol.ledger.Pledge;
 import org.kindling.protocol.ledger.Progress;
 import org.kindling.protocol.ledger.Request;
@@ -39,7 +37,6 @@ final class LabBooks implements ClubView {
     private final StateView state;
     private final String prefix;
     private final List<PublicKey> known;
-    private final List<Block> blocks;
     private final RequestRegister requests = new RequestRegister();
     private final PledgeRegister pledges = new PledgeRegister();
 
@@ -49,7 +46,7 @@ final class LabBooks implements ClubView {
         this.state = view(peer)::account;
         this.prefix = view(peer).spec().addressPrefix();
         this.known = known;
-        this.blocks = SmallClub.blocksOf(view(peer));
+        List<Block> blocks = SmallClub.blocksOf(view(peer));
         blocks.forEach(requests::add);
         blocks.forEach(pledges::add);
     }
@@ -156,16 +153,5 @@ final class LabBooks implements ClubView {
     @Override
     public boolean isBooked(PublicKey account, Hash mark) {
         return state.isBooked(Address.of(account), mark);
-    }
-
-    @Override
-    public long timesPaid(PublicKey account, Payment payment, String reference) {
-        return blocks.stream()
-                .flatMap(block -> block.transactions().stream())
-                .filter(transaction -> transaction.body().sender().equals(account))
-                .flatMap(transaction -> Payloads.booking(transaction.body().payload()).stream())
-                .filter(each -> each.payments().contains(payment)
-                        && each.purpose().reference().equals(reference))
-                .count();
     }
 }

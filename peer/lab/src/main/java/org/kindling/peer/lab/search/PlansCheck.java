@@ -7,7 +7,6 @@ import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Function;
 import org.kindling.api.books.RequestAnswer;
 import org.kindling.club.BooksView;
@@ -137,8 +136,7 @@ final class PlansCheck {
             Hash mark = Hash.sha256(account.bytes().toArray(), new byte[] {(byte) wording});
             ImportPlan.Row row =
                     new ImportPlan.Row(mark, UNITS, Purpose.of(Purpose.Kind.DEPOSIT, "Bank"), Optional.of(account));
-            carryOut(
-                    books -> ImportPlan.of(books, new ImportPlan.Wish(TREASURY, signer(), List.of(row), Set.of(mark))));
+            carryOut(books -> ImportPlan.of(books, new ImportPlan.Wish(TREASURY, signer(), List.of(row))));
         }
         expect(state.account(account).balance().units(), 1, "row-booked-once", "a transfer is booked twice");
     }

@@ -257,7 +257,7 @@ public final class ForkState {
                     yield known.stream().map(Bond::guilt);
                 }
                 case CONSENT_ROUND, LEFT_BEFORE_FORK -> carried();
-                case PAID_BEFORE_FORK -> books.paidByHand();
+                case PAID_BEFORE_FORK -> books.paidByHand(state);
                 case PAID_UP -> books.paidUp();
                 case BORROWED -> accounts().map(account -> kind.at(account, 0));
                 case DEBT -> takeDebts();

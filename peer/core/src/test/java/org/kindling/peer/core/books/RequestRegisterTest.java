@@ -60,6 +60,22 @@ final class RequestRegisterTest {
         assertThat(paid(DUES)).isEqualTo(periods);
     }
 
+    @ParameterizedTest
+    @CsvSource({"'', false, 1", "'', true, 1", "boat, true, 1", "Locker, true, 0"})
+    void aBookingPaysDuesThatAreAskedForLater(String category, boolean forks, int periods) {
+        Request later = new Request(
+                BEN.publicKey(), DUES.payee(), DUES.amount(), new Purpose(Kind.DUES, "Boat", ""), DUES.schedule(), 0);
+        club.must(FOUNDER, transfer(BEN, 100));
+
+        club.must(BEN, Payload.Booking.to(address(FOUNDER), Amount.of(100), new Purpose(Kind.DUES, category, "")));
+        club = forks ? club.fork().fork() : club;
+        club.must(FOUNDER, ask(later));
+
+        assertThat(paid(later)).isEqualTo(periods);
+        club = club.fork();
+        assertThat(paid(later)).isEqualTo(periods);
+    }
+
     @Test
     void aBookingStaysWithDuesThatEndAndLaterOnesPayTheNext() {
         Request next = new Request(DUES.payer(), DUES.payee(), DUES.amount(), DUES.purpose(), DUES.schedule(), 1);

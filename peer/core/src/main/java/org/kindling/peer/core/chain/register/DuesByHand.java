@@ -1,8 +1,10 @@
 package org.kindling.peer.core.chain.register;
 
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -30,6 +32,8 @@ public final class DuesByHand {
     /** A position at which no dues had ended. */
     private static final long BEFORE_FORK = -1;
 
+    private static final long NO_CATEGORY = code("");
+
     private final Map<Address, Payer> payers = new TreeMap<>();
 
     /** Single requests that began with a vote. They stand for bookings, of several signers or for a kept account. */
@@ -39,13 +43,10 @@ public final class DuesByHand {
     private long position;
 
     /** @param endedAt the position of its stop, refusal or withdrawal; 0 if there was none */
-    private record Asked(Request request, long position, long endedAt, boolean isInherited) {
-        boolean isOf(String category) {
-            return request.purpose().category().equalsIgnoreCase(category);
-        }
-    }
+    private record Asked(Request request, long position, long endedAt, boolean isInherited, long category) {}
 
-    private record Paid(Hash transaction, String category, long units, long position, long timeMillis) {}
+    /** @param position 0 if it is inherited */
+    private record Paid(Hash transaction, long category, long units, long position, long timeMillis) {}
 
     /** @param request if several signers pay back, which counts once that is paid */
     private record PaidBack(Hash transaction, long units, Optional<Request> request) {}
@@ -67,16 +68,33 @@ public final class DuesByHand {
         /** What was paid for a request. A booking pays the oldest dues of its category first, declined ones last. */
         public long units(StateView state, Request request) {
             Map<Request, Long> shares = new LinkedHashMap<>();
+            if (!asked.isEmpty()) {
+                share(state, request.from(), shares);
+            }
+            return shares.getOrDefault(request, 0L);
+        }
+
+        /** Fills in the shares, and returns what is left of the payments. */
+        private List<Paid> share(StateView state, Address account, Map<Request, Long> shares) {
             for (Asked dues : asked) {
                 if (dues.isInherited()) {
                     spread(state, state.number(inheritedEntry(dues.request())), List.of(dues), BEFORE_FORK, shares);
                 }
             }
-            for (Paid payment : paid) {
-                spread(state, payment.units() - returned(state, payment), meantBy(payment), payment.position(), shares);
+            List<Paid> rests = new ArrayList<>();
+            for (Paid payment : Stream.concat(inherited(state, account).stream(), paid.stream())
+                    .toList()) {
+                List<Asked> meant = meantBy(payment);
+                long units = payment.units() - returned(state, payment);
+                long left = units - spread(state, units, meant, payment.position(), shares);
+                if (left > 0 || payment.position() == 0) {
+                    long category =
+                            meant.isEmpty() ? payment.category() : meant.get(0).category();
+                    rests.add(new Paid(Hash.ZERO, category, left, 0, payment.timeMillis()));
+                }
             }
             asked.forEach(dues -> passOn(state, dues, shares));
-            return shares.getOrDefault(request, 0L);
+            return rests;
         }
 
         /** Dues that have ended keep whole periods. A part of one that is no longer owed goes to later dues. */
@@ -87,7 +105,7 @@ public final class DuesByHand {
             if (part > 0 && share > room(state, dues, dues.endedAt(), /* takesDeclined= */ false)) {
                 List<Asked> later = asked.stream()
                         .skip(asked.indexOf(dues) + 1L)
-                        .filter(next -> next.isOf(request.purpose().category()))
+                        .filter(next -> next.category() == dues.category())
                         .toList();
                 shares.put(request, share - spread(state, part, later, dues.endedAt(), shares));
             }
@@ -123,7 +141,7 @@ public final class DuesByHand {
 
         private long returned(StateView state, Paid payment) {
             return paidBack.stream()
-                    .filter(back -> back.transaction().equals(payment.transaction()))
+                    .filter(back -> payment.position() > 0 && back.transaction().equals(payment.transaction()))
                     .filter(back -> back.request().stream()
                             .allMatch(own -> state.progress(own).paid() > 0))
                     .mapToLong(PaidBack::units)
@@ -132,11 +150,21 @@ public final class DuesByHand {
 
         /** Dues that were asked for before the payment, or whose first period had begun. */
         private List<Asked> meantBy(Paid payment) {
-            return asked.stream()
-                    .filter(dues -> dues.isOf(payment.category()))
+            List<Asked> timely = asked.stream()
+                    .filter(dues -> payment.position() > 0 || !dues.isInherited())
                     .filter(dues -> dues.position() < payment.position()
                             || (dues.request().schedule().isRecurring()
                                     && dues.request().schedule().dueAt(payment.timeMillis()) > 0))
+                    .toList();
+            // Without a category and before any dues, it is for the first that are asked for.
+            boolean isForFirst = payment.category() == NO_CATEGORY
+                    && asked.stream()
+                            .noneMatch(dues -> dues.category() == NO_CATEGORY
+                                    || dues.isInherited()
+                                    || dues.position() < payment.position());
+            return timely.stream()
+                    .filter(dues ->
+                            dues.category() == (isForFirst ? timely.get(0).category() : payment.category()))
                     .toList();
         }
 
@@ -162,9 +190,7 @@ public final class DuesByHand {
 
     /** What counts for this request. */
     public Payer of(Request request) {
-        Payer payer = payer(request.from());
-        boolean mayHavePaid = !payer.paid.isEmpty() || payer.asked.stream().anyMatch(Asked::isInherited);
-        return mayHavePaid && isAsked(request) ? payer : Payer.NONE;
+        return isAsked(request) ? payer(request.from()) : Payer.NONE;
     }
 
     /** Whether this request asks for dues, and is no payment of them. */
@@ -176,6 +202,45 @@ public final class DuesByHand {
     /** The entry in which a fork inherits what was paid for a request. */
     public static Address inheritedEntry(Request request) {
         return EntryKind.PAID_BEFORE_FORK.at(request.from(), request.id());
+    }
+
+    /** The entries in which a fork inherits the payments for which no dues were asked yet. */
+    public Map<Address, Long> rests(StateView state) {
+        Map<Address, Long> values = new TreeMap<>();
+        payers.forEach((account, payer) -> {
+            List<Paid> rests = payer.share(state, account, new LinkedHashMap<>());
+            for (int at = 0; at < rests.size(); at++) {
+                values.put(restEntry(account, "category", at), rests.get(at).category());
+                values.put(restEntry(account, "units", at), rests.get(at).units());
+                values.put(restEntry(account, "time", at), rests.get(at).timeMillis());
+            }
+        });
+        return values;
+    }
+
+    private static List<Paid> inherited(StateView state, Address account) {
+        List<Paid> rests = new ArrayList<>();
+        for (int at = 0; state.number(restEntry(account, "time", at)) > 0; at++) {
+            rests.add(new Paid(
+                    Hash.ZERO,
+                    state.number(restEntry(account, "category", at)),
+                    state.number(restEntry(account, "units", at)),
+                    0,
+                    state.number(restEntry(account, "time", at))));
+        }
+        return rests;
+    }
+
+    private static Address restEntry(Address account, String field, int index) {
+        return EntryKind.PAID_BEFORE_FORK.at(account, Hash.sha256((field + index).getBytes(StandardCharsets.UTF_8)));
+    }
+
+    /** A category in 48 bits, which an entry can hold. */
+    private static long code(String category) {
+        return Hash.sha256(category.toLowerCase(Locale.ROOT).getBytes(StandardCharsets.UTF_8))
+                        .bytes()
+                        .longAt(0)
+                >>> Short.SIZE;
     }
 
     /** Adds the next transaction, of a block with this time. */
@@ -213,10 +278,15 @@ public final class DuesByHand {
         Payer payer = payer(request.from());
         List<Asked> all = new ArrayList<>(payer.asked);
         if (isNew) {
-            all.add(new Asked(request, position, 0, PayloadKind.of(transaction) == PayloadKind.INHERIT));
+            all.add(new Asked(
+                    request,
+                    position,
+                    0,
+                    PayloadKind.of(transaction) == PayloadKind.INHERIT,
+                    code(request.purpose().category())));
         }
         all.replaceAll(dues -> ends && dues.endedAt() == 0 && dues.request().equals(request)
-                ? new Asked(request, dues.position(), position, dues.isInherited())
+                ? new Asked(request, dues.position(), position, dues.isInherited(), dues.category())
                 : dues);
         payers.put(request.from(), new Payer(all, payer.paid, payer.paidBack));
     }
@@ -250,7 +320,7 @@ public final class DuesByHand {
         String category = stated.isEmpty() && known.size() == 1 ? known.get(0) : stated;
         treasury = Optional.of(moved.get(0).to());
         long units = moved.stream().mapToLong(each -> each.amount().units()).sum();
-        Paid payment = new Paid(transaction.id(), category, units, position, timeMillis);
+        Paid payment = new Paid(transaction.id(), code(category), units, position, timeMillis);
         payers.put(from, new Payer(payer.asked, with(payer.paid, payment), payer.paidBack));
     }
 

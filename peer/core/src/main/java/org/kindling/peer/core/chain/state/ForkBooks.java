@@ -87,8 +87,9 @@ public final class ForkBooks {
     }
 
     /** The entries of payments by hand, which each fork counts anew. */
-    public Stream<Address> paidByHand() {
-        return requests.values().stream().map(DuesByHand::inheritedEntry);
+    public Stream<Address> paidByHand(StateView state) {
+        return Stream.concat(
+                requests.values().stream().map(DuesByHand::inheritedEntry), byHand.rests(state).keySet().stream());
     }
 
     /** The entries of proposals, which end with the roles. */
@@ -116,6 +117,7 @@ public final class ForkBooks {
             Progress now = state.progress(request);
             values.put(entry, new Progress(now.stage(), now.paid(), now.periods(), 0).stored());
         });
+        values.putAll(byHand.rests(state));
         charges.carry(state, values);
         return values.entrySet().stream()
                 .filter(entry -> entry.getValue() != 0)

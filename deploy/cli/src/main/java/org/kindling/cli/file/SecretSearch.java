@@ -7,9 +7,13 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PushbackInputStream;
+import java.io.SequenceInputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Base64;
+import java.util.Collections;
+import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -43,6 +47,7 @@ final class SecretSearch {
     private static final Pattern ATTACHMENT =
             Pattern.compile("ncoding: (?i:base64)(?s:.{0,999}?)\\n\\r?\\n([A-Za-z0-9+/\\r\\n]++)");
 
+    private static final Pattern NO_DIGIT = Pattern.compile("[^A-Za-z0-9+/\\r\\n]");
     private static final int TAR_HEADER_BYTES = 512;
     private static final Pattern BZIP2 = Pattern.compile("BZh[1-9]1AY&SY");
 
@@ -133,18 +138,38 @@ final class SecretSearch {
             searched += window.length;
             String text = text(window);
             Optional<Secret> found = Secret.inBytes(window).or(() -> Secret.inText(text));
+            boolean isCut = false;
             for (Matcher attached = ATTACHMENT.matcher(text);
                     found.isEmpty() && searched < SEARCHED_BYTES_MAX && attached.find(); ) {
-                String digits = attached.group(1).replace("\r", "").replace("\n", "");
-                // The end of the window may leave a single digit, which is no byte.
-                byte[] decoded = Base64.getDecoder().decode(digits.length() % 4 == 1 ? digits + "A" : digits);
-                found = search(new ByteArrayInputStream(decoded), depth + 1);
+                isCut = window.length == WINDOW_BYTES && attached.end() == text.length();
+                found = search(attachment(attached.group(1), in, isCut ? SEARCHED_BYTES_MAX >> depth : 0), depth + 1);
             }
             if (found.isPresent() || window.length < WINDOW_BYTES || searched >= SEARCHED_BYTES_MAX) {
                 return found;
             }
-            in.unread(window, WINDOW_BYTES - OVERLAP_BYTES, OVERLAP_BYTES);
+            in.unread(window, WINDOW_BYTES - OVERLAP_BYTES, isCut ? 0 : OVERLAP_BYTES);
         }
+    }
+
+    /** Decodes Base64 that goes on in the stream, for at most so many bytes. */
+    private static InputStream attachment(String start, PushbackInputStream in, int bytesMax) throws IOException {
+        List<InputStream> decoded = new ArrayList<>();
+        String digits = start.replace("\r", "").replace("\n", "");
+        for (int read = 0, end = OVERLAP_BYTES; read < bytesMax && end == OVERLAP_BYTES; read += end) {
+            byte[] more = in.readNBytes(OVERLAP_BYTES);
+            String text = new String(more, ISO_8859_1);
+            Matcher other = NO_DIGIT.matcher(text);
+            end = other.find() ? other.start() : more.length;
+            in.unread(more, end, more.length - end);
+            int whole = digits.length() / 4 * 4;
+            decoded.add(new ByteArrayInputStream(Base64.getDecoder().decode(digits.substring(0, whole))));
+            digits = digits.substring(whole)
+                    + text.substring(0, end).replace("\r", "").replace("\n", "");
+        }
+        // A cut may leave a single digit, which is no byte.
+        decoded.add(
+                new ByteArrayInputStream(Base64.getDecoder().decode(digits.length() % 4 == 1 ? digits + "A" : digits)));
+        return new SequenceInputStream(Collections.enumeration(decoded));
     }
 
     /** Of binary content only the runs of ASCII, as strings(1) finds them. */

@@ -120,6 +120,24 @@ final class FolderIT {
     }
 
     @Test
+    void aLongAttachmentIsSearchedToItsEndAndSoIsTheNext() throws IOException {
+        byte[] noise = new byte[900_000];
+        new Random(1).nextBytes(noise);
+        byte[] key = Files.readAllBytes(Path.of(club.founder()));
+
+        assertThat(search(mail(zipped(noise)))).isEmpty();
+        assertThat(search(mail(zipped(noise), zipped(key)))).contains(Secret.KEY);
+    }
+
+    private static byte[] mail(byte[]... attachments) {
+        return Arrays.stream(attachments)
+                .map(each -> "Content-Transfer-Encoding: base64\r\n\r\n"
+                        + Base64.getMimeEncoder().encodeToString(each) + "\r\n--part\r\n")
+                .reduce("", String::concat)
+                .getBytes(UTF_8);
+    }
+
+    @Test
     void anArchiveIsSearchedOrLeftOut() throws IOException {
         byte[] key = zipped(Files.readAllBytes(Path.of(club.founder())));
         byte[] streamedAndStored = key.clone();

@@ -77,7 +77,12 @@ final class WalletReadingIT {
         zoe.tap("Ask for this amount");
         anna.page.navigate(zoe.field("Request for 7.50").inputValue());
         anna.page.waitForFunction("() => document.querySelector('input')?.value === 'Zoë Martin'");
-        anna.tap("Review", "Pay 7.50 EUR");
+        assertThat(anna.field("Amount").inputValue()).isEqualTo("7.50");
+        anna.field("Amount").clear();
+        anna.field("To").clear();
+        // As a hand scanner does.
+        anna.field("To").pressSequentially(zoe.field("Request for 7.50").inputValue() + "\n");
+        anna.tap("Pay 7.50 EUR");
         zoe.sees("From Anna Berger");
         assertThat(zoe.text()).contains("✓ Received", "7.50 EUR").doesNotContain("kd1", "1.00 EUR");
         zoe.inspect("club-received");

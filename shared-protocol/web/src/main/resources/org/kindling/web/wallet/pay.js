@@ -116,10 +116,18 @@ export function payScreen(wallet, request) {
     const hasTwin = await releasesTwin(wallet, wallet.account, order);
     return open(confirmScreen(wallet, {...order, hasTwin}, requests, await attachment.read()));
   };
-  to.addEventListener('input', () => {
-    if (to.value.includes(`network=${wallet.fingerprint.slice(0, 8)}`) && to.value.includes('#pay=')) take(to.value);
+  /** @param {boolean} isComplete a hand scanner types a link key by key */
+  const onEdit = isComplete => {
+    const isLink = to.value.includes(`network=${wallet.fingerprint.slice(0, 8)}`) && to.value.includes('#pay=');
+    if (isComplete && isLink) take(to.value);
     suggest();
+  };
+  to.addEventListener('input', event => {
+    const {inputType, data} = /** @type {InputEvent} */ (event);
+    onEdit(inputType === 'insertFromPaste' || data === to.value);
   });
+  to.addEventListener('keydown', event => onEdit(event.key === 'Enter'));
+  to.addEventListener('change', () => onEdit(true));
   if (request) take(request);
   return {
     title: t('pay'),

@@ -10,9 +10,11 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -28,8 +30,8 @@ import org.kindling.protocol.ledger.Request;
 /**
  * Matches the transfers of a bank's file with the treasury's bookings.
  *
- * <p>Only a mark or the user's answer explains a booking. Any other one, made or begun, of any member, makes a question
- * of each row that it fits.
+ * <p>Only a mark or the user's answer explains a booking. Any other one, made or begun, makes a question of each
+ * row that it fits. A fork lacks the earlier bookings, so they may fit any row up to its day.
  */
 public final class BankMatching {
     /** How far apart a debit and its return, or a refund and its withdrawal, may be. SEPA allows eight weeks. */
@@ -38,8 +40,8 @@ public final class BankMatching {
     /** How long before the bank's date a deposit may have been booked by hand. */
     private static final int DAYS_EARLY_MAX = 14;
 
-    /** How far the dates that two formats give one transfer may differ: a weekend with its holidays. */
-    private static final int DAYS_SHIFTED_MAX = 4;
+    /** How far the dates that two formats give one transfer may differ: less than those of weekly ones. */
+    private static final int DAYS_SHIFTED_MAX = 6;
 
     /** The last bits of a reversal's serial count the requests that were withdrawn; the others name its row. */
     private static final int ATTEMPT_BITS = 8;
@@ -51,11 +53,16 @@ public final class BankMatching {
 
     private final List<Entry> entries;
     private final Predicate<Hash> isUsed;
+    private final LocalDate forkDay;
+    private final NavigableSet<LocalDate> fileDays = new TreeSet<>();
     private final Map<Hash, Entry> marked = new LinkedHashMap<>();
     private final Map<Hash, List<Entry>> corrections = new LinkedHashMap<>();
 
     /** By the bank's date; without one, deposits by their amount and debits by their kind. */
     private final Map<Object, List<Candidate>> unexplained = new LinkedHashMap<>();
+
+    /** By line: a deposit by hand that is the sum of this row and its neighbours. */
+    private final Map<Integer, Entry> sums = new LinkedHashMap<>();
 
     private final Set<Hash> claimed = new LinkedHashSet<>();
     private final Set<Entry> taken = new LinkedHashSet<>();
@@ -68,7 +75,9 @@ public final class BankMatching {
         /** It is none of the bookings that look like it. */
         NEW,
         /** It is the booking that was offered. */
-        SAME
+        SAME,
+        /** It was booked with the bank's date before a fork. */
+        IMPORTED
     }
 
     /**
@@ -160,6 +169,8 @@ public final class BankMatching {
         /** It fits a deposit, but is larger, is late, or is not called a return. */
         MAYBE_RETURN,
         RETURN_WITHOUT_DEPOSIT,
+        /** Deposits of several amounts fit it, or it may return one from before a fork. */
+        UNCLEAR_RETURN,
         /** Paid to a member, without a withdrawal. */
         REFUND
     }
@@ -171,12 +182,13 @@ public final class BankMatching {
     public record Match(Finding finding, Hash mark, Optional<Entry> entry, long units) {}
 
     /** A deposit that can still be returned. */
-    private record Credit(LocalDate date, long units, Optional<Entry> entry) {}
+    private record Credit(LocalDate date, long units, Optional<Entry> entry, boolean isInherited) {}
 
     /** @param units of a deposit by hand also what its corrections have left */
     private record Candidate(Entry entry, LocalDate day, boolean isDated, long units) {}
 
-    private BankMatching(List<Entry> entries, Predicate<Hash> isUsed) {
+    private BankMatching(List<Entry> entries, Predicate<Hash> isUsed, LocalDate forkDay) {
+        this.forkDay = forkDay;
         this.entries = entries;
         this.isUsed = isUsed;
         for (Entry entry : entries) {
@@ -193,23 +205,33 @@ public final class BankMatching {
      *
      * @param entries oldest first
      * @param isUsed whether a mark that no entry shows is booked
+     * @param forkDay {@link LocalDate#MIN} unless the network is a fork
      */
-    public static Map<Integer, Match> of(List<Transfer> transfers, List<Entry> entries, Predicate<Hash> isUsed) {
-        BankMatching matching = new BankMatching(entries, isUsed);
+    public static Map<Integer, Match> of(
+            List<Transfer> transfers, List<Entry> entries, Predicate<Hash> isUsed, LocalDate forkDay) {
+        BankMatching matching = new BankMatching(entries, isUsed, forkDay);
+        transfers.forEach(row -> matching.fileDays.add(row.date()));
         List<Transfer> moving =
                 transfers.stream().filter(row -> row.units() != 0).toList();
         moving.forEach(matching::byMark);
         matching.dropExplained();
+        matching.open(moving)
+                .filter(row -> row.choice() == Choice.IMPORTED && matching.precedesFork(row))
+                .forEach(row -> matching.match(row, Finding.SAME, Optional.empty(), Math.abs(row.units())));
         // The latest row fits the fewest bookings by hand, so it chooses first.
         List<Transfer> rows = matching.open(moving)
                 .sorted(Comparator.comparing(Transfer::date).reversed())
                 .toList();
+        entries.forEach(entry -> matching.findParts(entry, rows));
         matching.byAnswer(
                 rows.stream().filter(row -> row.choice() == Choice.SAME).toList());
         matching.open(rows)
                 .filter(row -> row.choice() == Choice.NONE && row.units() < 0)
                 .forEach(matching::byOwnDebit);
         matching.open(rows).filter(row -> row.choice() == Choice.NONE).forEach(matching::ask);
+        matching.open(rows)
+                .filter(row -> row.choice() == Choice.NONE && row.member().isPresent())
+                .forEach(row -> matching.bySumOrFork(row, Finding.MAYBE_SAME));
         matching.open(rows)
                 .filter(row -> row.member().isEmpty() || row.units() > 0)
                 .forEach(row -> matching.match(
@@ -333,26 +355,74 @@ public final class BankMatching {
                         entry.map(Entry::units).orElse(row.units())));
     }
 
+    /** Notes the consecutive transfers of a member that add up to a deposit by hand. */
+    private void findParts(Entry entry, List<Transfer> rows) {
+        if (!entry.is(Purpose.Kind.DEPOSIT) || entry.bankDate().isPresent() || isPaidBack(entry)) {
+            return;
+        }
+        List<Transfer> own = rows.stream()
+                .filter(row -> row.units() > 0 && isFor(row, entry) && days(entry.day(), row.date()) <= DAYS_EARLY_MAX)
+                .toList();
+        long sum = 0;
+        for (int first = 0, last = 0; last < own.size(); last++) {
+            sum += own.get(last).units();
+            while (sum > entry.units()) {
+                sum -= own.get(first++).units();
+            }
+            if (sum == entry.units() && first < last) {
+                own.subList(first, last + 1).forEach(row -> sums.put(row.line(), entry));
+            }
+        }
+    }
+
+    private void bySumOrFork(Transfer row, Finding finding) {
+        if (sums.containsKey(row.line()) || precedesFork(row)) {
+            match(row, finding, Optional.ofNullable(sums.get(row.line())), Math.abs(row.units()));
+        }
+    }
+
+    private boolean precedesFork(Transfer row) {
+        return !row.date().isAfter(forkDay);
+    }
+
     /** The answers do not name their bookings, so they explain them only if no others fit. */
     private void byAnswer(List<Transfer> same) {
         same.forEach(row -> take(row, each -> isFor(row, each.entry()) && isExact(row, each)));
         open(same).forEach(row -> take(row, each -> isFor(row, each.entry())));
+        open(same).forEach(row -> bySumOrFork(row, Finding.SAME));
+        open(same).forEach(row -> take(row, each -> isLikely(row, each)));
         open(same).forEach(row -> take(row, each -> true));
         open(same).forEach(row -> match(row, Finding.NO_MEMBER, Optional.empty(), 0));
-        if (same.stream().allMatch(row -> best(row, this::isFree).isEmpty())) {
+        if (same.stream()
+                .allMatch(row -> !precedesFork(row)
+                        && !sums.containsKey(row.line())
+                        && best(row, each -> isFree(each) && isLikely(row, each))
+                                .isEmpty())) {
             dropExplained();
         }
     }
 
-    /** The member was debited this amount by hand. That books nothing, and explains nothing for other rows. */
+    /** That books nothing, and explains nothing for other rows. A correction without a date may have any cause. */
     private void byOwnDebit(Transfer row) {
         take(
                 row,
-                each -> isFor(row, each.entry())
-                        && each.entry().mark().isEmpty()
-                        && (each.entry().is(Purpose.Kind.CORRECTION) || !row.isReturn())
-                        && each.units() == -row.units()
-                        && Math.abs(days(row.date(), each.day())) <= (each.isDated() ? 0 : DAYS_APART_MAX));
+                each -> isOwnDebit(row, each)
+                        && (each.entry().is(Purpose.Kind.CORRECTION) ? each.isDated() : !row.isReturn()));
+    }
+
+    /** Whether the member was debited this amount by hand. */
+    private static boolean isOwnDebit(Transfer row, Candidate booking) {
+        return isFor(row, booking.entry())
+                && booking.entry().mark().isEmpty()
+                && booking.units() == -row.units()
+                && Math.abs(days(row.date(), booking.day())) <= (booking.isDated() ? 0 : DAYS_APART_MAX);
+    }
+
+    /** Rationale: where all pay the same dues, one payment in cash would make a question of every row. */
+    private boolean isLikely(Transfer row, Candidate booking) {
+        return booking.isDated()
+                || isFor(row, booking.entry())
+                || (Math.abs(days(row.date(), booking.day())) <= DAYS_SHIFTED_MAX && !isPaidBack(booking.entry()));
     }
 
     private void take(Transfer row, Predicate<Candidate> condition) {
@@ -364,17 +434,22 @@ public final class BankMatching {
 
     private void ask(Transfer row) {
         boolean wouldBook = row.member().isPresent() && (row.units() > 0 || row.takesBack());
-        best(row, each -> wouldBook || (isExact(row, each) && isFree(each))).ifPresent(found -> {
-            offered.add(found.entry());
-            match(row, Finding.MAYBE_SAME, Optional.of(found.entry()), found.units());
-        });
+        best(
+                        row,
+                        each -> wouldBook
+                                ? isLikely(row, each)
+                                : isFree(each) && (isExact(row, each) || isOwnDebit(row, each)))
+                .ifPresent(found -> {
+                    offered.add(found.entry());
+                    match(row, Finding.MAYBE_SAME, Optional.of(found.entry()), found.units());
+                });
     }
 
     /** The likeliest unexplained booking that fits a row. */
     private Optional<Candidate> best(Transfer row, Predicate<Candidate> condition) {
         Stream<LocalDate> days = Stream.concat(
                 row.traces().days().stream(),
-                row.date().minusDays(DAYS_SHIFTED_MAX).datesUntil(row.date().plusDays(DAYS_SHIFTED_MAX + 1)));
+                row.date().minusDays(DAYS_EARLY_MAX).datesUntil(row.date().plusDays(DAYS_EARLY_MAX + 1)));
         return Stream.<Object>concat(
                         days.distinct(), Stream.of(row.units(), Purpose.Kind.CORRECTION, Purpose.Kind.WITHDRAWAL))
                 .flatMap(place -> unexplained.getOrDefault(place, List.of()).stream())
@@ -397,9 +472,14 @@ public final class BankMatching {
                 : booking.units() == -row.units();
     }
 
-    private static boolean fitsDay(Transfer row, Candidate booking) {
+    private boolean fitsDay(Transfer row, Candidate booking) {
         if (booking.isDated()) {
-            return row.traces().days().contains(booking.day()) || isFor(row, booking.entry());
+            // A file that covers the day of a booking has its row somewhere.
+            return row.traces().days().contains(booking.day())
+                    || (isFor(row, booking.entry())
+                            && (Math.abs(days(row.date(), booking.day())) <= DAYS_SHIFTED_MAX
+                                    || (fileDays.floor(booking.day()) != null
+                                            && fileDays.ceiling(booking.day()) != null)));
         }
         long early = days(booking.day(), row.date());
         if (booking.entry().is(Purpose.Kind.WITHDRAWAL) && !row.isReturn()) {
@@ -447,8 +527,9 @@ public final class BankMatching {
                     .ifPresent(entry -> dates.put(entry, row.date()));
             row.member()
                     .filter(any -> match.entry().isEmpty() && !marked.containsKey(match.mark()))
-                    .ifPresent(member ->
-                            listAt(credits, member).add(new Credit(row.date(), row.units(), Optional.empty())));
+                    .ifPresent(member -> listAt(credits, member)
+                            .add(new Credit(
+                                    row.date(), row.units(), Optional.empty(), match.finding() != Finding.NEW)));
         }
         entries.stream()
                 .filter(entry -> entry.is(Purpose.Kind.DEPOSIT) && rest(entry) > 0)
@@ -456,25 +537,42 @@ public final class BankMatching {
                         .add(new Credit(
                                 dates.getOrDefault(entry, entry.day()),
                                 rest(entry),
-                                Optional.of(entry).filter(BankMatching::isMade))));
+                                Optional.of(entry).filter(BankMatching::isMade),
+                                false)));
         return credits;
     }
 
     private void byDeposit(Transfer row, List<Credit> credits, boolean mustBeClear) {
         Predicate<Credit> isLike =
                 each -> each.units() == -row.units() && days(each.date(), row.date()) <= DAYS_APART_MAX;
-        credits.stream()
+        List<Credit> fitting = credits.stream()
                 .filter(each -> each.units() <= -row.units() && !each.date().isAfter(row.date()))
                 .filter(mustBeClear ? isLike.and(any -> row.takesBack()) : isLike.or(any -> row.takesBack()))
-                .max(Comparator.comparingLong(Credit::units).thenComparing(Credit::date))
-                .ifPresent(found -> {
-                    credits.remove(found);
-                    match(
-                            row,
-                            mustBeClear || row.isAssigned() ? Finding.TO_REVERSE : Finding.MAYBE_RETURN,
-                            found.entry(),
-                            found.units());
-                });
+                .toList();
+        // With a fee, the deposit is recent and the larger part.
+        List<Credit> likely = fitting.stream()
+                .filter(each -> each.units() == -row.units()
+                        || (2 * each.units() > -row.units() && days(each.date(), row.date()) <= DAYS_APART_MAX))
+                .toList();
+        List<Credit> meant = likely.isEmpty() ? fitting : likely;
+        Optional<Credit> latest = meant.stream().max(Comparator.comparing(Credit::date));
+        boolean mayBeInherited = !mustBeClear
+                && row.takesBack()
+                && (latest.isEmpty() ? forkDay.isAfter(LocalDate.MIN) : days(forkDay, row.date()) <= DAYS_APART_MAX);
+        if (mayBeInherited
+                || latest.filter(Credit::isInherited).isPresent()
+                || meant.stream().map(Credit::units).distinct().count() > 1) {
+            match(row, Finding.UNCLEAR_RETURN, Optional.empty(), -row.units());
+            return;
+        }
+        latest.ifPresent(found -> {
+            credits.remove(found);
+            match(
+                    row,
+                    mustBeClear || row.isAssigned() ? Finding.TO_REVERSE : Finding.MAYBE_RETURN,
+                    found.entry(),
+                    found.units());
+        });
     }
 
     private void match(Transfer row, Finding finding, Optional<Entry> entry, long units) {

@@ -45,10 +45,13 @@ final class BankImportsTest {
     @Test
     void noEventOfTheBankIsBookedTwiceAndAnswersBookEachDeposit() {
         long reversals = 0;
-        for (int seed = 0; seed < 1_000; seed++) {
+        for (int seed = 0; seed < 1_300; seed++) {
             World world = new World(seed);
             for (int step = 0; step < 12; step++) {
                 world.step();
+                if (step == 8 && seed >= 1_000) {
+                    world.fork();
+                }
             }
             world.importFile(world.events, Format.CSV, 1, 1);
 
@@ -73,6 +76,9 @@ final class BankImportsTest {
         private final Map<Event, Entry> ledger = new LinkedHashMap<>();
         private final Map<Request, Progress> withdrawn = new HashMap<>();
 
+        private final List<Entry> inherited = new ArrayList<>();
+        private LocalDate forkDay = LocalDate.MIN;
+
         World(int seed) {
             this.seed = seed;
             this.random = new Random(seed);
@@ -88,6 +94,15 @@ final class BankImportsTest {
                     events.add(new Event(events.size(), later, later, -units, any(List.of(0, 3)), named, member));
                 }
             }
+        }
+
+        void fork() {
+            List.copyOf(ledger.keySet()).forEach(this::collect);
+            inherited.addAll(ledger.values());
+            forkDay = ledger.keySet().stream()
+                    .map(Event::day)
+                    .max(LocalDate::compareTo)
+                    .orElse(START);
         }
 
         void step() {
@@ -120,7 +135,14 @@ final class BankImportsTest {
                     .toList();
             // The command books deposits, and then matches again for the returns.
             for (Finding due : List.of(Finding.NEW, Finding.TO_REVERSE)) {
-                Map<Integer, Match> matches = BankMatching.of(rows, List.copyOf(ledger.values()), mark -> false);
+                Map<Integer, Match> matches = BankMatching.of(
+                        rows,
+                        ledger.values().stream()
+                                .filter(entry -> !inherited.contains(entry))
+                                .toList(),
+                        mark -> inherited.stream()
+                                .anyMatch(entry -> entry.mark().equals(Optional.of(mark))),
+                        forkDay);
                 for (Transfer row : rows) {
                     Event event = events.get(row.line());
                     Match match = matches.get(row.line());
@@ -141,12 +163,16 @@ final class BankImportsTest {
             List<Hash> marks = format == Format.CSV
                     ? List.of(mark("text", event), mark("released", event))
                     : List.of(BankMatching.markWithSource(mark("id", event), Hash.ZERO));
+            boolean lacksValueDay = format == Format.CAMT && event.named().equals(event.member());
             return new Transfer(
                     event.id(),
                     event.day(),
                     units,
                     units < 0,
-                    new BankMatching.Traces(marks, List.of(event.day(), event.valueDay()), List.of(Math.abs(units))),
+                    new BankMatching.Traces(
+                            marks,
+                            List.of(event.day(), lacksValueDay ? event.day() : event.valueDay()),
+                            List.of(Math.abs(units))),
                     Optional.of(ExampleClub.address(isAssigned ? event.member() : event.named())),
                     isAssigned,
                     !isAnswered ? Choice.NONE : ledger.containsKey(event) ? Choice.SAME : Choice.NEW);
@@ -190,7 +216,9 @@ final class BankImportsTest {
         }
 
         private void begin(Event event, Request request) {
-            LocalDate today = event.day().plusDays(any(List.of(0, 3, 30, 100)));
+            // A booking by hand is offered to another member for a few days only.
+            boolean isPrompt = request.once().isEmpty() && !event.named().equals(event.member());
+            LocalDate today = event.day().plusDays(any(isPrompt ? List.of(0, 3, 6) : List.of(0, 3, 30, 100)));
             assertThat(ledger.put(
                             event,
                             Entry.of(request, today.atStartOfDay(ZoneOffset.UTC).toInstant())))

@@ -22,7 +22,7 @@ import org.kindling.protocol.ledger.Purpose;
 /**
  * A row reads {@code day:member:amount:mark}, with {@code r} for a return, and {@code !}, {@code +} or {@code =} for
  * assigned, new or same. An entry has {@code hand} or {@code back} in place of a mark; a debit corrects the
- * first one.
+ * first one. A fork is on day 10, and inherits the mark {@code old}.
  */
 final class BankMatchingTest {
     @ParameterizedTest
@@ -47,18 +47,38 @@ final class BankMatchingTest {
         5:Ben:9:a                     | 8:Ben:-9:b 9:Ben:-4:c         | maybe-return refund
         5:Ben:9:a                     | 4:Ben:-9:r 99:Ben:-9:b        | return-without-deposit refund
         5:Ben:9:a 8:Ben:-9:back       | 1:Ben:9:b 8:Ben:-12:r         | maybe-same maybe-same
-        6:Ben:9:a 8:Ben:-9:back       | 1:Ben:9:b 8:Ben:-12:r=        | new same
+        16:Ben:9:a 18:Ben:-9:back     | 1:Ben:9:b 18:Ben:-12:r=       | new same
         5:Anna:9:a                    | 5:Ben:9:b! 5:Ben:8:c 6:Ben:9:d | maybe-same new new
         5:Anna:9:a 5:Ben:9:c          | 5:Anna:9:b 5:Ben:9:c          | maybe-same marked
         6:Anna:9:hand                 | 5:Ben:9:a 5:?:9:b             | maybe-same no-member
         5:Ben:9:a                     | 99:Ben:-9:r                   | maybe-return
         5:Ben:9:a                     | 99:Ben:-9:r!                  | to-reverse
         5:Ben:9:a                     | 8:Ben:-12:r 8:Ben:-9:r        | return-without-deposit to-reverse
-        6:Ben:9:a 9:Ben:-9:hand       | 1:Ben:9:b 8:Ben:-9:r          | new same
+        16:Ben:9:a 19:Ben:-9:hand     | 1:Ben:9:b 18:Ben:-9:r=        | new same
+        9:Ben:9:hand 9:Ben:-9:hand    | 8:Ben:-9:r 8:Ben:-9:b         | maybe-same maybe-same
+        9:Ben:9:hand 9:Ben:-9:hand    | 8:Anna:9:a                    | new
+        40:Ben:9:hand                 | 8:Anna:9:a 38:Anna:9:b        | new maybe-same
+        1:Ben:32:a 95:Ben:30:b        | 99:Ben:-33:r! 99:Ben:-31:r!   | to-reverse return-without-deposit
+        70:Ben:32:a 95:Ben:30:b       | 99:Ben:-33:r!                 | unclear-return
+        40:Ben:9:hand                 | 1:Ben:3:a 5:Ben:4:b 35:Ben:5:c | new maybe-same maybe-same
+        40:Ben:9:hand                 | 5:Ben:4:b= 35:Ben:5:c=        | same same
+        5:Ben:9:a                     | 11:Ben:9:b 12:Ben:9:c         | maybe-same new
+        5:Ben:9:a                     | 1:?:1:b 15:Ben:9:c            | no-member maybe-same
+        fork                          | 5:Ben:9:a 6:Ben:9:b+ 11:Ben:9:c | maybe-same new new
+        fork                          | 5:Ben:9:old 8:Ben:-9:r        | marked maybe-same
+        fork                          | 5:Ben:9:a= 8:Ben:-9:r=        | same same
+        fork                          | 5:Ben:9:old 12:Ben:-9:r       | marked unclear-return
+        fork 11:Ben:8:a               | 12:Ben:-9:r!                  | unclear-return
+        fork 11:Ben:9:a               | 12:Ben:-9:r                   | to-reverse
         """)
     void aBookingExplainsOneTransfer(String ledger, String file, String findings) {
         List<BankMatching.Entry> entries = new ArrayList<>();
+        LocalDate forkDay = LocalDate.MIN;
         for (String text : ledger.split(" ", -1)) {
+            if (text.equals("fork")) {
+                forkDay = LocalDate.ofYearDay(2021, 10);
+                continue;
+            }
             BankMatching.Transfer row = row(0, text);
             boolean isDeposit = row.units() > 0;
             BankDate date = new BankDate(row.date());
@@ -71,7 +91,7 @@ final class BankMatchingTest {
                     row.member().orElseThrow(),
                     Math.abs(row.units()),
                     Purpose.of(isDeposit ? Purpose.Kind.DEPOSIT : Purpose.Kind.CORRECTION, reference),
-                    entries.stream().findFirst().map(BankMatching.Entry::id),
+                    entries.stream().findFirst().map(BankMatching.Entry::id).filter(any -> !isDeposit),
                     row.marks().stream().findFirst().filter(any -> isDeposit),
                     Optional.empty()));
         }
@@ -82,7 +102,8 @@ final class BankMatchingTest {
                         .mapToObj(line -> row(line, rows[line]))
                         .toList(),
                 entries,
-                mark -> false);
+                hash("old")::equals,
+                forkDay);
 
         assertThat(new TreeMap<>(matches).values().stream().map(match -> Slug.of(match.finding())))
                 .containsExactly(findings.split(" ", -1));

@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.kindling.cli.key.PassphraseOption;
 import org.kindling.cli.list.bank.BankFile;
@@ -86,6 +87,14 @@ final class ImportDepositsCommand implements Runnable {
             converter = Count.FromOne.class,
             description = "Lines that are none of the earlier bookings, although the preview offers one.")
     private Set<Integer> distinct = new HashSet<>();
+
+    @Option(
+            names = "--imported",
+            paramLabel = "LINE",
+            split = ",",
+            converter = Count.FromOne.class,
+            description = "Lines that an import has booked or reversed before a fork, if the preview asks that.")
+    private Set<Integer> imported = new HashSet<>();
 
     @Option(
             names = "--incoming",
@@ -201,42 +210,53 @@ final class ImportDepositsCommand implements Runnable {
                         entry,
                         members.of(entry.bank()),
                         members.hasLine(line),
-                        same.contains(line)
-                                ? BankMatching.Choice.SAME
-                                : distinct.contains(line) || members.confirms(entry.bank())
-                                        ? BankMatching.Choice.NEW
-                                        : BankMatching.Choice.NONE);
+                        imported.contains(line)
+                                ? BankMatching.Choice.IMPORTED
+                                : same.contains(line)
+                                        ? BankMatching.Choice.SAME
+                                        : distinct.contains(line) || members.confirms(entry.bank())
+                                                ? BankMatching.Choice.NEW
+                                                : BankMatching.Choice.NONE);
             }
         }
         for (int line : distinct) {
-            if (same.contains(line) || !ledger.has(line)) {
+            if (same.contains(line) || imported.contains(line) || !ledger.has(line)) {
                 throw new CommandFailed(
                         ExitCode.USAGE,
                         "--new names line " + line + ", which "
-                                + (same.contains(line) ? "--same names too" : "is no transfer")
+                                + (ledger.has(line) ? answer(line) + " names too" : "is no transfer")
                                 + "; nothing was changed");
             }
         }
         ledger.refresh();
-        for (int line : same) {
+        for (int line : Stream.concat(same.stream(), imported.stream()).toList()) {
             if (!ledger.is(line, BankMatching.Finding.SAME) && !ledger.is(line, BankMatching.Finding.MARKED)) {
                 throw new CommandFailed(
                         ExitCode.USAGE,
-                        "--same names line " + line + ", which no earlier booking fits; nothing was changed");
+                        answer(line) + " names line " + line + ", which no earlier booking fits; nothing was changed");
             }
         }
         return ledger;
+    }
+
+    private String answer(int line) {
+        return imported.contains(line) ? "--imported" : "--same";
     }
 
     private static List<String> advice(List<BookingRow> rows, Reconciliation ledger, Club club) {
         List<String> advice = new ArrayList<>();
         Map<Boolean, List<BookingRow>> byDoubt = rows.stream()
                 .filter(row -> row.state() == RowState.UNMATCHED)
+                .filter(row -> !ledger.is(row.line(), BankMatching.Finding.UNCLEAR_RETURN))
                 .collect(Collectors.partitioningBy(row -> ledger.is(row.line(), BankMatching.Finding.MAYBE_SAME)));
         List<BookingRow> doubted = byDoubt.getOrDefault(true, List.of());
         if (!doubted.isEmpty()) {
-            advice.add("an earlier booking fits " + BookingRow.lines(doubted)
-                    + "; list those that are booked after --same, and the others after --new");
+            advice.add(
+                    club.network().forkOf().isPresent()
+                            ? "perhaps booked before the fork, or since: " + BookingRow.lines(doubted)
+                                    + "; the options in their notes take lists"
+                            : "an earlier booking fits " + BookingRow.lines(doubted)
+                                    + "; list those that are booked after --same, and the others after --new");
         }
         List<BookingRow> unmatched = byDoubt.getOrDefault(false, List.of());
         if (!unmatched.isEmpty()) {
@@ -252,10 +272,6 @@ final class ImportDepositsCommand implements Runnable {
             advice.add(
                     "warning: a year is closed after the following March, so statements count these rows today, and not on the bank's date: "
                             + BookingRow.lines(late));
-        }
-        if (club.network().forkOf().isPresent() && !fresh.isEmpty()) {
-            advice.add("warning: a transfer that was booked before the fork is recognised only if the bank words it"
-                    + " as it did then; use the same format, or begin the export after the fork");
         }
         return advice;
     }

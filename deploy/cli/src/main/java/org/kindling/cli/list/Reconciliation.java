@@ -2,6 +2,7 @@ package org.kindling.cli.list;
 
 import java.time.Instant;
 import java.time.LocalDate;
+import java.time.ZoneOffset;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -91,7 +92,11 @@ final class Reconciliation {
         matches = BankMatching.of(
                 List.copyOf(transfers.values()),
                 entries,
-                mark -> lacksMarks && club.isBooked(treasury.account(), mark));
+                mark -> lacksMarks && club.isBooked(treasury.account(), mark),
+                // The bank may be in any zone.
+                club.network().forkOf().isPresent()
+                        ? LocalDate.ofInstant(club.network().genesisTime(), ZoneOffset.ofHours(14))
+                        : LocalDate.MIN);
     }
 
     boolean has(int line) {
@@ -151,15 +156,7 @@ final class Reconciliation {
                 transfer.member()
                         .map(member -> row.to(member, ""))
                         .orElse(row)
-                        .as(
-                                RowState.UNMATCHED,
-                                "is it " + booking
-                                        + (match.entry()
-                                                        .flatMap(BankMatching.Entry::bankDate)
-                                                        .isPresent()
-                                                ? ", from another file"
-                                                : ", booked by hand")
-                                        + "? If so, add --same " + row.line() + "; if not, --new " + row.line());
+                        .as(RowState.UNMATCHED, question(row.line(), match, booking));
             case NO_MEMBER ->
                 transfer.units() < 0 && !questions.containsKey(row.line())
                         ? row
@@ -173,8 +170,28 @@ final class Reconciliation {
                         "a return, but " + name
                                 + " has no earlier deposit left that it fits; import that, or --assign"
                                 + " the line to the member who got it");
+            case UNCLEAR_RETURN -> unclear(row, transfer, match, name);
             case REFUND -> refund(row, transfer, match, name);
         };
+    }
+
+    private static String question(int line, Match match, String booking) {
+        return match.entry()
+                        .map(entry -> "is it " + (match.units() < entry.units() ? "a part of " : "") + booking
+                                + (entry.bankDate().isPresent() ? ", from another file" : ", booked by hand")
+                                + "? If so")
+                        .orElse("was it booked before the fork? If by an import, add --imported " + line
+                                + "; if by hand")
+                + ", add --same " + line + "; if not, --new " + line;
+    }
+
+    private BookingRow unclear(BookingRow row, Transfer transfer, Match match, String name) {
+        return row.as(
+                RowState.UNMATCHED,
+                "which deposit of " + name + " does it return? Add --same " + row.line() + " after "
+                        + (canReverse() ? "'kindling treasury reverse WALLET ID MEMBER', or after " : "")
+                        + "the member has run, less any fee: "
+                        + payment(match, "correction", new BankDate(transfer.date()).returnReference()));
     }
 
     private BookingRow known(BookingRow row, Transfer transfer, Match match) {
@@ -215,7 +232,10 @@ final class Reconciliation {
                 .map(entry -> (isBegun(match) ? "the begun " : "the ")
                         + Slug.of(entry.purpose().kind()) + " " + entry.id().shortHex() + " of " + name + " on "
                         + entry.day())
-                .orElse("a deposit of " + name + " that is yet to be booked");
+                .orElse(
+                        match.finding() == Finding.SAME
+                                ? "a booking from before the fork"
+                                : "a deposit of " + name + " that is yet to be booked");
     }
 
     private BookingRow refund(BookingRow row, Transfer transfer, Match match, String name) {
@@ -345,7 +365,7 @@ final class Reconciliation {
                             .flatMap(BankMatching.Entry::bankDate)
                             .filter(date -> transfer.traces().days().contains(date.day()))
                             .isPresent();
-                case NEW, NO_MEMBER, TO_REVERSE, MAYBE_RETURN, RETURN_WITHOUT_DEPOSIT, REFUND -> false;
+                case NEW, NO_MEMBER, TO_REVERSE, MAYBE_RETURN, RETURN_WITHOUT_DEPOSIT, UNCLEAR_RETURN, REFUND -> false;
             };
             if (isBooked && !isBegun(match)) {
                 first.ifPresent(counted::add);
@@ -353,8 +373,11 @@ final class Reconciliation {
                         line,
                         new BankJournal.Booked(
                                 Long.signum(transfer.units()) * match.units(),
-                                first.flatMap(entry -> entry.bankDate().filter(date -> date.isOpenAt(entry.time())))
-                                        .isPresent()));
+                                first.map(entry -> entry.bankDate()
+                                                .filter(date -> date.isOpenAt(entry.time()))
+                                                .isPresent())
+                                        .orElse(match.finding() == Finding.MARKED
+                                                || transfer.choice() == BankMatching.Choice.IMPORTED)));
             }
         });
         return booked;

@@ -239,6 +239,27 @@ final class BankFilesTest {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        5  | #,##0.00\\ "zł"              | ''
+        5  | 0.00\\ [$Kč-405]             | .*Kč.*
+        5  | \\-#,##0.00                  | -500
+        5  | 0.00 "DR"                    | -500
+        5  | 0.\\-                        | 500
+        5  | General                      | 500
+        5  | _-* #,##0.00\\ [$€-407]_-;-0 | 500
+        -5 | 0.00;[Red]0.00               | -500
+        -5 | "€"0.00_);\\("€"0.00\\)      | -500
+        -5 | [$EUR] 0.00                  | -500
+        5  | [>9]0;\\-0                   | .*unclear.*
+        """)
+    void aCellCountsAsItIsShownAndADateMayBeText(int value, String format, String told) throws IOException {
+        String row =
+                "<c t='d' s='1'><v>2021-01-13T00:00:00</v></c><c t='s'><v>0</v></c><c s='2'><v>" + value + "</v></c>";
+
+        assertThat(told(workbook(utf8(row), false, format), Map.of())).matches(told);
+    }
+
     /** The amounts and the refusals. */
     private static String told(byte[] file, Map<Column, String> columns) {
         try {
@@ -275,6 +296,10 @@ final class BankFilesTest {
 
     /** With headings and one row. Style 1 is a date, and style 2 has dollars. */
     static byte[] workbook(byte[] row, boolean is1904) throws IOException {
+        return workbook(row, is1904, "0.00 [$USD-409]");
+    }
+
+    private static byte[] workbook(byte[] row, boolean is1904, String format) throws IOException {
         Map<String, String> parts = new TreeMap<>();
         parts.put(
                 "[Content_Types].xml",
@@ -292,7 +317,7 @@ final class BankFilesTest {
         parts.put("xl/sharedStrings.xml", "<sst><si><t>Anna</t></si></sst>");
         parts.put(
                 "xl/styles.xml",
-                "<styleSheet><numFmts><numFmt numFmtId='164' formatCode='0.00 [$USD-409]'/></numFmts><cellXfs>"
+                "<styleSheet><numFmts><numFmt numFmtId='164' formatCode='" + format + "'/></numFmts><cellXfs>"
                         + "<xf numFmtId='0'/><xf numFmtId='14'/><xf numFmtId='164'/></cellXfs></styleSheet>");
         parts.put(
                 "xl/a.xml",

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.kindling.cli.CommandOutput;
 import org.kindling.cli.TestNetwork;
 import org.kindling.cli.books.Clubs;
+import org.kindling.tracker.Patience;
 
 /** A bank's file is matched with the ledger, and both journals together have the bank's balance. */
 final class BankIT {
@@ -82,6 +83,69 @@ final class BankIT {
                 .doesNotContain("cash");
         assertThat(hledger("incomestatement"))
                 .containsSubsequence("club:dues,15.00", "Expenses", "club:expense,2.50", "Net:,-5.50 EUR");
+    }
+
+    @Test
+    @Tag("interop")
+    void aForkAsksAboutEarlierRowsAndItsJournalFollowsTheOldOne() throws Exception {
+        try (TestNetwork club = Clubs.found(directory, "")) {
+            Clubs.admit(club);
+            List<String> rows = List.of(
+                    "Ben,Dues,9,,9",
+                    "Anna,Dues,5,,14",
+                    "Anna,Returned debit,-5,,9",
+                    "Cleo,Dues,30,,39",
+                    "Anna,Camp,7,,46",
+                    "Ben,Returned debit,-9,,37");
+            bank(rows.subList(0, 3).toArray(String[]::new));
+            String deposit = club.me()
+                    .run(IMPORT.substring("me$ ".length()) + " --json")
+                    .json()
+                    .at("/rows/0/transaction")
+                    .asText();
+            club.play("""
+                    me$ treasury deposit ~/club/founder.wallet --to Cleo=30 --wait available:1
+                    me$ wallet send ~/cleo.wallet --to treasury=10 --kind dues --wait final
+                    me$ statement --since %s --until %s --file ~/old.journal
+                    me$ network fork next --out ~/next
+                    """.formatted(day, day.plusDays(30)));
+            club.peer("fork").serve("--network ~/next --validator ~/next/validator-1.wallet");
+            Patience.until(
+                    "the fork has its inheritance",
+                    () -> club.peer("fork")
+                                    .read("/v1/network")
+                                    .at("/forkOf/partsMissing")
+                                    .asInt(1)
+                            == 0);
+            bank(rows.toArray(String[]::new));
+            club.play("""
+                    %1$s
+                    err: booked before the fork … lines 4,5,6,7; … nothing was booked
+                    exit: 1
+                    %1$s --imported 4 --same 5 --new 6,7
+                    out: which deposit of Ben … --same 7 … treasury reverse WALLET ID MEMBER
+                    exit: 1
+                    fork$ treasury reverse ~/club/founder.wallet %2$s Ben --wait final
+                    %1$s --imported 4 --same 5,7 --journal ~/bank.journal
+                    fork$ dues set ~/club/founder.wallet 10 Cleo --every year --first %4$s --last %5$s --wait final
+                    fork$ dues list
+                    out: Cleo … paid
+                    no out: late
+                    fork$ statement --since %3$s --file ~/new.journal
+                    """.formatted(
+                            IMPORT.replace("me$", "fork$"),
+                            deposit,
+                            day,
+                            day.withDayOfMonth(1),
+                            day.withDayOfMonth(1).plusYears(1).minusDays(1)));
+            club.peer("fork").kill();
+        }
+        Files.writeString(
+                directory.resolve("all.journal"), "include old.journal\ninclude new.journal\ninclude bank.journal\n");
+
+        assertThat(hledger("balance"))
+                .contains("assets:bank,37.00 EUR", "members:Anna,-7.00 EUR")
+                .doesNotContain("cash", "equity", "Ben");
     }
 
     @Test

@@ -18,6 +18,7 @@ import org.kindling.protocol.crypto.Hash;
  * @param members in the club's statement: each account with a balance or a row, except those
  * @param bankDatesAsOf if the bank's dates have moved rows within, into or out of the period: the time of the last one
  * @param summary of the club and of the treasury, if there is one; absent from earlier peers
+ * @param forkDate the day on which the network began, if it is a fork
  */
 public record StatementAnswer(
         String network,
@@ -37,7 +38,8 @@ public record StatementAnswer(
         List<Month> months,
         List<Member> members,
         Optional<Instant> bankDatesAsOf,
-        Optional<Summary> summary) {
+        Optional<Summary> summary,
+        Optional<String> forkDate) {
     /** Without bank dates and summary. */
     public StatementAnswer(
             String network,
@@ -73,6 +75,7 @@ public record StatementAnswer(
                 sums,
                 months,
                 members,
+                Optional.empty(),
                 Optional.empty(),
                 Optional.empty());
     }
@@ -255,7 +258,8 @@ public record StatementAnswer(
                 months,
                 members,
                 bankDatesAsOf,
-                summary);
+                summary,
+                forkDate);
     }
 
     public Unit unit() {

@@ -1,9 +1,12 @@
 package org.kindling.cli.list.csv;
 
 import java.io.BufferedInputStream;
+import java.io.BufferedOutputStream;
 import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.math.RoundingMode;
@@ -19,6 +22,8 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
 import org.apache.commons.compress.archivers.zip.ZipArchiveEntry;
 import org.apache.commons.compress.archivers.zip.ZipFile;
 import org.apache.commons.compress.utils.SeekableInMemoryByteChannel;
@@ -39,6 +44,7 @@ record Workbook(List<Grid.Cells> rows, List<String> notes) {
     private static final int UNPACKED_BYTES_MAX = 32 << 20;
     private static final int TEXT_BYTES_MAX = 256 << 10;
     private static final int ROW_CELLS_MAX = 16_384;
+    private static final int TYPE_ATTRIBUTE = (' ' << 24) | ('t' << 16) | ('=' << 8) | '"';
     private static final String TOO_LARGE = "the workbook is too large when unpacked; save the sheet as CSV";
     private static final Pattern TAG = Pattern.compile("(?:\\w+:)?(c|row|si|xf)[\\s/>]");
     private static final Pattern FAR_CELL = Pattern.compile("\\sr\\s*=\\s*[\"'](?![A-Z]{1,3}\\d+[\"'])");
@@ -48,14 +54,14 @@ record Workbook(List<Grid.Cells> rows, List<String> notes) {
 
     private static final Pattern LITERALS = Pattern.compile("\"[^\"]*\"|\\[[^]]*]|[\\\\_*].");
     private static final Pattern DAY = Pattern.compile("(?i)yy|(?<![a-z])d+(?![a-z])");
-    private static final Pattern CURRENCY = Pattern.compile("\\p{Sc}|\\b[A-Z]{3}\\b");
 
     static Workbook read(byte[] content) {
         try {
             requireSmall(content);
-            try (ReadableWorkbook book =
-                    new ReadableWorkbook(new ByteArrayInputStream(content), new ReadingOptions(true, false))) {
-                return read(book);
+            try {
+                return open(content);
+            } catch (IllegalStateException unknownType) {
+                return open(withDatesAsText(content));
             }
         } catch (IOException | RuntimeException e) {
             if (e instanceof IllegalArgumentException own
@@ -65,6 +71,39 @@ record Workbook(List<Grid.Cells> rows, List<String> notes) {
             }
             throw new IllegalArgumentException("it is a damaged workbook; open it, and save the sheet as CSV", e);
         }
+    }
+
+    private static Workbook open(byte[] content) throws IOException {
+        try (ReadableWorkbook book =
+                new ReadableWorkbook(new ByteArrayInputStream(content), new ReadingOptions(true, false))) {
+            return read(book);
+        }
+    }
+
+    private static ZipFile zip(byte[] content) throws IOException {
+        return ZipFile.builder()
+                .setSeekableByteChannel(new SeekableInMemoryByteChannel(content))
+                .get();
+    }
+
+    /** The library lacks the type {@code t="d"}, a date as in ISO 8601, but passes on the text of {@code t="e"}. */
+    private static byte[] withDatesAsText(byte[] content) throws IOException {
+        ByteArrayOutputStream copy = new ByteArrayOutputStream();
+        try (ZipFile zip = zip(content);
+                ZipOutputStream packed = new ZipOutputStream(copy)) {
+            OutputStream out = new BufferedOutputStream(packed);
+            for (ZipArchiveEntry part : Collections.list(zip.getEntries())) {
+                packed.putNextEntry(new ZipEntry(part.getName()));
+                try (InputStream in = new BufferedInputStream(zip.getInputStream(part))) {
+                    for (int last = 0, next = in.read(); next >= 0; next = in.read()) {
+                        out.write(last == TYPE_ATTRIBUTE && next == 'd' ? 'e' : next);
+                        last = (last << Byte.SIZE) | (next == '\'' ? '"' : next);
+                    }
+                }
+                out.flush();
+            }
+        }
+        return copy.toByteArray();
     }
 
     private static Workbook read(ReadableWorkbook book) throws IOException {
@@ -101,7 +140,7 @@ record Workbook(List<Grid.Cells> rows, List<String> notes) {
         return new Workbook(grid.rows(), List.copyOf(notes));
     }
 
-    /** A date as in ISO 8601, and a number with a point and with the currency of its format. */
+    /** A date as in ISO 8601, and a number with a point and with the signs of its format. */
     private static String text(Cell cell, LocalDate dayZero) {
         if (!(cell.getValue() instanceof BigDecimal exact)
                 || Math.abs((long) exact.scale()) > 2L * DIGITS.getPrecision()) {
@@ -117,23 +156,17 @@ record Workbook(List<Grid.Cells> rows, List<String> notes) {
         BigDecimal number = exact.round(DIGITS)
                 .setScale(Unit.DECIMALS_MAX, RoundingMode.HALF_EVEN)
                 .stripTrailingZeros();
-        // Three decimals would look like thousands. The sign of a built-in format is that of the reader's language.
-        return number.toPlainString()
-                + (number.scale() == 3 ? "0" : "")
-                + CURRENCY.matcher(
-                                builtIn < 164 ? "" : format.replace("[$", "[").replaceAll("_.", ""))
-                        .results()
-                        .flatMap(found -> AmountColumn.currencyIn(found.group()).stream())
-                        .findFirst()
-                        .map(sign -> " " + sign)
-                        .orElse("");
+        // The dollar of a built-in format stands for the currency of the reader's language.
+        return CellFormat.shown(
+                number,
+                builtIn < 164 && !format.contains("[$")
+                        ? format.replace("\\$", "").replace("$", "")
+                        : format);
     }
 
     /** Unpacks all parts once, because their stated sizes may be false and the library has no limits. */
     private static void requireSmall(byte[] content) throws IOException {
-        try (ZipFile zip = ZipFile.builder()
-                .setSeekableByteChannel(new SeekableInMemoryByteChannel(content))
-                .get()) {
+        try (ZipFile zip = zip(content)) {
             Check.argument(
                     zip.getEntry("content.xml") == null,
                     "it is an OpenDocument workbook (.ods); save it as .xlsx or CSV");

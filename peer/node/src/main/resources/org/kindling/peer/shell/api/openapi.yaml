@@ -999,6 +999,7 @@ components:
         until: {type: string, format: date}
         zone: {type: string}
         asOf: {type: string, format: date-time, description: "the time of the last final block, while rows may still follow"}
+        forkDate: {type: string, format: date, description: "the day on which the network began, if it is a fork"}
         bankDatesAsOf: {type: string, format: date-time, description: "if the bank's dates have moved rows within, into or out of the period: the time of the last one"}
         summary:
           type: object

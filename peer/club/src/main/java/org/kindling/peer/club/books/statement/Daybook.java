@@ -168,7 +168,10 @@ public final class Daybook {
                 scope == Scope.CLUB ? members(before, listed) : List.of(),
                 lastMoved(concerned, dating),
                 treasury.filter(any -> scope != Scope.ACCOUNT)
-                        .map(own -> summary(own, listed, dating, ledgers(begin, end, dating))));
+                        .map(own -> summary(own, listed, dating, ledgers(begin, end, dating))),
+                spec.inheritance()
+                        .map(any -> LocalDate.ofInstant(Instant.ofEpochMilli(spec.genesisTimeMillis()), query.zone())
+                                .toString()));
     }
 
     /** Those of the period, and those that the bank's date moves before it; in the order in which they count. */

@@ -2,6 +2,8 @@ package org.kindling.peer.club.books.statement.format;
 
 import static org.kindling.peer.club.books.statement.format.JournalText.segment;
 
+import java.time.LocalDate;
+import java.time.ZoneId;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -91,28 +93,51 @@ public final class StatementJournal {
                                 .substring(row.date().length()),
                         (isTyped && ClubAccounts.isLate(row) ? "the year of the bank's date was closed, " : "") + "id:"
                                 + StatementWords.rowId(row));
-                post(account(row.to(), row), sign * row.amount());
-                post(account(row.from(), row), -sign * row.amount());
+                post(account(row.to(), row), sign * row.amount(), row.date());
+                post(account(row.from(), row), -sign * row.amount(), row.date());
             }
         }
+        String end = sinceFork(lastDay());
         ledgers().map(other -> ledger(other.account())).distinct().forEach(other -> {
             long settled = closing.getOrDefault(other, 0L) - balances.getOrDefault(other, 0L);
             if (settled != 0) {
-                journal.begin(statement.until(), ClubAccounts.SETTLED + " outside the partnership", "");
-                post(other, settled);
-                post(JournalText.CASH, -settled);
+                journal.begin(end, ClubAccounts.SETTLED + " outside the partnership", "");
+                post(other, settled, end);
+                post(JournalText.CASH, -settled, end);
             }
         });
-        journal.begin(statement.until(), "Closing balances", "");
+        journal.begin(end, "Closing balances", "");
         closing.forEach((account, units) -> journal.post(account, journal.amount(0) + " = " + journal.amount(units)));
         return journal.text(StatementWords.title(statement), StatementWords.subject(statement));
+    }
+
+    /** A provisional journal asserts nothing about later days, on which a fork may go on. */
+    private String lastDay() {
+        return statement
+                .asOf()
+                .filter(any -> isTyped)
+                .map(time ->
+                        LocalDate.ofInstant(time, ZoneId.of(statement.zone())).toString())
+                .map(day -> statement.rows().stream()
+                        .map(Row::date)
+                        .reduce(later(day, statement.since()), StatementJournal::later))
+                .orElse(statement.until());
+    }
+
+    /** Up to a fork, the journal of the old network asserts the balances. */
+    private String sinceFork(String date) {
+        return isTyped ? later(date, statement.forkDate().orElse(date)) : date;
+    }
+
+    private static String later(String one, String other) {
+        return one.compareTo(other) > 0 ? one : other;
     }
 
     private void open() {
         statement.members().forEach(each -> carry(member(each.account()), each.opening(), each.closing()));
         statement.account().ifPresent(own -> carry(member(own), statement.opening(), statement.closing()));
         ledgers().forEach(other -> carry(ledger(other.account()), other.opening(), other.closing()));
-        journal.begin(statement.since(), "Opening balances", "");
+        journal.begin(sinceFork(statement.since()), "Opening balances", "");
         if (isTyped) {
             balances.forEach(journal::assign);
             journal.post(JournalText.OPENING, "");
@@ -134,9 +159,10 @@ public final class StatementJournal {
         closing.merge(account, sign * after, Long::sum);
     }
 
-    private void post(Account account, long units) {
+    private void post(Account account, long units, String date) {
         balances.merge(account, units, Long::sum);
-        journal.post(account, units);
+        String counted = closing.containsKey(account) ? sinceFork(date) : date;
+        journal.post(account, journal.amount(units) + (counted.equals(date) ? "" : "  ; date:" + counted));
     }
 
     private Account account(Optional<Party> party, Row row) {

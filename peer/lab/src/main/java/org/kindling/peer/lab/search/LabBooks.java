@@ -2,6 +2,7 @@ package org.kindling.peer.lab.search;
 
 import static org.kindling.peer.lab.scenario.membership.LabClub.view;
 
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -9,6 +10,7 @@ import org.kindling.api.books.RequestAnswer;
 import org.kindling.api.pledge.ForeignPaymentsAnswer;
 import org.kindling.api.pledge.PartnerAnswer;
 import org.kindling.api.pledge.TabAnswer;
+import org.kindling.club.BankMatching;
 import org.kindling.club.ClubView;
 import org.kindling.peer.boundary.KeyStatus;
 import org.kindling.peer.club.books.BooksAnswers;
@@ -22,13 +24,16 @@ import org.kindling.peer.core.chain.register.PledgeRegister;
 import org.kindling.peer.lab.engine.LabPeer;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.PublicKey;
+import org.kindling.protocol.internal.Payloads;
 import org.kindling.protocol.ledger.AccountKeys;
 import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Block;
 import org.kindling.protocol.ledger.Pledge;
 import org.kindling.protocol.ledger.Progress;
+import org.kindling.protocol.ledger.Purpose;
 import org.kindling.protocol.ledger.Request;
 import org.kindling.protocol.ledger.Signers;
+import org.kindling.protocol.ledger.Transaction;
 import org.kindling.protocol.membership.MemberRole;
 
 /** The view of a plan at a simulated peer, made by the code that answers the API. It serves for one plan. */
@@ -37,6 +42,7 @@ final class LabBooks implements ClubView {
     private final StateView state;
     private final String prefix;
     private final List<PublicKey> known;
+    private final List<Block> blocks;
     private final RequestRegister requests = new RequestRegister();
     private final PledgeRegister pledges = new PledgeRegister();
 
@@ -46,9 +52,34 @@ final class LabBooks implements ClubView {
         this.state = view(peer)::account;
         this.prefix = view(peer).spec().addressPrefix();
         this.known = known;
-        List<Block> blocks = SmallClub.blocksOf(view(peer));
+        this.blocks = SmallClub.blocksOf(view(peer));
         blocks.forEach(requests::add);
         blocks.forEach(pledges::add);
+    }
+
+    /** The deposits that an account has got as bookings, oldest first. */
+    List<BankMatching.Entry> deposits(Address account) {
+        List<BankMatching.Entry> entries = new ArrayList<>();
+        for (Block block : blocks) {
+            Instant time = Instant.ofEpochMilli(block.header().timeMillis());
+            for (Transaction transaction : block.transactions()) {
+                Payloads.booking(transaction.body().payload())
+                        .filter(booking -> booking.purpose().kind() == Purpose.Kind.DEPOSIT)
+                        .ifPresent(booking -> booking.payments().stream()
+                                .filter(paid -> paid.to().equals(account))
+                                .forEach(paid -> entries.add(new BankMatching.Entry(
+                                        transaction.id(),
+                                        entries.size(),
+                                        time,
+                                        account,
+                                        paid.amount().units(),
+                                        booking.purpose(),
+                                        booking.corrects(),
+                                        booking.once(),
+                                        Optional.empty()))));
+            }
+        }
+        return entries;
     }
 
     @Override

@@ -9,8 +9,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import org.kindling.api.books.RequestAnswer;
+import org.kindling.club.BankDate;
+import org.kindling.club.BankMatching;
 import org.kindling.club.BooksView;
-import org.kindling.club.ClubView;
 import org.kindling.club.DuesPlan;
 import org.kindling.club.HandoverPlan;
 import org.kindling.club.ImportPlan;
@@ -132,11 +133,33 @@ final class PlansCheck {
     /** One transfer in a bank's file, in that file again, and in other words. */
     void importDeposits() {
         Address account = Founding.addressOf(newcomer());
+        LocalDate day = LocalDate.ofInstant(club.simulation().now(), ZoneOffset.UTC);
+        Purpose purpose = Purpose.of(Purpose.Kind.DEPOSIT, new BankDate(day).transferReference());
         for (int wording : List.of(1, 1, 2)) {
             Hash mark = Hash.sha256(account.bytes().toArray(), new byte[] {(byte) wording});
-            ImportPlan.Row row =
-                    new ImportPlan.Row(mark, UNITS, Purpose.of(Purpose.Kind.DEPOSIT, "Bank"), Optional.of(account));
-            carryOut(books -> ImportPlan.of(books, new ImportPlan.Wish(TREASURY, signer(), List.of(row))));
+            BankMatching.Traces traces = new BankMatching.Traces(List.of(mark), List.of(day), List.of(UNITS.units()));
+            BankMatching.Transfer transfer = new BankMatching.Transfer(
+                    1,
+                    day,
+                    UNITS.units(),
+                    /* isReturn= */ false,
+                    traces,
+                    Optional.of(account),
+                    /* isAssigned= */ false,
+                    BankMatching.Choice.NONE);
+            carryOut(books -> {
+                List<ImportPlan.Row> rows = BankMatching.of(
+                                List.of(transfer),
+                                books.deposits(account),
+                                used -> books.isBooked(TREASURY, used),
+                                LocalDate.MIN)
+                        .values()
+                        .stream()
+                        .filter(match -> match.finding() == BankMatching.Finding.NEW)
+                        .map(match -> new ImportPlan.Row(match.mark(), UNITS, purpose, Optional.of(account)))
+                        .toList();
+                return ImportPlan.of(books, new ImportPlan.Wish(TREASURY, signer(), rows));
+            });
         }
         expect(state.account(account).balance().units(), 1, "row-booked-once", "a transfer is booked twice");
     }
@@ -178,7 +201,7 @@ final class PlansCheck {
         }
     }
 
-    private void carryOut(Function<ClubView, Plan<?>> planning) {
+    private void carryOut(Function<LabBooks, Plan<?>> planning) {
         if (isReady()) {
             planning.apply(books()).payloads().forEach(payload -> office.send(TREASURY, payload));
             office.settle();
@@ -212,7 +235,7 @@ final class PlansCheck {
         return books().signers(TREASURY).keys().get(0);
     }
 
-    private ClubView books() {
+    private LabBooks books() {
         return new LabBooks(at, Founding.sorted(club.people()));
     }
 }

@@ -132,7 +132,9 @@ final class Submissions implements StepListener {
                 .filter(Accepted::isOnDisk)
                 .filter(one -> !finalIds.contains(one.transaction().id()) && !isVoid(one))
                 .map(one -> one.machine() + " has accepted " + describe(one.transaction()) + ", which is not final: "
-                        + view(one.machine()).dropped(one.transaction().id()).orElse("it is not dropped either"))
+                        + view(one.machine())
+                                .dropped(one.transaction().id())
+                                .orElse("it waits: " + view(one.machine()).delay(one.transaction())))
                 .findFirst();
     }
 

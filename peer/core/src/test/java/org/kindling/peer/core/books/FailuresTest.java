@@ -27,6 +27,7 @@ import org.kindling.protocol.ledger.Amount;
 import org.kindling.protocol.ledger.Height;
 import org.kindling.protocol.ledger.NetworkSpec;
 import org.kindling.protocol.ledger.Payload;
+import org.kindling.protocol.ledger.PayloadV2;
 import org.kindling.protocol.ledger.Purpose;
 import org.kindling.protocol.ledger.RuleSet;
 import org.kindling.protocol.ledger.Signers;
@@ -91,6 +92,16 @@ final class FailuresTest {
 
         assertThat(club.send(failure(club.signed(FOUNDER, 0, declining(FOUNDER)))))
                 .isEmpty();
+        assertThat(club.send(failure(club.signed(FOUNDER, 0, transfer(ANNA, 1)))))
+                .contains(Fault.WRONG_SIGNERS);
+    }
+
+    @Test
+    void theActOfAnAdministratorFailsAlthoughOthersSignForItsAccount() {
+        club.setKeys(FOUNDER, new Signers(2, ClubFixture.keysOf(ANNA, CLEO)), Duration.ZERO);
+        Payload ofAStranger = new PayloadV2.Rename(BlockFixture.key("stranger").publicKey(), "Dora");
+
+        assertThat(club.send(failure(club.signed(FOUNDER, 0, ofAStranger)))).isEmpty();
         assertThat(club.send(failure(club.signed(FOUNDER, 0, transfer(ANNA, 1)))))
                 .contains(Fault.WRONG_SIGNERS);
     }

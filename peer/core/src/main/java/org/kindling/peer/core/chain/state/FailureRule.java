@@ -51,8 +51,8 @@ record FailureRule(Transaction failed) implements PayloadRule {
     }
 
     /**
-     * Whether this is the failure of a free act, which one present signer of a member or of the treasury sends alone.
-     * That key may be unable to sign a notarisation, and its next act must go on.
+     * Whether this is the failure of a free act, which an administrator, or one present signer of a member or of the
+     * treasury, sends alone. That key may be unable to sign a notarisation, and its next act must go on.
      */
     static boolean isOfLoneSigner(StateView state, Transaction transaction) {
         if (transaction.failed().isEmpty()) {
@@ -60,13 +60,14 @@ record FailureRule(Transaction failed) implements PayloadRule {
         }
         TransactionBody act = transaction.failed().get().body();
         PublicKey account = act.payload() instanceof Payload.Cosign vote ? vote.account() : act.sender();
-        return act.payload().isFree()
-                && act.signers().isEmpty()
-                && transaction.body().fee().isZero()
-                && isAdmitted(state, account)
+        boolean isSigner = isAdmitted(state, account)
                 && signsFor(state, act.sender(), account)
                 && signsFor(state, act.sender(), act.sender())
                 && !state.isBarred(act.sender(), account);
+        return act.payload().isFree()
+                && act.signers().isEmpty()
+                && transaction.body().fee().isZero()
+                && (isSigner || state.isAdmin(act.sender()));
     }
 
     private static boolean isAdmitted(StateView state, PublicKey account) {

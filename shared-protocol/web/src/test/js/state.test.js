@@ -33,6 +33,7 @@ test('every entry has the address of its kind, and is read there', () => {
     nextSigners: ['next-signers', addressOf(KEY), 0],
     noticeDue: ['notice', KEY],
     holder: ['holder', addressOf(KEY), 0],
+    promoted: ['promoted', KEY],
     clock: ['clock'],
     paused: ['paused'],
     pausedBefore: ['paused-before', addressOf(KEY)],

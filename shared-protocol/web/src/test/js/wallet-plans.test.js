@@ -48,7 +48,8 @@ function clubOf({accounts = [], adminsNeeded = 1}) {
     const given = accounts.find(each => each.name === name) ?? {};
     const {role = name === 'Club' ? 'admin' : 'member', signers = [name], needed = 1, recoveryMillis = 0} = given;
     const isPerson = role !== 'none' && name !== 'Club';
-    return {key: key(name), role, isPerson, signers: signers.map(key), needed, recoveryMillis};
+    const ownsSigner = signers.join() === 'demoted';
+    return {key: key(name), role, isPerson, ownsSigner, signers: signers.map(key), needed, recoveryMillis};
   });
   return {treasury: key('Club'), accounts: all, adminsNeeded};
 }

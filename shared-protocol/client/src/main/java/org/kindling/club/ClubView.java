@@ -36,6 +36,9 @@ public interface ClubView extends BooksView {
     /** The member whose removal bars this key, which has no role of its own. */
     Optional<PublicKey> holder(PublicKey key);
 
+    /** Whether a member without a name is or was a promoted administrator, and so may be another one's later key. */
+    boolean isPromoted(PublicKey key);
+
     /** What an account can pay, with its credit. */
     long funds(PublicKey account);
 

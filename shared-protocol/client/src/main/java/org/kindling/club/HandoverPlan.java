@@ -97,8 +97,10 @@ public record HandoverPlan(Optional<MemberRole> promotion, Plan<Finding> change,
                 warn.accept(Reason.FOREIGN_SIGNER, key);
             }
         }
-        boolean isPromoted =
-                (next.equals(successor) || !club.memberKeys().contains(next)) && !club.has(next, MemberRole.ADMIN);
+        boolean isOwn = next.equals(successor)
+                || !club.memberKeys().contains(next)
+                || club.isPromoted(next) && club.holder(next).orElse(successor).equals(successor);
+        boolean isPromoted = isOwn && !club.has(next, MemberRole.ADMIN);
         boolean takesOver = isPromoted || club.has(next, MemberRole.ADMIN);
         if (!takesOver) {
             warn.accept(Reason.KEY_REPLACED, next);

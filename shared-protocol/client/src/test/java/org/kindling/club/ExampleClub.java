@@ -315,6 +315,11 @@ final class ExampleClub implements ClubView {
     }
 
     @Override
+    public boolean isPromoted(PublicKey key) {
+        return accounts.containsKey(key) && name(key).equals("demoted");
+    }
+
+    @Override
     public long funds(PublicKey account) {
         return 100;
     }

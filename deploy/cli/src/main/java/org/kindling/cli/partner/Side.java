@@ -15,6 +15,7 @@ import org.kindling.cli.option.PeerOption;
 import org.kindling.cli.option.WaitOption;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.ExitCode;
+import org.kindling.cli.transaction.MovingState;
 import org.kindling.cli.transaction.Sending;
 import org.kindling.client.PeerClient;
 import org.kindling.client.internal.LetterPart;
@@ -140,7 +141,7 @@ final class Side {
             AccountAnswer account = query(client -> client.account(address.text(network.addressPrefix())));
             return new Account(Amount.of(account.balance()), account.nonce());
         };
-        return Pauses.at(head, System.currentTimeMillis());
+        return Pauses.at(new MovingState(head), System.currentTimeMillis());
     }
 
     /** Returns once the transactions of an account are in blocks. */

@@ -1,6 +1,7 @@
 package org.kindling.cli.transaction;
 
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.kindling.cli.option.AccountArgument;
 import org.kindling.cli.option.LedgerWords;
@@ -8,8 +9,11 @@ import org.kindling.cli.option.PeerOption;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.ExitCode;
 import org.kindling.cli.support.Memberships;
+import org.kindling.cli.support.ShellWord;
 import org.kindling.client.PeerClient;
 import org.kindling.client.wallet.Wallet;
+import org.kindling.peer.core.chain.entry.StateView;
+import org.kindling.peer.core.chain.entry.StoredHolders;
 import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.internal.Feature;
 import org.kindling.protocol.ledger.Signers;
@@ -55,7 +59,7 @@ public final class ActorOption {
         if (named == null
                 && account == null
                 && Memberships.hasMembers(peer.query(PeerClient::network))
-                && Club.stateOf(peer).member(wallet.key().publicKey()).sequence() > 0) {
+                && hadRole(Club.stateOf(peer), wallet.key().publicKey())) {
             PublicKey own = wallet.key().publicKey();
             Club club = Club.underAnyRules(peer);
             if (!heldBy(club, own).isEmpty()) {
@@ -63,6 +67,10 @@ public final class ActorOption {
             }
         }
         return asNamed(peer);
+    }
+
+    private static boolean hadRole(StateView state, PublicKey key) {
+        return state.member(key).sequence() > 0 || StoredHolders.isPromoted(state, key);
     }
 
     /** As {@link #actor}, also under rules without books, where only {@code --account} names another account. */
@@ -87,6 +95,17 @@ public final class ActorOption {
                     ExitCode.USAGE,
                     "this wallet signs for " + club.names(others) + "; name one of them with --account");
         }
+        // Any member can name this key, and becomes its holder by the first signature.
+        if (!others.isEmpty()
+                && club.role(own).equals(Optional.of(MemberRole.MEMBER))
+                && club.holder(own).isEmpty()) {
+            throw new CommandFailed(
+                    ExitCode.USAGE,
+                    club.name(others.get(0))
+                            + " has named this wallet as its key; nothing was signed; if that account is"
+                            + " yours, add once: --account " + ShellWord.of(club.name(others.get(0)))
+                            + "; otherwise add: --account " + club.address(own));
+        }
         return others.isEmpty() ? own : others.get(0);
     }
 
@@ -94,7 +113,7 @@ public final class ActorOption {
     private static List<PublicKey> heldBy(Club club, PublicKey key) {
         boolean isOnlyRole = Feature.PRESENT_KEYS.isIn(club.network().versionOfRules())
                 && club.isNameless(key)
-                && (club.has(key, MemberRole.ADMIN) || club.holder(key).isPresent())
+                && (club.has(key, MemberRole.ADMIN) || club.holder(key).isPresent() || club.isPromoted(key))
                 && club.account(key).net() == 0;
         return isOnlyRole
                 ? club.memberKeys().stream()

@@ -195,7 +195,13 @@ public final class Club extends PeerBooks implements ClubView {
 
     /** Whether a key is no member, or one that was promoted and has no name: such a key may be a member's later one. */
     public boolean isNameless(PublicKey key) {
-        return member(key).stream().allMatch(member -> People.name(member).isEmpty() && member.changes() > 0);
+        return member(key).stream()
+                .allMatch(member -> People.name(member).isEmpty() && (member.changes() > 0 || isPromoted(key)));
+    }
+
+    @Override
+    public boolean isPromoted(PublicKey key) {
+        return StoredHolders.isPromoted(state(), key);
     }
 
     /** The one nameless key to which a member has moved its account. */
@@ -379,10 +385,10 @@ public final class Club extends PeerBooks implements ClubView {
 
     /** The same, where nothing else of the club is needed. */
     public static StateView stateOf(PeerOption peer) {
-        return address -> {
+        return new MovingState(address -> {
             AccountAnswer account = peer.query(client -> client.account(address));
             return new Account(Amount.of(account.balance()), account.nonce());
-        };
+        });
     }
 
     @Override

@@ -180,7 +180,7 @@ public final class Succession {
             return List.of();
         }
         Payload promotion = decision(signer, heir, MemberRole.ADMIN);
-        // A later key is linked to its member only while it has the role.
+        // The change itself ends the power of a later key.
         return old.equals(account) || isTreasury
                 ? List.of(
                         promotion,

@@ -68,6 +68,33 @@ final class PresentKeysIT {
         }
     }
 
+    @Test
+    void aLaterKeyStaysWithItsMemberAfterItHasHandedTheTreasuryOn() throws Exception {
+        try (TestNetwork club = Clubs.found(directory, "")) {
+            Clubs.admit(club);
+            club.run("wallet new ~/a1.wallet").ok();
+            club.run("wallet new ~/a2.wallet").ok();
+            club.play("""
+                    me$ treasury deposit ~/club/founder.wallet --to Anna=50
+                    me$ wallet set-keys ~/anna.wallet --signer ~/a1.wallet --wait available:1
+                    me$ treasury handover ~/club/founder.wallet --to Anna --wait available:1
+                    me$ treasury handover ~/a1.wallet --to Ben --wait available:1
+                    me$ treasury handover ~/ben.wallet --to Anna --dry-run
+                    err: Anna becomes an administrator
+                    me$ treasury signers ~/ben.wallet Anna Ben --needed 1 --wait available:1
+                    me$ wallet send ~/a1.wallet --to Ben=1
+                    exit: 2
+                    err: add once: --account Anna
+                    me$ wallet send ~/a1.wallet --to Ben=1 --account Anna --wait available:1
+                    me$ wallet send ~/a1.wallet --to Ben=2
+                    me$ wallet set-keys ~/a1.wallet --account Anna --signer ~/a2.wallet --wait available:1
+                    me$ treasury deposit ~/a1.wallet --to Ben=3
+                    exit: 4
+                    me$ treasury deposit ~/a2.wallet --to Ben=3
+                    """);
+        }
+    }
+
     private static void earlierRulesWarn(TestNetwork club) {
         club.play("""
                 admin@me$ member promote Ben --role admin

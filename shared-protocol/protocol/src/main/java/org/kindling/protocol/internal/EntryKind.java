@@ -72,6 +72,8 @@ public enum EntryKind {
     LAST_LISTED(Domain.MEMBERSHIP, 29, Scope.NETWORK_WORDS),
     /** A line of that list, in words: the key before this member, or its own for the first; then its name. */
     LISTING(Domain.MEMBERSHIP, 30, Scope.ACCOUNT),
+    /** 1 for a key that was a promoted administrator without a name, and so may be the later key of a member. */
+    PROMOTED(Domain.MEMBERSHIP, 40, Scope.KEY),
 
     /** How often the keys of an account have changed. */
     KEY_CHANGES(Domain.ACCOUNT_KEYS, 16, Scope.ACCOUNT),
@@ -132,8 +134,8 @@ public enum EntryKind {
     REVERSAL_PERIOD(Domain.BOOKS, 60, Scope.NETWORK),
     /** What the treasury can take back from an account, by the mark of that reversal. */
     REVERSIBLE(Domain.BOOKS, 61, Scope.MARK),
-    /** When that ends, less {@link #PAUSED}. */
-    REVERSIBLE_UNTIL(Domain.BOOKS, 62, Scope.MARK),
+    /** When that ends, less {@link #PAUSED}; it belongs to the address of that entry, by which a fork finds it. */
+    REVERSIBLE_UNTIL(Domain.BOOKS, 62, Scope.ACCOUNT),
     /** The id of the request that last gave notice of closing an account, in words. */
     CLOSING(Domain.BOOKS, 63, Scope.ACCOUNT),
     /** When that notice is over. */

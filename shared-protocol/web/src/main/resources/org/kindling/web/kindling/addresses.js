@@ -33,6 +33,8 @@ export const entries = {
   noticeDue: key => tagged('membership', [24], key).slice(0, SIZE),
   /** @type {(address: Uint8Array, word: number) => Uint8Array} */
   holder: (address, word) => tagged('membership', [28], address, [word]).slice(0, SIZE),
+  /** @param {Uint8Array} key */
+  promoted: key => tagged('membership', [40], key).slice(0, SIZE),
   clock: () => tagged('rules', [22]).slice(0, SIZE),
   paused: () => tagged('rules', [24]).slice(0, SIZE),
   /** @param {Uint8Array} entry */

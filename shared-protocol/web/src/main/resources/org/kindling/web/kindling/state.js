@@ -84,6 +84,8 @@ export function stateOf(proven) {
     recoveryMillis: address => number(entries.recoveryMillis(address)),
     /** @param {Uint8Array} address */
     recoveryDue: address => number(entries.recoveryDue(address)),
+    /** 1 for a former administrator that may be a member's later key. @param {Uint8Array} key */
+    promoted: key => number(entries.promoted(key)),
     clock: () => number(entries.clock()),
     /** The time in an entry plus the pauses since it was set; 0 if it has none. @param {Uint8Array} entry */
     prolonged: entry => number(entry) && number(entry) + number(entries.paused()) - number(entries.pausedBefore(entry)),

@@ -2,6 +2,7 @@
 import {holderOfKey} from '../kindling/books.js';
 import {present} from '../kindling/codec.js';
 import {ACCOUNTS_MAX, addressOf, entries, fromHex, hex, keysOf} from '../kindling/index.js';
+import {isRefusal} from '../kindling/peers.js';
 import {stateOf} from '../kindling/state.js';
 import {choice, field, form, open, p} from './dom.js';
 import {actingFor, membersPart, nameOf, namesOf, people, reviewScreen} from './fields.js';
@@ -42,12 +43,25 @@ export async function readClub(wallet) {
         role: roles.get(key) ?? 'none',
         isPerson: persons.has(key),
         signers: later?.signers.keys.map(hex) ?? [key],
+        ownsSigner: key !== treasury && (await ownsSigner(wallet, key, later?.signers.keys ?? [])),
         needed: later?.signers.needed ?? 1,
         recoveryMillis: later?.recoveryMillis ?? 0
       });
     }
   }
   return {treasury, accounts, adminsNeeded: present(client.charter.rules.membership).needed};
+}
+
+/** @type {(wallet: Wallet, member: string, signers: Uint8Array[]) => Promise<boolean>} */
+async function ownsSigner({client, stored}, member, [key, ...more]) {
+  const listed = key && stored.members.find(each => each.key === hex(key));
+  if (more.length || !listed || listed.name || ROLE_NAMES[listed.role] !== 'member') return false;
+  // Under private debts, a peer refuses an absent entry.
+  const proven = await client.prove([entries.promoted(key)]).catch(error => {
+    if (!isRefusal(error)) throw error;
+  });
+  if (!proven || !stateOf(proven).promoted(key)) return false;
+  return ((await holderOfKey(client, listed.key)) || member) === member;
 }
 
 /** The proven key with which a member signs now; its first one may be lost. */

@@ -122,8 +122,6 @@ final class KeyChange {
                     return;
                 }
                 dispatch.await(receipt.id());
-                // The next step reads the keys entry by entry, and the objection clears some.
-                club.awaitBlock(key.publicKey());
             }
         }
         if (!first.isEmpty() && club.memberKeys().stream().filter(club::isAdmin).count() == 1) {

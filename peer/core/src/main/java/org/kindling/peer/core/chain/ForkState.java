@@ -207,13 +207,14 @@ public final class ForkState {
         private final List<Inheritance.Member> members = new ArrayList<>();
         private final List<Inheritance.Member> removed = new ArrayList<>();
         private final List<Payment> debts = new ArrayList<>();
-        private final List<Inheritance.Entry> entries = books.entries(state, pledges.carried(state));
+        private final List<Inheritance.Entry> entries;
         private final List<Inheritance.Keys> keys = new ArrayList<>();
         private final Map<Fork.Loss, Set<PublicKey>> losses = new EnumMap<>(Fork.Loss.class);
 
         Derivation(long nowMillis) {
             this.nowMillis = nowMillis;
             known.addAll(names.keys());
+            this.entries = books.entries(state, pledges.carried(state), ActiveRules.clockAt(spec, nowMillis));
         }
 
         Fork fork() {
@@ -256,12 +257,12 @@ public final class ForkState {
                     known.forEach(key -> loseIf(state.isGuilty(key), Fork.Loss.GUILT, key));
                     yield known.stream().map(Bond::guilt);
                 }
-                case CONSENT_ROUND, LEFT_BEFORE_FORK -> carried();
                 case PAID_BEFORE_FORK -> books.paidByHand(state);
+                case CONSENT_ROUND, LEFT_BEFORE_FORK, PROMOTED -> carried();
                 case PAID_UP -> books.paidUp();
                 case BORROWED -> accounts().map(account -> kind.at(account, 0));
                 case DEBT -> takeDebts();
-                case REVERSIBLE, REVERSIBLE_UNTIL -> books.charges().ofBookings(kind);
+                case REVERSIBLE, REVERSIBLE_UNTIL -> books.charges().ofBookings(state);
                 case TREASURY, LIMIT, DEFAULT_LIMIT, ANY_LIMIT, PRIVATE_DEBTS, STALL, BLOCK_SIZE -> carried();
                 case REQUEST, REQUESTS, BOOKED, REVERSAL_PERIOD, HOLDER, COSIGNED -> carried();
                 case PLEDGES, CHILD, TAB, PARTNER, PARTNER_TERMS, PARTNER_TOTALS, PARTNER_VALIDATORS -> carried();

@@ -188,6 +188,24 @@ final class ChargesTest {
     }
 
     @Test
+    void aStandstillBeforeEachForkProlongsThePeriod() {
+        Hash id = deposit(ANNA, 10);
+        long standstill = Duration.ofDays(70).toMillis();
+        club = club.fork(club.state().clockMillis() + standstill);
+        club.must(ANNA, transfer(BEN, 1));
+        club.skip(Duration.ofDays(70));
+        club.grow();
+        club.must(ANNA, transfer(BEN, 1));
+        club = club.fork(club.state().clockMillis() + standstill);
+
+        rest(59);
+        assertThat(vote(FOUNDER, reversal(ANNA, id, DEPOSIT, 1))).isEmpty();
+        rest(2);
+        assertThat(StoredCharges.reversibleUntil(club.fork().state(), address(ANNA), Charge.mark(id, DEPOSIT)))
+                .isZero();
+    }
+
+    @Test
     void twoSignersReverseTheirBookingWhateverTheMemberDoes() {
         shareTreasury();
         Request expense = Request.of(FOUNDER.publicKey(), booking(ANNA, 70, EXPENSE), 0);

@@ -300,4 +300,30 @@ final class FormerKeysTest {
         assertThat(club.sendFor(CLEO, keys(1, BEN), PHONE, BEN)).isEmpty();
         assertThat(club.sendFor(ANNA, keys(1, TABLET), PHONE)).isEmpty();
     }
+
+    @Test
+    void aLaterKeyIsLinkedAlsoAfterADemotionOrAFork() {
+        club.must(ANNA, keys(1, PHONE));
+        club.must(EVE, role(club, PHONE, ADMIN, EVE));
+        club.must(FOUNDER, keys(1, PHONE));
+        ClubFixture forked = club.fork().fork();
+        club.must(PHONE, role(club, PHONE, MEMBER, PHONE));
+
+        for (ClubFixture each : List.of(forked, club.fork(), club)) {
+            assertThat(each.sendFor(ANNA, keys(1, TABLET), PHONE)).isEmpty();
+            assertThat(each.signersOf(FOUNDER).keys()).isEqualTo(keysOf(TABLET));
+        }
+    }
+
+    @Test
+    void anotherMemberWithoutANameKeepsItsKeyAndItsPlace() {
+        club.must(EVE, role(club, PHONE, MEMBER, EVE));
+        club.must(FOUNDER, keys(1, PHONE));
+        club.must(ANNA, keys(1, PHONE));
+
+        for (ClubFixture each : List.of(club.fork(), club)) {
+            assertThat(each.sendFor(ANNA, keys(1, TABLET), PHONE)).isEmpty();
+            assertThat(each.signersOf(FOUNDER).keys()).isEqualTo(keysOf(PHONE));
+        }
+    }
 }

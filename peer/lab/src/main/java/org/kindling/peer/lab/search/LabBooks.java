@@ -177,6 +177,11 @@ final class LabBooks implements ClubView {
     }
 
     @Override
+    public boolean isPromoted(PublicKey key) {
+        return StoredHolders.isPromoted(state, key);
+    }
+
+    @Override
     public long funds(PublicKey account) {
         return state.funds(account);
     }

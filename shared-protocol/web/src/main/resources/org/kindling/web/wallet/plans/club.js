@@ -8,6 +8,7 @@ import {present} from '../../kindling/codec.js';
  * @property {(typeof ROLE_NAMES)[number]} role
  * @property {boolean} isPerson whether it is a present member, and neither the treasury nor a machine
  * @property {string[]} signers
+ * @property {boolean} [ownsSigner] whether its only signer is a member only because it was an administrator
  * @property {number} needed
  * @property {number} recoveryMillis
  */

@@ -41,7 +41,8 @@ function withRoles(club, leaving, successor, newSigners) {
   const [next] = successor.signers;
   const known = [club.treasury, ...club.accounts.filter(each => each.isPerson).flatMap(each => each.signers)];
   // The role goes to the present key, unless that is another member's.
-  const isPromoted = (next === successor.key || !accountOf(club, next)) && !has(next, 'admin');
+  const isOwn = next === successor.key || !accountOf(club, next) || Boolean(successor.ownsSigner);
+  const isPromoted = isOwn && !has(next, 'admin');
   const takesOver = isPromoted || has(next, 'admin');
   const others = club.accounts.map(({key}) => key).filter(key => key !== leaving && has(key, 'admin'));
   const isNeeded = !takesOver || others.length + Number(isPromoted) < club.adminsNeeded;

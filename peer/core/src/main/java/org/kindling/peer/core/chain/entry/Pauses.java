@@ -3,6 +3,7 @@ package org.kindling.peer.core.chain.entry;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.kindling.protocol.internal.EntryKind;
 import org.kindling.protocol.internal.Feature;
@@ -84,9 +85,21 @@ public final class Pauses {
     public static StateView at(StateView state, long clockMillis) {
         Account clock = new Account(Amount.ZERO, Math.max(clockMillis, state.clockMillis()));
         Account paused = new Account(Amount.ZERO, total(state) + pauseUntil(state, clockMillis));
-        return address -> address.equals(EntryKind.CLOCK.at())
-                ? clock
-                : address.equals(EntryKind.PAUSED.at()) ? paused : state.account(address);
+        return new Later(state, clock, paused);
+    }
+
+    private record Later(StateView state, Account clock, Account paused) implements StateView {
+        @Override
+        public Account account(Address address) {
+            return address.equals(EntryKind.CLOCK.at())
+                    ? clock
+                    : address.equals(EntryKind.PAUSED.at()) ? paused : state.account(address);
+        }
+
+        @Override
+        public <T> T atOnce(Function<StateView, T> read) {
+            return state.atOnce(still -> read.apply(new Later(still, clock, paused)));
+        }
     }
 
     /** Forgets the deadlines that the clock has reached. */

@@ -2,6 +2,7 @@ package org.kindling.peer.core.chain.entry;
 
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Function;
 import org.kindling.protocol.internal.EntryKind;
 import org.kindling.protocol.ledger.Account;
 import org.kindling.protocol.ledger.Address;
@@ -35,6 +36,21 @@ public final class Preview implements StateEditor {
     @Override
     public Account account(Address address) {
         return known.computeIfAbsent(address, source::account);
+    }
+
+    /** Remembers only the entries of the attempt that counts. */
+    @Override
+    public <T> T atOnce(Function<StateView, T> read) {
+        Map<Address, Account> fresh = new TreeMap<>();
+        T value = source.atOnce(still -> {
+            fresh.clear();
+            return read.apply(address -> {
+                Account account = known.get(address);
+                return account != null ? account : fresh.computeIfAbsent(address, still::account);
+            });
+        });
+        known.putAll(fresh);
+        return value;
     }
 
     @Override

@@ -3,6 +3,7 @@ package org.kindling.peer.core.chain.entry;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.Function;
 import org.kindling.peer.boundary.KeyStatus;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.PublicKey;
@@ -36,6 +37,11 @@ public interface StateView {
     }
 
     Account account(Address address);
+
+    /** Reads a value of several entries. A view whose source moves repeats the read until they fit together. */
+    default <T> T atOnce(Function<StateView, T> read) {
+        return read.apply(this);
+    }
 
     /** The value of the entry at this address. */
     default long number(Address entry) {

@@ -20,6 +20,10 @@ public final class StoredBytes {
 
     /** @param at the address of each entry, counted from 0 */
     static Bytes read(StateView state, IntFunction<Address> at) {
+        return state.atOnce(still -> readWords(still, at));
+    }
+
+    private static Bytes readWords(StateView state, IntFunction<Address> at) {
         long length = state.number(at.apply(0));
         // The state may be that of another ledger.
         Check.argument(length <= BYTES_MAX, "a stored value of %s bytes", length);

@@ -88,8 +88,17 @@ public final class StoredCharges {
 
     /** When that ends unless there is a further pause; 0 if nothing is left, or ever was. */
     public static long reversibleUntil(StateView state, Address account, Hash mark) {
-        long stored = state.number(EntryKind.REVERSIBLE_UNTIL.at(account, mark));
+        return reversibleUntil(state, EntryKind.REVERSIBLE.at(account, mark));
+    }
+
+    /** The same by the entry of what is left; 0 for any other entry. */
+    public static long reversibleUntil(StateView state, Address rest) {
+        long stored = state.number(endEntry(rest));
         return stored == 0 ? 0 : stored + Pauses.total(state);
+    }
+
+    public static Address endEntry(Address rest) {
+        return EntryKind.REVERSIBLE_UNTIL.at(rest, 0);
     }
 
     /** Notes what a transaction has booked out of the treasury, paid back, taken or objected to. */
@@ -104,7 +113,7 @@ public final class StoredCharges {
             Hash mark = Charge.mark(transaction.id(), booked.purpose().kind());
             if (period > 0) {
                 state.setNumber(
-                        EntryKind.REVERSIBLE_UNTIL.at(booked.to(), mark),
+                        endEntry(EntryKind.REVERSIBLE.at(booked.to(), mark)),
                         state.clockMillis() - Pauses.total(state) + period);
                 add(state, booked.to(), mark, booked.amount().units());
             }
@@ -143,7 +152,7 @@ public final class StoredCharges {
         long rest = Math.max(0, state.number(EntryKind.REVERSIBLE.at(account, mark)) + units);
         state.setNumber(EntryKind.REVERSIBLE.at(account, mark), rest);
         if (rest == 0) {
-            state.setNumber(EntryKind.REVERSIBLE_UNTIL.at(account, mark), 0);
+            state.setNumber(endEntry(EntryKind.REVERSIBLE.at(account, mark)), 0);
         }
     }
 

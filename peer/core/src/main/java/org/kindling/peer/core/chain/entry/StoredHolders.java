@@ -57,13 +57,21 @@ public final class StoredHolders {
         return read(state, key).equals(Optional.of(account));
     }
 
-    /** A promoted administrator without a name is the later key of a member, and no further person. */
-    private static boolean isPromoted(StateView state, PublicKey key) {
+    /** A promoted administrator without a name is the later key of a member, also once it is an ordinary member. */
+    public static boolean isPromoted(StateView state, PublicKey key) {
         MemberEntry own = state.member(key);
-        return own.role().equals(Optional.of(MemberRole.ADMIN))
-                && own.sequence() > 0
-                && state.adminSinceMillis(key) > 0
+        return own.role().isPresent()
+                && !own.is(MemberRole.VALIDATOR)
+                && (own.is(MemberRole.ADMIN) && own.sequence() > 0 && state.adminSinceMillis(key) > 0
+                        || state.number(EntryKind.PROMOTED.at(key)) > 0)
                 && StoredNames.of(state, key).isEmpty();
+    }
+
+    /** Before the role of a key changes. */
+    public static void keepPromoted(StateEditor state, PublicKey key) {
+        if (state.has(Feature.PRESENT_KEYS) && isPromoted(state, key)) {
+            state.setNumber(EntryKind.PROMOTED.at(key), 1);
+        }
     }
 
     private static boolean canBeHeld(StateView state, PublicKey account, PublicKey key) {

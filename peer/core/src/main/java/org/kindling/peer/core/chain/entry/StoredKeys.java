@@ -19,6 +19,10 @@ final class StoredKeys {
     private StoredKeys() {}
 
     static Optional<KeyStatus> read(StateView state, Address account) {
+        return state.atOnce(still -> readEntries(still, account));
+    }
+
+    private static Optional<KeyStatus> readEntries(StateView state, Address account) {
         long sequence = state.number(EntryKind.KEY_CHANGES.at(account, 0));
         if (sequence == 0) {
             return Optional.empty();

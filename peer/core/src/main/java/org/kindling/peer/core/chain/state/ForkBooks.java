@@ -8,12 +8,14 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.kindling.peer.core.chain.entry.Mandates;
+import org.kindling.peer.core.chain.entry.Pauses;
 import org.kindling.peer.core.chain.entry.StateView;
 import org.kindling.peer.core.chain.entry.StoredBooks;
 import org.kindling.peer.core.chain.entry.StoredBytes;
 import org.kindling.peer.core.chain.entry.StoredHolders;
 import org.kindling.peer.core.chain.entry.StoredSettings;
 import org.kindling.peer.core.chain.register.DuesByHand;
+import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.internal.EntryKind;
 import org.kindling.protocol.internal.PayloadKind;
 import org.kindling.protocol.internal.Payloads;
@@ -36,6 +38,9 @@ public final class ForkBooks {
 
     /** The entries of settings for which there was a vote. */
     private final Set<Address> voted = new TreeSet<>();
+
+    /** The keys whose roles were decided. */
+    private final Set<PublicKey> decided = new TreeSet<>();
 
     private final DuesByHand byHand = new DuesByHand();
     private final ForkCharges charges = new ForkCharges();
@@ -61,7 +66,11 @@ public final class ForkBooks {
         if (PayloadKind.of(payload) == PayloadKind.RECOVER_KEYS) {
             StoredHolders.entries(transaction.body().sender()).forEach(carried::add);
         }
-        RoleDecision.in(transaction.body()).ifPresent(decision -> carried.add(EntryKind.LIMIT.at(decision.member())));
+        RoleDecision.in(transaction.body()).ifPresent(decision -> {
+            decided.add(decision.member());
+            carried.add(EntryKind.LIMIT.at(decision.member()));
+            carried.add(EntryKind.PROMOTED.at(decision.member()));
+        });
         Payloads.booking(payload)
                 .flatMap(Payload.Booking::once)
                 .ifPresent(mark -> carried.add(EntryKind.BOOKED.at(transaction.sender(), mark)));
@@ -77,6 +86,7 @@ public final class ForkBooks {
 
     public void note(Inheritance.Books inherited) {
         inherited.entries().forEach(entry -> carried.add(entry.address()));
+        inherited.entries().forEach(entry -> charges.noteInherited(entry.address()));
     }
 
     /** The times of consents, which a fork does not inherit. */
@@ -105,7 +115,7 @@ public final class ForkBooks {
     }
 
     /** The treasury, settings, used marks, holders, and the progress of all requests. Removals are counted anew. */
-    public List<Inheritance.Entry> entries(StateView state, Stream<Address> more) {
+    public List<Inheritance.Entry> entries(StateView state, Stream<Address> more, long nowMillis) {
         Map<Address, Long> values = new TreeMap<>();
         Stream.of(carried.stream(), more, StoredBytes.addresses(state, EntryKind.TREASURY::at))
                 .flatMap(some -> some)
@@ -118,7 +128,10 @@ public final class ForkBooks {
             values.put(entry, new Progress(now.stage(), now.paid(), now.periods(), 0).stored());
         });
         values.putAll(byHand.rests(state));
-        charges.carry(state, values);
+        decided.stream()
+                .filter(key -> StoredHolders.isPromoted(state, key))
+                .forEach(key -> values.put(EntryKind.PROMOTED.at(key), 1L));
+        charges.carry(Pauses.at(state, nowMillis), values);
         return values.entrySet().stream()
                 .filter(entry -> entry.getValue() != 0)
                 .map(entry -> new Inheritance.Entry(entry.getKey(), entry.getValue()))

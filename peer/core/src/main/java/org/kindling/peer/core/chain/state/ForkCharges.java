@@ -1,14 +1,11 @@
 package org.kindling.peer.core.chain.state;
 
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.kindling.peer.core.chain.entry.StateView;
 import org.kindling.peer.core.chain.entry.StoredCharges;
-import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.internal.EntryKind;
 import org.kindling.protocol.internal.Payloads;
@@ -21,19 +18,15 @@ import org.kindling.protocol.ledger.TransactionBody;
 
 /** A fork inherits the bookings that can still be reversed. Notices of closing and invitations end. */
 public final class ForkCharges {
-    private record Booked(Address payee, Hash mark) {
-        Address at(EntryKind kind) {
-            return kind.at(payee, mark);
-        }
-    }
+    /** The entries that may hold the rest of a booking. An inheritance does not tell the kinds of its entries. */
+    private final Set<Address> candidates = new TreeSet<>();
 
-    private final List<Booked> bookings = new ArrayList<>();
     private final Set<Address> payBackMarks = new TreeSet<>();
     private final Set<PublicKey> invitations = new TreeSet<>();
 
     void note(TransactionBody body) {
         StoredCharges.reversibleIn(body)
-                .forEach(paid -> bookings.add(new Booked(
+                .forEach(paid -> candidates.add(EntryKind.REVERSIBLE.at(
                         paid.to(), Charge.mark(body.id(), paid.purpose().kind()))));
         for (Request request : Payloads.requests(body)) {
             request.corrects()
@@ -45,23 +38,28 @@ public final class ForkCharges {
         }
     }
 
+    void noteInherited(Address entry) {
+        candidates.add(entry);
+    }
+
     /** Adds the values that a fork gets; it has had no pauses. */
     void carry(StateView state, Map<Address, Long> values) {
         payBackMarks.forEach(entry -> values.put(entry, state.number(entry)));
-        for (Booked booked : bookings) {
-            long rest = StoredCharges.reversible(state, booked.payee(), booked.mark());
-            if (rest > 0) {
-                values.put(booked.at(EntryKind.REVERSIBLE), rest);
-                values.put(
-                        booked.at(EntryKind.REVERSIBLE_UNTIL),
-                        StoredCharges.reversibleUntil(state, booked.payee(), booked.mark()));
-            }
-        }
+        rests(state).forEach(rest -> {
+            long until = StoredCharges.reversibleUntil(state, rest);
+            boolean isOpen = state.clockMillis() < until;
+            values.put(rest, isOpen ? state.number(rest) : 0);
+            values.put(StoredCharges.endEntry(rest), isOpen ? until : 0);
+        });
     }
 
-    /** The entries of this kind for all bookings, inherited or not. */
-    public Stream<Address> ofBookings(EntryKind kind) {
-        return bookings.stream().map(booked -> booked.at(kind));
+    private Stream<Address> rests(StateView state) {
+        return candidates.stream().filter(entry -> StoredCharges.reversibleUntil(state, entry) > 0);
+    }
+
+    /** The entries of all bookings, inherited or not. */
+    public Stream<Address> ofBookings(StateView state) {
+        return rests(state).flatMap(rest -> Stream.of(rest, StoredCharges.endEntry(rest)));
     }
 
     /** The entries of invitations to kept accounts. */

@@ -36,6 +36,9 @@ public final class Powers {
     /** Members that came by a decision, and so have no name. */
     private final Set<PublicKey> nameless = new HashSet<>();
 
+    /** Those of them that were administrators before a change of their role, or before a fork. */
+    private final Set<PublicKey> promoted = new TreeSet<>();
+
     private final Set<Seat> seats = new LinkedHashSet<>();
     private NetworkSpec spec;
     private KeysAudit keys;
@@ -61,6 +64,7 @@ public final class Powers {
         spec = next;
         keys = new KeysAudit(next.voting());
         follow(next.firstRules());
+        roles.keySet().forEach(this::keepPromoted);
         roles.replaceAll((key, role) -> MemberRole.MEMBER);
         if (spec.membership().isOn()) {
             spec.voting().founders().forEach(founder -> roles.put(founder.validator(), MemberRole.VALIDATOR));
@@ -92,12 +96,25 @@ public final class Powers {
 
     /** @return whether it is a new member without a name */
     boolean assign(PublicKey key, MemberRole role, boolean isNamed) {
+        keepPromoted(key);
         return roles.put(key, role) == null && !removed.remove(key) && !isNamed && nameless.add(key);
     }
 
     /** @return whether it was a member */
     boolean remove(PublicKey key) {
+        keepPromoted(key);
         return roles.remove(key) != null && removed.add(key);
+    }
+
+    private void keepPromoted(PublicKey key) {
+        if (areBounded && nameless.contains(key) && roles.get(key) == MemberRole.ADMIN) {
+            promoted.add(key);
+        }
+    }
+
+    private boolean isPromoted(PublicKey key) {
+        return nameless.contains(key) && isAdmin(key)
+                || promoted.contains(key) && roles.get(key) == MemberRole.MEMBER && !isReplaced(key);
     }
 
     void adopt(PublicKey account) {
@@ -146,7 +163,7 @@ public final class Powers {
     /** A key has signed alone for an account. */
     void signs(PublicKey key, PublicKey account) {
         boolean isNoPerson = !isMember(key) && !removed.contains(key)
-                || areBounded && nameless.contains(key) && isAdmin(key) && !keys.isRecovering(account);
+                || areBounded && isPromoted(key) && !keys.isRecovering(account);
         if (isPerson(account) && isNoPerson && keys.named(account).equals(Signers.of(key))) {
             holders.merge(key, account, (first, next) -> isPerson(first) ? first : next);
         }
@@ -197,7 +214,7 @@ public final class Powers {
         places(account).forEach((key, first) -> {
             if (replacedBy(first).equals(Optional.of(first))
                     && !key.equals(account)
-                    && (!known().contains(key) || nameless.contains(key) && isAdmin(key) && !holders.containsKey(key))
+                    && (!known().contains(key) || isPromoted(key) && !holders.containsKey(key))
                     && !named.contains(first)
                     && named.remove(key)) {
                 named.add(first);

@@ -43,7 +43,9 @@ record ProvableAddresses(StateView state) {
 
     /** The role and the name. */
     Stream<Address> ofMember(PublicKey key) {
-        return Stream.of(EntryKind.MEMBER.at(key), EntryKind.RENAMED.at(key));
+        return Stream.concat(
+                Stream.of(EntryKind.MEMBER.at(key), EntryKind.RENAMED.at(key)),
+                Stream.of(EntryKind.PROMOTED.at(key)).filter(entry -> state.number(entry) > 0));
     }
 
     /** The balance, the credit, the keys, and the name that a payment to another ledger carries. */

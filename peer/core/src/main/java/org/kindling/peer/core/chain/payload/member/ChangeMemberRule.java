@@ -8,6 +8,7 @@ import org.kindling.peer.core.chain.entry.PresentKeys;
 import org.kindling.peer.core.chain.entry.Preview;
 import org.kindling.peer.core.chain.entry.StateEditor;
 import org.kindling.peer.core.chain.entry.StateView;
+import org.kindling.peer.core.chain.entry.StoredHolders;
 import org.kindling.peer.core.chain.entry.StoredNames;
 import org.kindling.peer.core.chain.payload.MemberRules;
 import org.kindling.peer.core.chain.payload.Offices;
@@ -98,6 +99,7 @@ public record ChangeMemberRule(Payload.ChangeMember payload) implements PayloadR
         if (content().role().isPresent()) {
             StoredNames.add(state, member, "");
         }
+        StoredHolders.keepPromoted(state, member);
         context.members().assign(state, stakes, member, after(before));
         if (before.role().isEmpty() && content().role().isPresent()) {
             TreasuryGuard.admit(state, context.spec(), member, payload.change().approvals());

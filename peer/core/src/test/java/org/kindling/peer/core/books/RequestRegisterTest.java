@@ -11,6 +11,8 @@ import static org.kindling.peer.core.books.ClubFixture.dues;
 import static org.kindling.peer.core.books.ClubFixture.transfer;
 
 import java.time.Duration;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -22,6 +24,7 @@ import org.kindling.protocol.ledger.Payload.Answer.Action;
 import org.kindling.protocol.ledger.Purpose;
 import org.kindling.protocol.ledger.Purpose.Kind;
 import org.kindling.protocol.ledger.Request;
+import org.kindling.protocol.ledger.Schedule;
 import org.kindling.protocol.ledger.Signers;
 import org.kindling.protocol.ledger.Transaction;
 
@@ -86,6 +89,21 @@ final class RequestRegisterTest {
         club.must(ANNA, booking(FOUNDER, 200, Kind.DUES));
 
         assertThat(List.of(paid(DUES), paid(next))).containsExactly(1, 2);
+    }
+
+    @Test
+    void aPaymentShortlyBeforeYearlyDuesCountsAndLaterDuesDoNotTakeItAway() {
+        LocalDate first = ClubFixture.FOUNDED.plusDays(20);
+        Schedule year = Schedule.every(12, first, first, ZoneOffset.UTC);
+        Request boat =
+                new Request(BEN.publicKey(), DUES.payee(), DUES.amount(), new Purpose(Kind.DUES, "Boat", ""), year, 0);
+        club.must(FOUNDER, transfer(BEN, 100));
+        club.must(BEN, booking(FOUNDER, 100, Kind.DUES));
+
+        club.must(FOUNDER, ask(boat));
+        club.must(FOUNDER, ask(ClubFixture.dues(BEN)));
+
+        assertThat(List.of(paid(boat), paid(ClubFixture.dues(BEN)))).containsExactly(1, 0);
     }
 
     @Test

@@ -32,6 +32,7 @@ public final class DuesByHand {
     /** A position at which no dues had ended. */
     private static final long BEFORE_FORK = -1;
 
+    private static final long MONTH_MILLIS = 31 * 86_400_000L;
     private static final long NO_CATEGORY = code("");
 
     private final Map<Address, Payer> payers = new TreeMap<>();
@@ -148,24 +149,24 @@ public final class DuesByHand {
                     .sum();
         }
 
-        /** Dues that were asked for before the payment, or whose first period had begun. */
+        /** Dues that were asked for before the payment, or that had begun by then; yearly ones within a month. */
         private List<Asked> meantBy(Paid payment) {
             List<Asked> timely = asked.stream()
                     .filter(dues -> payment.position() > 0 || !dues.isInherited())
                     .filter(dues -> dues.position() < payment.position()
                             || (dues.request().schedule().isRecurring()
-                                    && dues.request().schedule().dueAt(payment.timeMillis()) > 0))
+                                    && dues.request().schedule().dueAt(payment.timeMillis() + earlyMillis(dues)) > 0))
                     .toList();
-            // Without a category and before any dues, it is for the first that are asked for.
-            boolean isForFirst = payment.category() == NO_CATEGORY
-                    && asked.stream()
-                            .noneMatch(dues -> dues.category() == NO_CATEGORY
-                                    || dues.isInherited()
-                                    || dues.position() < payment.position());
+            // Without a category and before any dues, it is for those that follow, in their order.
+            boolean isForAny = payment.category() == NO_CATEGORY
+                    && asked.stream().noneMatch(dues -> dues.isInherited() || dues.position() < payment.position());
             return timely.stream()
-                    .filter(dues ->
-                            dues.category() == (isForFirst ? timely.get(0).category() : payment.category()))
+                    .filter(dues -> isForAny || dues.category() == payment.category())
                     .toList();
+        }
+
+        private static long earlyMillis(Asked dues) {
+            return dues.request().schedule().months() == 12 ? MONTH_MILLIS : 0;
         }
 
         private static long room(StateView state, Asked dues, long position, boolean takesDeclined) {

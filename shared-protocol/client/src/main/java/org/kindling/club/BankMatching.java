@@ -55,6 +55,7 @@ public final class BankMatching {
     private final Predicate<Hash> isUsed;
     private final LocalDate forkDay;
     private final NavigableSet<LocalDate> fileDays = new TreeSet<>();
+    private final Map<Long, Integer> rowsOfAmount = new LinkedHashMap<>();
     private final Map<Hash, Entry> marked = new LinkedHashMap<>();
     private final Map<Hash, List<Entry>> corrections = new LinkedHashMap<>();
 
@@ -198,6 +199,7 @@ public final class BankMatching {
         entries.stream()
                 .filter(entry -> !entry.purpose().reference().startsWith(REBOOKED))
                 .forEach(this::index);
+        indexSplitDeposits();
     }
 
     /**
@@ -211,6 +213,7 @@ public final class BankMatching {
             List<Transfer> transfers, List<Entry> entries, Predicate<Hash> isUsed, LocalDate forkDay) {
         BankMatching matching = new BankMatching(entries, isUsed, forkDay);
         transfers.forEach(row -> matching.fileDays.add(row.date()));
+        transfers.forEach(row -> matching.rowsOfAmount.merge(row.units(), 1, Integer::sum));
         List<Transfer> moving =
                 transfers.stream().filter(row -> row.units() != 0).toList();
         moving.forEach(matching::byMark);
@@ -292,6 +295,18 @@ public final class BankMatching {
             units -= correction.units();
             listAt(unexplained, units).add(new Candidate(entry, entry.day(), false, units));
         }
+    }
+
+    /** One booking by hand may divide a transfer among several members. */
+    private void indexSplitDeposits() {
+        Map<Hash, List<Entry>> byBooking = new LinkedHashMap<>();
+        entries.stream()
+                .filter(each -> each.is(Purpose.Kind.DEPOSIT) && each.bankDate().isEmpty())
+                .forEach(each -> listAt(byBooking, each.id()).add(each));
+        byBooking.values().stream().filter(parts -> parts.size() > 1).forEach(parts -> {
+            long sum = parts.stream().mapToLong(Entry::units).sum();
+            parts.forEach(each -> listAt(unexplained, sum).add(new Candidate(each, each.day(), false, sum)));
+        });
     }
 
     private void dropExplained() {
@@ -382,7 +397,7 @@ public final class BankMatching {
     }
 
     private boolean precedesFork(Transfer row) {
-        return !row.date().isAfter(forkDay);
+        return !row.date().minusDays(row.units() > 0 ? DAYS_EARLY_MAX : 0).isAfter(forkDay);
     }
 
     /** The answers do not name their bookings, so they explain them only if no others fit. */
@@ -391,7 +406,7 @@ public final class BankMatching {
         open(same).forEach(row -> take(row, each -> isFor(row, each.entry())));
         open(same).forEach(row -> bySumOrFork(row, Finding.SAME));
         open(same).forEach(row -> take(row, each -> isLikely(row, each)));
-        open(same).forEach(row -> take(row, each -> true));
+        open(same).forEach(row -> take(row, each -> row.units() > 0));
         open(same).forEach(row -> match(row, Finding.NO_MEMBER, Optional.empty(), 0));
         if (same.stream()
                 .allMatch(row -> !precedesFork(row)
@@ -420,9 +435,9 @@ public final class BankMatching {
 
     /** Rationale: where all pay the same dues, one payment in cash would make a question of every row. */
     private boolean isLikely(Transfer row, Candidate booking) {
-        return booking.isDated()
-                || isFor(row, booking.entry())
-                || (Math.abs(days(row.date(), booking.day())) <= DAYS_SHIFTED_MAX && !isPaidBack(booking.entry()));
+        boolean isRare = row.units() > 0 && rowsOfAmount.getOrDefault(row.units(), 0) == 1;
+        boolean isNear = Math.abs(days(row.date(), booking.day())) <= DAYS_SHIFTED_MAX;
+        return booking.isDated() || isFor(row, booking.entry()) || ((isRare || isNear) && !isPaidBack(booking.entry()));
     }
 
     private void take(Transfer row, Predicate<Candidate> condition) {
@@ -506,8 +521,7 @@ public final class BankMatching {
                 .sorted(Comparator.comparing((Transfer row) -> !row.takesBack()).thenComparing(Transfer::date))
                 .toList();
         for (boolean mustBeClear : List.of(true, false)) {
-            open(rows)
-                    .forEach(row -> byDeposit(row, listAt(credits, row.member().orElseThrow()), mustBeClear));
+            open(rows).forEach(row -> byDeposit(row, credits, mustBeClear));
         }
         open(rows)
                 .forEach(row -> match(
@@ -542,7 +556,8 @@ public final class BankMatching {
         return credits;
     }
 
-    private void byDeposit(Transfer row, List<Credit> credits, boolean mustBeClear) {
+    private void byDeposit(Transfer row, Map<Address, List<Credit>> all, boolean mustBeClear) {
+        List<Credit> credits = listAt(all, row.member().orElseThrow());
         Predicate<Credit> isLike =
                 each -> each.units() == -row.units() && days(each.date(), row.date()) <= DAYS_APART_MAX;
         List<Credit> fitting = credits.stream()
@@ -567,9 +582,16 @@ public final class BankMatching {
         }
         latest.ifPresent(found -> {
             credits.remove(found);
+            // The debit of this payer may have been assigned to another member, such as a child.
+            boolean isClear = mustBeClear
+                    && all.values().stream()
+                            .flatMap(List::stream)
+                            .filter(isLike)
+                            .noneMatch(other -> days(found.date(), other.date()) > DAYS_SHIFTED_MAX
+                                    && !other.date().isAfter(row.date()));
             match(
                     row,
-                    mustBeClear || row.isAssigned() ? Finding.TO_REVERSE : Finding.MAYBE_RETURN,
+                    isClear || row.isAssigned() ? Finding.TO_REVERSE : Finding.MAYBE_RETURN,
                     found.entry(),
                     found.units());
         });

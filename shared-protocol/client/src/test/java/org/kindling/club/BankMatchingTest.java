@@ -64,7 +64,13 @@ final class BankMatchingTest {
         40:Ben:9:hand                 | 5:Ben:4:b= 35:Ben:5:c=        | same same
         5:Ben:9:a                     | 11:Ben:9:b 12:Ben:9:c         | maybe-same new
         5:Ben:9:a                     | 1:?:1:b 15:Ben:9:c            | no-member maybe-same
-        fork                          | 5:Ben:9:a 6:Ben:9:b+ 11:Ben:9:c | maybe-same new new
+        fork                          | 24:Ben:9:a 6:Ben:9:b+ 25:Ben:9:c | maybe-same new new
+            31:Anna:9:hand               | 21:Ben:9:a             | maybe-same
+            9:Ben:4:hand 9:Anna:5:hand   | 5:Ben:9:a              | maybe-same
+            9:Ben:4:hand 9:Anna:5:hand   | 5:Ben:9:a=             | same
+            5:Ben:9:a 35:Anna:9:b        | 38:Ben:-9:r            | maybe-return
+            5:Ben:9:a 35:Anna:9:b        | 38:Anna:-9:r!          | to-reverse
+            1:Ben:9:a 30:Ben:-2:hand     | 5:Anna:-9:r=           | no-member
         fork                          | 5:Ben:9:old 8:Ben:-9:r        | marked maybe-same
         fork                          | 5:Ben:9:a= 8:Ben:-9:r=        | same same
         fork                          | 5:Ben:9:old 12:Ben:-9:r       | marked unclear-return
@@ -85,8 +91,8 @@ final class BankMatchingTest {
             String reference =
                     text.endsWith("hand") ? "" : isDeposit ? date.transferReference() : date.returnReference();
             entries.add(new BankMatching.Entry(
-                    hash(text),
-                    0,
+                    hash(isDeposit && text.endsWith("hand") ? date.toString() : text),
+                    entries.size(),
                     row.date().atStartOfDay(ZoneOffset.UTC).toInstant(),
                     row.member().orElseThrow(),
                     Math.abs(row.units()),

@@ -38,6 +38,7 @@ public final class KeyChangePlan {
     private final List<RequestAnswer> suspended = new ArrayList<>();
     private final List<RequestAnswer> kept = new ArrayList<>();
     private final List<RequestAnswer> unsigned = new ArrayList<>();
+    private final List<TabAnswer> tabs = new ArrayList<>();
 
     private KeyChangePlan(ClubView club, Consents consents, List<PublicKey> former) {
         this.club = club;
@@ -55,10 +56,7 @@ public final class KeyChangePlan {
         if (!club.isTreasury(account) && (before.size() == 1 || former.contains(account))) {
             plan.addSharedBesides(account);
         }
-        Address address = Address.of(account);
-        return plan.effects(club.tabs(address).stream()
-                .filter(tab -> tab.payer().equals(club.text(address)))
-                .toList());
+        return plan.effects();
     }
 
     /** For the other accounts that a removed member signs for; its own orders stop. */
@@ -69,7 +67,7 @@ public final class KeyChangePlan {
                 .forEach(former::add);
         KeyChangePlan plan = new KeyChangePlan(club, consents, former);
         plan.addSharedBesides(member);
-        return plan.effects(List.of());
+        return plan.effects();
     }
 
     private void addSharedBesides(PublicKey own) {
@@ -82,7 +80,11 @@ public final class KeyChangePlan {
     }
 
     private void add(PublicKey account, Signers signers) {
-        for (RequestAnswer request : club.requests(Address.of(account), /* isOnlyAlive= */ true)) {
+        Address address = Address.of(account);
+        club.tabs(address).stream()
+                .filter(tab -> tab.payer().equals(club.text(address)))
+                .forEach(tabs::add);
+        for (RequestAnswer request : club.requests(address, /* isOnlyAlive= */ true)) {
             Request terms = BooksView.terms(request);
             if (!(consents.isForTreasury(terms)
                     ? club.isTreasury(account)
@@ -97,7 +99,7 @@ public final class KeyChangePlan {
         }
     }
 
-    private Effects effects(List<TabAnswer> tabs) {
-        return new Effects(List.copyOf(suspended), List.copyOf(kept), List.copyOf(unsigned), tabs);
+    private Effects effects() {
+        return new Effects(List.copyOf(suspended), List.copyOf(kept), List.copyOf(unsigned), List.copyOf(tabs));
     }
 }

@@ -51,7 +51,6 @@ import org.kindling.protocol.ledger.Payload;
 import org.kindling.protocol.ledger.PayloadV2;
 import org.kindling.protocol.ledger.Pledge;
 import org.kindling.protocol.ledger.PledgeAct;
-import org.kindling.protocol.ledger.RuleSet;
 import org.kindling.protocol.ledger.Signers;
 import org.kindling.protocol.membership.MemberChange;
 import org.kindling.protocol.membership.MemberName;
@@ -174,7 +173,11 @@ final class ChildCreateCommand implements Runnable {
             parent.requireFree(name, Hash.ZERO);
             NetworkFounder.foundClub(
                     new NetworkFounder.Club(
-                            name, out, List.of(), UnitOption.of(club.words().unit()), RuleSet.LATEST_VERSION),
+                            name,
+                            out,
+                            List.of(),
+                            UnitOption.of(club.words().unit()),
+                            club.network().versionOfRules()),
                     restMax,
                     new NetworkFounder.Admins() {},
                     spec);

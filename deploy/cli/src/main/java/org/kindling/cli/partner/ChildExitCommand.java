@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -42,6 +43,7 @@ import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.KeyPair;
 import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.internal.EntryKind;
+import org.kindling.protocol.internal.Feature;
 import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Pledge;
 import org.kindling.protocol.ledger.PledgeAct;
@@ -194,8 +196,14 @@ final class ChildExitCommand implements Runnable {
 
     private void choose(Family family, List<KeyPair> keys, String payee, Club club) {
         List<PublicKey> given = keys.stream().map(KeyPair::publicKey).toList();
+        // Its own account comes before the treasury, for which a wallet may also sign.
+        Optional<PublicKey> treasury = family.child().state().treasury();
         Stream<PublicKey> candidates = firstKey == null
-                ? Stream.concat(given.stream(), members(family.child()).stream().map(MemberAnswer::key))
+                ? Stream.concat(
+                        given.stream(),
+                        members(family.child()).stream()
+                                .map(MemberAnswer::key)
+                                .sorted(Comparator.comparing(key -> treasury.equals(Optional.of(key)))))
                 : Stream.of(new PublicKey(Bytes.fromHex(firstKey)));
         ExitPlan.Choosing plan = ExitPlan.choose(family, candidates.toList(), given);
         Printer printer = dispatch.printer();
@@ -348,6 +356,11 @@ final class ChildExitCommand implements Runnable {
             if (unpaid.isEmpty() || unpaid.stream().anyMatch(each -> each.reason() != Reason.NOT_COVERED)) {
                 printer.line("The owner of each other account runs: kindling child exit " + after.name()
                         + " WALLET --to ACCOUNT --copy " + ShellWord.of(copy));
+            }
+            if (unpaid.stream().anyMatch(each -> each.reason() == Reason.KEYS_CHANGED)
+                    && !Feature.PRESENT_KEYS.isIn(club.network().versionOfRules())) {
+                printer.line(
+                        "If the child has later rules and a choice has no effect, run here: kindling network upgrade");
             }
             printer.line("What is not claimed within 400 days after the end goes to the treasury.");
         }

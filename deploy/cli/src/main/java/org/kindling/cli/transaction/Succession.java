@@ -73,8 +73,8 @@ public final class Succession {
         if (!leaving.isEmpty() && club.totals().available()) {
             WriteOffPlan.abroad(club, Address.of(account)).stream()
                     .filter(abroad -> abroad.underWay().isEmpty())
-                    .forEach(child -> lines.add(
-                            "warning: an account in '" + child.ledger() + "' keeps its keys; change them there too"));
+                    .forEach(child -> lines.add("warning: an account in '" + child.ledger()
+                            + "' keeps its keys; change them there too, or after its end run 'kindling child exit'"));
         }
         return lines;
     }

@@ -55,6 +55,35 @@ final class ChildExitIT {
         Patience.until(parent + " gets on with " + child, () -> isReached.test(partners.get(child)));
     }
 
+    @Test
+    void aChildHasTheRulesOfItsParentAndALaterKeyClaimsItsOwnAccountFirst(@TempDir Path other) throws Exception {
+        int port = FreePort.take();
+        String options = "--public-listen 127.0.0.1:" + port + " --public-url http://127.0.0.1:" + port;
+        try (TestNetwork earlier = Ledgers.club(3, other, "club", options, "Anna")) {
+            earlier.play("""
+                    me$ child create camp ~/club/founder.wallet --out ~/camp
+                    $ wallet new ~/later.wallet
+                    """);
+            TestPeer camp = earlier.peer("camp/data").start("--validator ~/camp/validator-1.wallet");
+            earlier.play("""
+                    $ member promote ~/anna.wallet --role member --admin-key ~/camp/founder.wallet --wait final --data ~/camp/data
+                    me$ wallet send ~/anna.wallet --to @camp=20 --until-arrived --timeout 120
+                    $ wallet send ~/anna.wallet --to treasury=5 --wait final --data ~/camp/data
+                    $ wallet set-keys ~/anna.wallet --signer ~/later.wallet --wait final --data ~/camp/data
+                    $ treasury signers ~/camp/founder.wallet ~/later.wallet --needed 1 --wait final --data ~/camp/data
+                    me$ child end camp ~/club/founder.wallet --wait final
+                    """);
+            await(earlier.me(), "camp", child -> child.state() == PartnerAnswer.State.DECIDED);
+
+            earlier.play("""
+                    me$ child exit camp ~/later.wallet --to Anna --copy ~/camp/data
+                    out: left      5.00 EUR
+                    """);
+
+            assertThat(camp.status().at("/rules/version").asInt()).isEqualTo(3);
+        }
+    }
+
     /** The child knows neither Cleo nor the guest; its member, the host, also signs for its treasury. */
     @Test
     void unknownKeysArePaidOrListedAndAFurtherAccountIsClaimedOnlyByName() throws Exception {

@@ -8,6 +8,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.kindling.cli.CommandOutput;
 import org.kindling.cli.TestNetwork;
 import org.kindling.cli.TestPeer;
+import org.kindling.protocol.ledger.RuleSet;
 import org.kindling.tracker.Patience;
 
 /** Clubs in euros, each in a directory of its own, whose members have wallet files and 100 euros. */
@@ -16,10 +17,16 @@ final class Ledgers {
 
     /** @param options of its peer {@code me} */
     static TestNetwork club(Path directory, String name, String options, String... members) throws IOException {
+        return club(RuleSet.LATEST_VERSION, directory, name, options, members);
+    }
+
+    static TestNetwork club(int rules, Path directory, String name, String options, String... members)
+            throws IOException {
         TestNetwork club = TestNetwork.found(
                 Files.createDirectories(directory.resolve(name)),
                 name,
-                "--profile private --slot 500ms --idle 1h --reward 0 --vote-reward 0 --unit EUR --decimals 2");
+                "--profile private --slot 500ms --idle 1h --reward 0 --vote-reward 0 --unit EUR --decimals 2 --rules "
+                        + rules);
         boolean isStarted = false;
         try {
             club.me().start(club.asFounder() + " " + options);

@@ -437,6 +437,11 @@ public final class Chain {
         return tipOf(tree.best().tip());
     }
 
+    /** Whether the heaviest branch of headers lacks the block of the best chain at this height. */
+    public boolean bestHeadersLeaveBelow(long height) {
+        return applied.commonHeight(tree.best()) < height;
+    }
+
     /** Whether the best chain is a proper prefix of the heaviest branch of headers. */
     public boolean isPrefixOfBestHeaders() {
         return isBehindBestHeader() && tree.best().contains(applied.tip());

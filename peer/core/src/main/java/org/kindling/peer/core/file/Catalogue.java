@@ -115,10 +115,14 @@ final class Catalogue {
 
     /** Whether the list covers all final blocks, and no link is known to have later ones. */
     boolean isCurrent() {
+
         return chain.isComplete()
                 && head.height().value() >= finalHeight.height()
                 && chain.isOnBestChain(headBlock)
-                && !chain.bestHeader().height().isAbove(chain.height().next());
+                && (!chain.bestHeader().height().isAbove(chain.height().next())
+                        || (finality.view().isOn()
+                                && !finality.view().hasConflict()
+                                && chain.bestHeadersLeaveBelow(finalHeight.height())));
     }
 
     boolean isErased(ListedFile file) {

@@ -107,6 +107,22 @@ final class RequestRegisterTest {
     }
 
     @Test
+    void theRestOfAPaymentWithoutACategoryPaysAnyDuesInAFork() {
+        Schedule year = Schedule.every(12, ClubFixture.FOUNDED, ClubFixture.FOUNDED, ZoneOffset.UTC);
+        club.must(FOUNDER, transfer(BEN, 110));
+        club.must(BEN, booking(FOUNDER, 110, Kind.DUES));
+        club.must(
+                FOUNDER,
+                ask(new Request(
+                        BEN.publicKey(), DUES.payee(), Amount.of(10), new Purpose(Kind.DUES, "Locker", ""), year, 0)));
+
+        club = club.fork();
+        club.must(FOUNDER, ask(ClubFixture.dues(BEN)));
+
+        assertThat(paid(ClubFixture.dues(BEN))).isOne();
+    }
+
+    @Test
     void aBookingCountsUntilTheTreasuryPaysItBack() {
         Transaction payment = club.signed(ANNA, 0, booking(FOUNDER, 100, Kind.DUES));
         Payload back = Payload.Booking.payingBack(

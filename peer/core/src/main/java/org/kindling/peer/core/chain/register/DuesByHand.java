@@ -35,6 +35,9 @@ public final class DuesByHand {
     private static final long MONTH_MILLIS = 31 * 86_400_000L;
     private static final long NO_CATEGORY = code("");
 
+    /** That of an inherited rest which pays any dues. No category has a line break. */
+    private static final long ANY_CATEGORY = code("\n");
+
     private final Map<Address, Payer> payers = new TreeMap<>();
 
     /** Single requests that began with a vote. They stand for bookings, of several signers or for a kept account. */
@@ -89,8 +92,7 @@ public final class DuesByHand {
                 long units = payment.units() - returned(state, payment);
                 long left = units - spread(state, units, meant, payment.position(), shares);
                 if (left > 0 || payment.position() == 0) {
-                    long category =
-                            meant.isEmpty() ? payment.category() : meant.get(0).category();
+                    long category = isForAny(payment) ? ANY_CATEGORY : payment.category();
                     rests.add(new Paid(Hash.ZERO, category, left, 0, payment.timeMillis()));
                 }
             }
@@ -157,12 +159,18 @@ public final class DuesByHand {
                             || (dues.request().schedule().isRecurring()
                                     && dues.request().schedule().dueAt(payment.timeMillis() + earlyMillis(dues)) > 0))
                     .toList();
-            // Without a category and before any dues, it is for those that follow, in their order.
-            boolean isForAny = payment.category() == NO_CATEGORY
-                    && asked.stream().noneMatch(dues -> dues.isInherited() || dues.position() < payment.position());
+
             return timely.stream()
-                    .filter(dues -> isForAny || dues.category() == payment.category())
+                    .filter(dues -> isForAny(payment) || dues.category() == payment.category())
                     .toList();
+        }
+
+        /** Without a category and before any dues, it is for those that follow, in their order. */
+        private boolean isForAny(Paid payment) {
+            return payment.category() == ANY_CATEGORY
+                    || (payment.category() == NO_CATEGORY
+                            && asked.stream()
+                                    .noneMatch(dues -> dues.isInherited() || dues.position() < payment.position()));
         }
 
         private static long earlyMillis(Asked dues) {

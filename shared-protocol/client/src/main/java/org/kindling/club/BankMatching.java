@@ -56,6 +56,7 @@ public final class BankMatching {
     private final LocalDate forkDay;
     private final NavigableSet<LocalDate> fileDays = new TreeSet<>();
     private final Map<Long, Integer> rowsOfAmount = new LinkedHashMap<>();
+    private final Map<Hash, Long> splitSums = new LinkedHashMap<>();
     private final Map<Hash, Entry> marked = new LinkedHashMap<>();
     private final Map<Hash, List<Entry>> corrections = new LinkedHashMap<>();
 
@@ -213,10 +214,11 @@ public final class BankMatching {
             List<Transfer> transfers, List<Entry> entries, Predicate<Hash> isUsed, LocalDate forkDay) {
         BankMatching matching = new BankMatching(entries, isUsed, forkDay);
         transfers.forEach(row -> matching.fileDays.add(row.date()));
-        transfers.forEach(row -> matching.rowsOfAmount.merge(row.units(), 1, Integer::sum));
+
         List<Transfer> moving =
                 transfers.stream().filter(row -> row.units() != 0).toList();
         moving.forEach(matching::byMark);
+        matching.open(moving).forEach(row -> matching.rowsOfAmount.merge(row.units(), 1, Integer::sum));
         matching.dropExplained();
         matching.open(moving)
                 .filter(row -> row.choice() == Choice.IMPORTED && matching.precedesFork(row))
@@ -305,6 +307,16 @@ public final class BankMatching {
                 .forEach(each -> listAt(byBooking, each.id()).add(each));
         byBooking.values().stream().filter(parts -> parts.size() > 1).forEach(parts -> {
             long sum = parts.stream().mapToLong(Entry::units).sum();
+            splitSums.put(parts.get(0).id(), sum);
+            List<Entry> back = corrections.getOrDefault(parts.get(0).id(), List.of());
+            if (back.stream()
+                            .filter(BankMatching::isMade)
+                            .mapToLong(Entry::units)
+                            .sum()
+                    == sum) {
+                back.forEach(each ->
+                        listAt(unexplained, Purpose.Kind.CORRECTION).add(new Candidate(each, each.day(), false, sum)));
+            }
             parts.forEach(each -> listAt(unexplained, sum).add(new Candidate(each, each.day(), false, sum)));
         });
     }
@@ -576,6 +588,10 @@ public final class BankMatching {
                 && (latest.isEmpty() ? forkDay.isAfter(LocalDate.MIN) : days(forkDay, row.date()) <= DAYS_APART_MAX);
         if (mayBeInherited
                 || latest.filter(Credit::isInherited).isPresent()
+                || latest.flatMap(Credit::entry)
+                        .map(each -> splitSums.get(each.id()))
+                        .filter(sum -> sum <= -row.units())
+                        .isPresent()
                 || meant.stream().map(Credit::units).distinct().count() > 1) {
             match(row, Finding.UNCLEAR_RETURN, Optional.empty(), -row.units());
             return;
@@ -584,11 +600,10 @@ public final class BankMatching {
             credits.remove(found);
             // The debit of this payer may have been assigned to another member, such as a child.
             boolean isClear = mustBeClear
-                    && all.values().stream()
-                            .flatMap(List::stream)
-                            .filter(isLike)
-                            .noneMatch(other -> days(found.date(), other.date()) > DAYS_SHIFTED_MAX
-                                    && !other.date().isAfter(row.date()));
+                    && all.entrySet().stream()
+                            .filter(other -> !row.member().orElseThrow().equals(other.getKey()))
+                            .flatMap(other -> other.getValue().stream())
+                            .noneMatch(isLike.and(other -> !other.date().isAfter(row.date())));
             match(
                     row,
                     isClear || row.isAssigned() ? Finding.TO_REVERSE : Finding.MAYBE_RETURN,

@@ -66,6 +66,9 @@ final class BankMatchingTest {
         5:Ben:9:a                     | 1:?:1:b 15:Ben:9:c            | no-member maybe-same
         fork                          | 24:Ben:9:a 6:Ben:9:b+ 25:Ben:9:c | maybe-same new new
             31:Anna:9:hand               | 21:Ben:9:a             | maybe-same
+            1:Ben:9:b 31:Anna:9:hand     | 1:Ben:9:b 21:Ben:9:a   | marked maybe-same
+            5:Ben:9:a 5:Anna:9:b         | 8:Ben:-9:r             | maybe-return
+            9:Ben:7:hand 9:Anna:5:hand   | 12:Ben:-12:r!          | unclear-return
             9:Ben:4:hand 9:Anna:5:hand   | 5:Ben:9:a              | maybe-same
             9:Ben:4:hand 9:Anna:5:hand   | 5:Ben:9:a=             | same
             5:Ben:9:a 35:Anna:9:b        | 38:Ben:-9:r            | maybe-return

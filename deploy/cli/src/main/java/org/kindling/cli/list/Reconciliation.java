@@ -163,7 +163,10 @@ final class Reconciliation {
                         : row.as(RowState.UNMATCHED, questions.getOrDefault(row.line(), "it names no member"));
             case TO_REVERSE -> returned(row, transfer, match, booking);
             case MAYBE_RETURN ->
-                row.as(RowState.UNMATCHED, "does it return " + amount + ", " + booking + "? If so, add " + assign);
+                row.as(
+                        RowState.UNMATCHED,
+                        "does it return " + amount + ", " + booking + "? If so, add " + assign
+                                + "; if another member got that debit, name that member there");
             case RETURN_WITHOUT_DEPOSIT ->
                 row.as(
                         RowState.UNMATCHED,
@@ -189,7 +192,9 @@ final class Reconciliation {
         return row.as(
                 RowState.UNMATCHED,
                 "which deposit of " + name + " does it return? Add --same " + row.line() + " after "
-                        + (canReverse() ? "'kindling treasury reverse WALLET ID MEMBER', or after " : "")
+                        + (canReverse()
+                                ? "'kindling treasury reverse WALLET ID MEMBER' for each member who got a part, or after "
+                                : "")
                         + "the member has run, less any fee: "
                         + payment(match, "correction", new BankDate(transfer.date()).returnReference()));
     }

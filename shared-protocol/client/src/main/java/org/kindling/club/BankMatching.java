@@ -57,6 +57,11 @@ public final class BankMatching {
     private final NavigableSet<LocalDate> fileDays = new TreeSet<>();
     private final Map<Long, Integer> rowsOfAmount = new LinkedHashMap<>();
     private final Map<Hash, Long> splitSums = new LinkedHashMap<>();
+
+    /** By the id of a deposit to several members: what its corrections have left. */
+    private final Map<Hash, Long> splitRests = new LinkedHashMap<>();
+
+    private final List<Transfer> nameless = new ArrayList<>();
     private final Map<Hash, Entry> marked = new LinkedHashMap<>();
     private final Map<Hash, List<Entry>> corrections = new LinkedHashMap<>();
 
@@ -309,15 +314,22 @@ public final class BankMatching {
             long sum = parts.stream().mapToLong(Entry::units).sum();
             splitSums.put(parts.get(0).id(), sum);
             List<Entry> back = corrections.getOrDefault(parts.get(0).id(), List.of());
-            if (back.stream()
+            boolean isBack = back.stream()
                             .filter(BankMatching::isMade)
                             .mapToLong(Entry::units)
                             .sum()
-                    == sum) {
-                back.forEach(each ->
-                        listAt(unexplained, Purpose.Kind.CORRECTION).add(new Candidate(each, each.day(), false, sum)));
+                    == sum;
+            for (int at = 0; at <= back.size(); at++) {
+                long left =
+                        sum - back.stream().limit(at).mapToLong(Entry::units).sum();
+                splitRests.put(parts.get(0).id(), left);
+                parts.forEach(each -> listAt(unexplained, left).add(new Candidate(each, each.day(), false, left)));
+                back.stream()
+                        .skip(at)
+                        .filter(any -> isBack)
+                        .forEach(each -> listAt(unexplained, Purpose.Kind.CORRECTION)
+                                .add(new Candidate(each, each.day(), false, left)));
             }
-            parts.forEach(each -> listAt(unexplained, sum).add(new Candidate(each, each.day(), false, sum)));
         });
     }
 
@@ -481,6 +493,12 @@ public final class BankMatching {
                         days.distinct(), Stream.of(row.units(), Purpose.Kind.CORRECTION, Purpose.Kind.WITHDRAWAL))
                 .flatMap(place -> unexplained.getOrDefault(place, List.of()).stream())
                 .filter(each -> fitsAmount(row, each) && fitsDay(row, each) && !hasOtherId(row, each.entry()))
+                .filter(each -> row.choice() != Choice.SAME
+                        || each.entry()
+                                .corrects()
+                                .map(splitRests::get)
+                                .filter(left -> left > 0 && left + each.units() <= -row.units())
+                                .isEmpty())
                 .filter(condition)
                 .max(Comparator.comparing((Candidate each) -> isFor(row, each.entry()))
                         .thenComparing(each -> isExact(row, each))
@@ -548,6 +566,9 @@ public final class BankMatching {
         Map<Entry, LocalDate> dates = new LinkedHashMap<>();
         for (Transfer row : incoming) {
             Match match = Objects.requireNonNull(matches.get(row.line()));
+            if (row.member().isEmpty() && match.entry().isEmpty()) {
+                nameless.add(row);
+            }
             match.entry()
                     .filter(any -> match.finding() != Finding.MAYBE_SAME)
                     .ifPresent(entry -> dates.put(entry, row.date()));
@@ -587,6 +608,15 @@ public final class BankMatching {
                 && row.takesBack()
                 && (latest.isEmpty() ? forkDay.isAfter(LocalDate.MIN) : days(forkDay, row.date()) <= DAYS_APART_MAX);
         if (mayBeInherited
+                || (row.takesBack()
+                        && credits.stream()
+                                .anyMatch(each -> !each.date().isAfter(row.date())
+                                        && days(each.date(), row.date()) <= DAYS_APART_MAX
+                                        && each.entry()
+                                                .map(entry -> splitRests.get(entry.id()))
+                                                .filter(left -> left > each.units()
+                                                        && (mustBeClear ? left == -row.units() : left <= -row.units()))
+                                                .isPresent()))
                 || latest.filter(Credit::isInherited).isPresent()
                 || latest.flatMap(Credit::entry)
                         .map(each -> splitSums.get(each.id()))
@@ -600,6 +630,10 @@ public final class BankMatching {
             credits.remove(found);
             // The debit of this payer may have been assigned to another member, such as a child.
             boolean isClear = mustBeClear
+                    && nameless.stream()
+                            .noneMatch(other -> other.units() == -row.units()
+                                    && !other.date().isAfter(row.date())
+                                    && days(other.date(), row.date()) <= DAYS_APART_MAX)
                     && all.entrySet().stream()
                             .filter(other -> !row.member().orElseThrow().equals(other.getKey()))
                             .flatMap(other -> other.getValue().stream())

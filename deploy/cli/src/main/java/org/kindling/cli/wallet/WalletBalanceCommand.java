@@ -105,11 +105,9 @@ final class WalletBalanceCommand implements Runnable {
         key.filter(any -> Feature.REVERSALS.isIn(club.network().versionOfRules())
                         && club.treasuryKey().isPresent())
                 .flatMap(own -> club.charges(own, Optional.empty()).closingDue())
-                .ifPresent(
-                        due -> printer.message(
-                                "warning: the treasury wants to close this account, from "
-                                        + due.truncatedTo(ChronoUnit.SECONDS)
-                                        + " on; to object, find that in 'kindling request list', and run 'kindling request decline'"));
+                .ifPresent(due -> printer.message("warning: the treasury wants to close this account, from "
+                        + due.truncatedTo(ChronoUnit.SECONDS)
+                        + " on; to object, find that in 'kindling request list', and run 'kindling request decline'"));
     }
 
     private static Optional<StakeAnswer> stake(PeerClient peer, String address, PublicKey key) throws IOException {

@@ -49,6 +49,9 @@ public final class BankMatching {
     /** The marks of rows with ids end alike if the ids have one source. */
     private static final int SOURCE_BYTES = 4;
 
+    /** Into how many separate bookings a transfer may have been divided. */
+    private static final int PARTS_MAX = 6;
+
     private static final String REBOOKED = "Reassigned: ";
 
     private final List<Entry> entries;
@@ -68,7 +71,7 @@ public final class BankMatching {
     /** By the bank's date; without one, deposits by their amount and debits by their kind. */
     private final Map<Object, List<Candidate>> unexplained = new LinkedHashMap<>();
 
-    /** By line: a deposit by hand that is the sum of this row and its neighbours. */
+    /** By line: a deposit by hand that is the sum of this row and its neighbours, or a part of this row. */
     private final Map<Integer, Entry> sums = new LinkedHashMap<>();
 
     private final Set<Hash> claimed = new LinkedHashSet<>();
@@ -233,6 +236,7 @@ public final class BankMatching {
                 .sorted(Comparator.comparing(Transfer::date).reversed())
                 .toList();
         entries.forEach(entry -> matching.findParts(entry, rows));
+        matching.findWholes(rows);
         matching.byAnswer(
                 rows.stream().filter(row -> row.choice() == Choice.SAME).toList());
         matching.open(rows)
@@ -411,6 +415,50 @@ public final class BankMatching {
             if (sum == entry.units() && first < last) {
                 own.subList(first, last + 1).forEach(row -> sums.put(row.line(), entry));
             }
+        }
+    }
+
+    /** With two signatures or private debts, each part of a divided transfer is a booking of its own. */
+    private void findWholes(List<Transfer> rows) {
+        List<Entry> byHand = entries.stream()
+                .filter(each -> each.is(Purpose.Kind.DEPOSIT) && each.bankDate().isEmpty())
+                .filter(each -> !each.purpose().reference().startsWith(REBOOKED))
+                .toList();
+        Map<List<Object>, List<Entry>> byMemberAndSum = new LinkedHashMap<>();
+        for (int first = 0; first < byHand.size(); first++) {
+            for (int end = first + 2; end <= Math.min(first + PARTS_MAX, byHand.size()); end++) {
+                List<Entry> parts = byHand.subList(first, end);
+                if (Math.abs(days(parts.get(0).day(), byHand.get(end - 1).day())) > 1) {
+                    break;
+                }
+                noteWhole(parts);
+                for (long sum : List.of(
+                        parts.stream().mapToLong(Entry::units).sum(),
+                        parts.stream().mapToLong(this::rest).sum())) {
+                    parts.forEach(each ->
+                            listAt(byMemberAndSum, List.of(each.member(), sum)).add(each));
+                }
+            }
+        }
+        rows.forEach(row -> row.member().stream()
+                .flatMap(member -> byMemberAndSum.getOrDefault(List.of(member, row.units()), List.of()).stream())
+                .filter(each -> rest(each) < row.units() && days(each.day(), row.date()) <= DAYS_EARLY_MAX)
+                .findFirst()
+                .ifPresent(each -> sums.putIfAbsent(row.line(), each)));
+    }
+
+    /** A return of their sum is not one of a single part with a fee. */
+    private void noteWhole(List<Entry> parts) {
+        if (parts.stream().anyMatch(each -> splitRests.containsKey(each.id()))) {
+            return;
+        }
+        long sum = parts.stream().mapToLong(Entry::units).sum();
+        parts.forEach(each -> splitSums.merge(each.id(), sum, Math::min));
+        if (parts.stream().allMatch(this::isPaidBack)) {
+            parts.stream()
+                    .flatMap(this::corrections)
+                    .forEach(each -> listAt(unexplained, Purpose.Kind.CORRECTION)
+                            .add(new Candidate(each, each.day(), false, sum)));
         }
     }
 

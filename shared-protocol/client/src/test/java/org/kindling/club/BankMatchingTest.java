@@ -66,12 +66,17 @@ final class BankMatchingTest {
         5:Ben:9:a                     | 1:?:1:b 15:Ben:9:c            | no-member maybe-same
         fork                          | 24:Ben:9:a 6:Ben:9:b+ 25:Ben:9:c | maybe-same new new
             31:Anna:9:hand               | 21:Ben:9:a             | maybe-same
-            9:Ben:8:hand 9:Anna:60:hand 10:Anna:-54:hand|5:Ben:14:a|maybe-same
-            9:Ben:8:hand 9:Anna:60:hand 10:Anna:-54:hand|12:Ben:-14:r!|unclear-return
-            1:Ben:12:a 9:Ben:7:hand 9:Anna:5:hand|12:Ben:-12:r|unclear-return
-            5:Ben:9:a|5:?:9:b 5:Ben:9:a 8:Ben:-9:r|no-member marked maybe-return
-            9:Ben:7:hand 9:Anna:5:hand 13:Ben:-7:hand|12:Ben:-12:r=|no-member
-            9:Ben:7:hand 9:Anna:5:hand 13:Ben:-7:hand 13:Anna:-5:hand|12:Ben:-12:r=|same
+            9:Ben:8:hand 9:Anna:60:hand 10:Anna:-54:hand | 5:Ben:14:a             | maybe-same
+            9:Ben:7:hand 10:Anna:5:hand  | 5:Ben:12:a             | maybe-same
+            9:Ben:7:hand 10:Anna:5:hand  | 5:Ben:12:a=            | same
+            9:Ben:7:hand 10:Anna:5:hand  | 5:Ben:12:a+            | new
+            9:Ben:1:hand 10:Ben:9:hand   | 5:Ben:10:a             | maybe-same
+            9:Ben:7:hand 10:Anna:5:hand  | 12:Ben:-12:r           | unclear-return
+            9:Ben:8:hand 9:Anna:60:hand 10:Anna:-54:hand | 12:Ben:-14:r!          | unclear-return
+            1:Ben:12:a 9:Ben:7:hand 9:Anna:5:hand | 12:Ben:-12:r           | unclear-return
+            5:Ben:9:a                    | 5:?:9:b 5:Ben:9:a 8:Ben:-9:r | no-member marked maybe-return
+            9:Ben:7:hand 9:Anna:5:hand 13:Ben:-7:hand | 12:Ben:-12:r=          | no-member
+            9:Ben:7:hand 9:Anna:5:hand 13:Ben:-7:hand 13:Anna:-5:hand | 12:Ben:-12:r=          | same
             1:Ben:9:b 31:Anna:9:hand     | 1:Ben:9:b 21:Ben:9:a   | marked maybe-same
             5:Ben:9:a 5:Anna:9:b         | 8:Ben:-9:r             | maybe-return
             9:Ben:7:hand 9:Anna:5:hand   | 12:Ben:-12:r!          | unclear-return

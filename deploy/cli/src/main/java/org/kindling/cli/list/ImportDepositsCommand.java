@@ -233,7 +233,8 @@ final class ImportDepositsCommand implements Runnable {
             if (!ledger.is(line, BankMatching.Finding.SAME) && !ledger.is(line, BankMatching.Finding.MARKED)) {
                 throw new CommandFailed(
                         ExitCode.USAGE,
-                        answer(line) + " names line " + line + ", which no earlier booking fits; nothing was changed");
+                        answer(line) + " names line " + line + ", which no earlier booking fits; nothing was changed"
+                                + "; for the return of a divided deposit, first reverse each part");
             }
         }
         return ledger;

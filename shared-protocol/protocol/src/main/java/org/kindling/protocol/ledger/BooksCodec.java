@@ -11,6 +11,7 @@ import org.kindling.protocol.CanonicalForm;
 import org.kindling.protocol.Check;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.PublicKey;
+import org.kindling.protocol.internal.Payloads;
 import org.kindling.protocol.schema.AnswerRequestMessage;
 import org.kindling.protocol.schema.AskMessage;
 import org.kindling.protocol.schema.BookingMessage;
@@ -105,7 +106,8 @@ final class BooksCodec {
         return new Payload.Collect(request(in.getOrder()), in.getFirst(), in.getPeriods());
     }
 
-    static ConfigureMessage toSchema(Payload.Configure configure) {
+    static ConfigureMessage toSchema(Payload.Configure vote) {
+        Payload.Configure configure = Payloads.asEncoded(vote);
         ConfigureMessage.Builder out = ConfigureMessage.newBuilder()
                 .setSetting(configure.setting().code())
                 .setValue(configure.value().orElse(-1) + 1);
@@ -114,10 +116,10 @@ final class BooksCodec {
     }
 
     static Payload.Configure configure(ConfigureMessage in) {
-        return new Payload.Configure(
+        return Payloads.asMeant(new Payload.Configure(
                 Setting.of(in.getSetting()),
                 in.getMember().isEmpty() ? Optional.empty() : Optional.of(new PublicKey(bytes(in.getMember()))),
-                in.getValue() == 0 ? OptionalLong.empty() : OptionalLong.of(in.getValue() - 1));
+                in.getValue() == 0 ? OptionalLong.empty() : OptionalLong.of(in.getValue() - 1)));
     }
 
     static CosignMessage toSchema(Payload.Cosign cosign) {

@@ -15,7 +15,7 @@ public enum Setting {
     /** The most bytes of transactions in a block. */
     BLOCK_SIZE(5, 2L * Transaction.BYTES_MAX, Block.BYTES_MAX),
     /** For how many milliseconds the treasury can reverse a booking that it makes from now on; up to 400 days. */
-    REVERSAL_PERIOD(6, 0, 400 * 86_400_000L);
+    REVERSAL_PERIOD(2, 0, 400 * 86_400_000L);
 
     /** The most that all members together can owe. Rationale: with what they borrow, balances still fit. */
     public static final long DEBTS_MAX = Amount.MAX_UNITS / 4;
@@ -30,6 +30,7 @@ public enum Setting {
         this.most = most;
     }
 
+    /** The period of reversals shares the code of the limit. */
     static Setting of(int code) {
         return Arrays.stream(values())
                 .filter(setting -> setting.code == code)

@@ -17,6 +17,7 @@ import static org.kindling.protocol.ledger.Purpose.Kind.EXPENSE;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -28,6 +29,7 @@ import org.kindling.peer.core.chain.entry.StoredTakeovers;
 import org.kindling.protocol.Fault;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.KeyPair;
+import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.internal.EntryKind;
 import org.kindling.protocol.ledger.AccountKeys;
 import org.kindling.protocol.ledger.Amount;
@@ -44,6 +46,7 @@ import org.kindling.protocol.ledger.Signers;
 import org.kindling.protocol.membership.Credential;
 import org.kindling.protocol.membership.Grant;
 import org.kindling.protocol.membership.KeyRecovery;
+import org.kindling.protocol.membership.MemberChange;
 import org.kindling.protocol.membership.MemberRole;
 
 /** What the treasury can take from an account, and what it cannot. */
@@ -221,6 +224,21 @@ final class ChargesTest {
         }
         club.setKeys(ANNA, Signers.of(PHONE.publicKey()), Duration.ZERO);
         assertThat(club.collect(reversal, 0, 1)).isEmpty();
+    }
+
+    @Test
+    void versionThreeReadsAVoteOnThePeriodAsItsReleaseDoes() {
+        club = new ClubFixture();
+        PublicKey zero = new PublicKey(Hash.ZERO.bytes());
+        MemberChange.Content admission =
+                new MemberChange.Content(club.spec().id(), zero, Optional.of(MemberRole.MEMBER), 0);
+        club.must(EVE, new Payload.ChangeMember(new MemberChange(admission, List.of(admission.sign(EVE)))));
+        Hash asLimit = club.signed(
+                        EVE, 0, new Payload.Configure(Setting.CREDIT_LIMIT, Optional.of(zero), OptionalLong.of(7)))
+                .id();
+
+        assertThat(pay(EVE, Payload.Configure.of(Setting.REVERSAL_PERIOD, 7))).isEqualTo(asLimit);
+        assertThat(club.state().creditLimit(zero)).isEqualTo(7);
     }
 
     @Test

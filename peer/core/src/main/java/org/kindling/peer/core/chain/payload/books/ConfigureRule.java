@@ -15,6 +15,7 @@ import org.kindling.peer.core.chain.payload.TreasuryGuard;
 import org.kindling.protocol.Fault;
 import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.internal.Feature;
+import org.kindling.protocol.internal.Payloads;
 import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.NetworkSpec;
 import org.kindling.protocol.ledger.Payload;
@@ -28,9 +29,7 @@ import org.kindling.protocol.ledger.Signers;
 public record ConfigureRule(Payload.Configure payload) implements PayloadRule {
     @Override
     public Feature feature() {
-        if (payload.setting() == Setting.REVERSAL_PERIOD) {
-            return Feature.REVERSALS;
-        }
+
         return isOfBooks() ? Feature.BOOKS : Feature.SETTINGS;
     }
 
@@ -55,8 +54,17 @@ public record ConfigureRule(Payload.Configure payload) implements PayloadRule {
         };
     }
 
+    private boolean isReadAsLimit(StateView state) {
+        return payload.setting() == Setting.REVERSAL_PERIOD && !state.has(Feature.REVERSALS);
+    }
+
     @Override
     public Optional<Fault> fault(StateView state, RuleContext context) {
+        if (isReadAsLimit(state)) {
+            return new ConfigureRule(Payloads.asEncoded(payload))
+                    .fault(state, context)
+                    .map(any -> Fault.RULES_TOO_OLD);
+        }
         if (isOfBooks() && !context.spec().membership().isOn()) {
             return Optional.of(Fault.MEMBERSHIP_UNKNOWN);
         }
@@ -146,6 +154,10 @@ public record ConfigureRule(Payload.Configure payload) implements PayloadRule {
 
     @Override
     public void apply(StateEditor state, StakeChanges stakes, RuleContext context) {
+        if (isReadAsLimit(state)) {
+            new ConfigureRule(Payloads.asEncoded(payload)).apply(state, stakes, context);
+            return;
+        }
         NetworkSpec spec = context.spec();
         Optional<TreasuryGuard> guard = guard(state, spec);
         List<PublicKey> signers = guard.map(TreasuryGuard::able).orElse(List.of());

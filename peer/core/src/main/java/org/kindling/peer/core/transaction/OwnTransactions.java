@@ -109,7 +109,11 @@ public final class OwnTransactions {
     /** Void ones whose failure is in no block yet, with their faults. */
     private Map<Hash, Fault> failing = Collections.emptyMap();
 
+    /** The order in which the latest were acknowledged. */
+    private final Map<Hash, Long> arrivals = new BoundedMap<>(DROPPED_MAX);
+
     private final long unfinalMax;
+    private long arrived;
     private boolean isReorganised;
     private long waitingBytes;
     private boolean isReviewDue;
@@ -149,6 +153,7 @@ public final class OwnTransactions {
     void add(Transaction transaction) {
         if (waiting.put(transaction.id(), transaction) == null) {
             waitingBytes += transaction.sizeBytes();
+            arrivals.putIfAbsent(transaction.id(), ++arrived);
         }
     }
 
@@ -388,11 +393,15 @@ public final class OwnTransactions {
         return fault;
     }
 
-    /** A rival from another peer may be lost with that peer, and then neither would be made. */
+    /**
+     * A rival from another peer may be lost with that peer, and then neither would be made. An earlier one that was void
+     * for a while is no wish to replace this one.
+     */
     private boolean isReplacedHere(Transaction transaction, Mempool mempool) {
         return mempool.isReplaced(transaction)
                 && mempool.inPlaceOf(transaction)
-                        .filter(rival -> waiting.containsKey(rival.id()))
+                        .filter(rival -> waiting.containsKey(rival.id())
+                                && arrivals.getOrDefault(rival.id(), 0L) > arrivals.getOrDefault(transaction.id(), 0L))
                         .isPresent();
     }
 

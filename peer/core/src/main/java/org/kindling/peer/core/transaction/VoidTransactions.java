@@ -133,7 +133,8 @@ final class VoidTransactions {
 
     /**
      * Peers sign claims and joins anew, and clients prove an expiry by the unused nonce. So these fail only if they
-     * hold up a later transaction, and those of a collector never do.
+     * hold up a later transaction, and those of a collector never do. Administration also fails behind a missing nonce,
+     * where a later transaction could release it.
      */
     private boolean needsFailure(Transaction transaction, Fault fault) {
         TransactionBody body = transaction.body();
@@ -145,7 +146,10 @@ final class VoidTransactions {
             return false;
         }
         boolean administers = body.payload().isFree() && PayloadKind.of(transaction) != PayloadKind.COSIGN;
-        return (!administers && fault != Fault.TRANSACTION_EXPIRED) || mempool.hasFollower(transaction);
+        boolean isBehindGap = body.nonce()
+                > mempool.nextNonce(transaction.sender(), chain.state().account(transaction.sender()));
+        return ((!administers || isBehindGap) && fault != Fault.TRANSACTION_EXPIRED)
+                || mempool.hasFollower(transaction);
     }
 
     private Verdict add(Transaction transaction, Origin origin, List<Hash> added) {

@@ -40,7 +40,10 @@ import org.kindling.protocol.ledger.Block;
 import org.kindling.protocol.ledger.Height;
 import org.kindling.protocol.ledger.NetworkSpec;
 import org.kindling.protocol.ledger.Payload;
+import org.kindling.protocol.ledger.Purpose;
+import org.kindling.protocol.ledger.Request;
 import org.kindling.protocol.ledger.RuleSet;
+import org.kindling.protocol.ledger.Schedule;
 import org.kindling.protocol.ledger.Setting;
 import org.kindling.protocol.ledger.Transaction;
 import org.kindling.protocol.membership.MembershipRules.Access;
@@ -350,6 +353,41 @@ final class OwnTransactionsTest {
         grow();
 
         assertThat(view().mempool(9)).containsExactlyInAnyOrder(failure(early), onCredit(1, 1));
+    }
+
+    @Test
+    void anEarlierPaymentThatIsValidAgainDoesNotDropTheOneThatTookItsNonce() {
+        startWithCredit();
+        Transaction later = new ClubFixture(spec).record(DEPUTY, 0, 10, ClubFixture.EXPIRY + 1);
+        submit(onCredit(0, 60));
+        grow(limit(1, 20));
+        submit(later);
+
+        grow(limit(2, 100));
+
+        assertThat(view().dropReason(later.id())).isEmpty();
+        assertThat(view().waiting(later.id())).isPresent();
+    }
+
+    @Test
+    void onlyOwnClaimsOfDuesWait() {
+        startWithCredit();
+        Request dues = new Request(
+                DEPUTY.publicKey(),
+                address(ADMIN),
+                Amount.of(1),
+                Purpose.of(Purpose.Kind.DUES, ""),
+                new Schedule(1, 0, 1, 2),
+                0);
+        ClubFixture fourth = new ClubFixture(spec);
+        grow(fourth.sign(DEPUTY, 0, ClubFixture.EXPIRY, new Payload.Answer(dues, Payload.Answer.Action.ACCEPT)));
+        Transaction claim = fourth.sign(dues.collector(), 0, ClubFixture.EXPIRY, new Payload.Collect(dues, 0, 1));
+
+        gossip(claim);
+        assertThat(view().mempool(9)).isEmpty();
+        submit(claim);
+
+        assertThat(view().mempool(9)).containsExactly(claim);
     }
 
     /** Version 4 with a limit of 100, long after the start of the peer. */

@@ -165,11 +165,9 @@ final class Submissions implements StepListener {
     /** From version 4 on it does not wait, unless it or the next one of its account has lost its keys or its disk. */
     private boolean mustEnd(Accepted one, long next) {
         TransactionBody body = one.transaction().body();
-        // Administration that is void itself is not held up: at any nonce, it is dropped with the next blocks.
-        boolean isHeldUp = body.nonce() > next
-                && !view(one.machine()).delay(one.transaction()).isVoid();
+
         return canFail(one)
-                && (isHeldUp || !body.payload().isFree())
+                && (body.nonce() > next || !body.payload().isFree())
                 && accepted.stream()
                         .anyMatch(first -> first.transaction()
                                         .sender()

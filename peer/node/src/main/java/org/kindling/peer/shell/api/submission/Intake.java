@@ -10,11 +10,13 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
+import org.kindling.http.Problem;
 import org.kindling.peer.boundary.Verdict;
 import org.kindling.peer.shell.PeerAccess;
 import org.kindling.peer.shell.api.request.ApiError;
 import org.kindling.peer.shell.api.request.RequestRejected;
 import org.kindling.protocol.Fault;
+import org.kindling.protocol.internal.Payloads;
 import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Transaction;
 
@@ -140,6 +142,15 @@ final class Intake {
     private Future<?> submitAll(List<Item> some) {
         List<Future<Verdict>> verdicts = new ArrayList<>(some.size());
         for (Item item : some) {
+            if (Payloads.collectsDues(item.transaction())) {
+                item.verdict()
+                        .fail(new RequestRejected(new Problem(
+                                422,
+                                Fault.NOT_DUE.slug(),
+                                "Refused",
+                                "only validators collect dues, because they count those paid by hand; wait for them")));
+                continue;
+            }
             Future<Verdict> verdict = undecided == null
                     ? peer.submit(item.transaction())
                     : peer.submitWithoutReplacing(item.transaction());

@@ -8,6 +8,7 @@ import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.Count;
 import org.kindling.cli.support.Durations;
 import org.kindling.cli.support.ExitCode;
+import org.kindling.cli.support.ShellWord;
 import org.kindling.cli.transaction.Actor;
 import org.kindling.cli.transaction.Club;
 import org.kindling.cli.transaction.Dispatch;
@@ -96,7 +97,10 @@ final class TreasurySignersCommand implements Runnable {
         }
         PublicKey own = wallet.key().publicKey();
         if (!chosen.keys().contains(own) && club.isAdmin(own)) {
-            dispatch.printer().message("this wallet stays an administrator");
+            dispatch.printer()
+                    .message(
+                            "this wallet stays an administrator: it can admit and remove members, change settings, and give the treasury new signers unless the present ones object. To pass that role to one of them afterwards: kindling treasury handover "
+                                    + ShellWord.of(wallet.file()) + " --to NAME");
         }
         if (!dispatch.goesOn(isDryRun, "Change the signers?")
                 || cosign.send(treasury, HandoverPlan.changeTo(club, stored), club, dispatch)) {

@@ -19,6 +19,7 @@ import org.kindling.api.status.StatusAnswer;
 import org.kindling.cli.key.PassphraseOption;
 import org.kindling.cli.option.PeerOption;
 import org.kindling.cli.support.CommandFailed;
+import org.kindling.cli.support.Count;
 import org.kindling.cli.support.ExitCode;
 import org.kindling.cli.support.Memberships;
 import org.kindling.cli.support.Mixins;
@@ -73,6 +74,7 @@ public final class AdminOption {
     private final List<KeyPair> keys = new ArrayList<>();
     private @Nullable Sender sender;
     private boolean hasWarned;
+    private List<PublicKey> signers = List.of();
     private Function<Path, KeyPair> reader = file -> passphrase.readAny(file);
 
     /** For a command that has other options for the keys. */
@@ -85,10 +87,10 @@ public final class AdminOption {
 
     /** The first of the wallets here that signs for the treasury. */
     Actor treasury(Club club, PeerOption peer) {
-        List<PublicKey> signers = club.signers(club.treasury().key()).keys();
+        List<PublicKey> present = club.signers(club.treasury().key()).keys();
         List<KeyPair> here = keys(peer);
         return IntStream.range(0, here.size())
-                .filter(i -> signers.contains(here.get(i).publicKey()))
+                .filter(i -> present.contains(here.get(i).publicKey()))
                 .mapToObj(i -> Actor.ofTreasury(club, files.get(i), here.get(i)))
                 .findFirst()
                 .orElseThrow(() -> new CommandFailed(
@@ -98,13 +100,22 @@ public final class AdminOption {
                         .because(Fault.WRONG_SIGNERS.slug()));
     }
 
-    /** The keys, after the peer has confirmed that they are administrators. */
+    /** Lets the signers of the treasury approve, too, if this role needs them. It must precede {@link #keys}. */
+    void grants(MemberRole role, PeerOption peer) {
+        if (role.includes(MemberRole.VALIDATOR)) {
+            signers = TreasuryGuard.overValidators(new Preview(Club.stateOf(peer)), adminsNeeded(peer))
+                    .map(TreasuryGuard::able)
+                    .orElse(List.of());
+        }
+    }
+
+    /** The keys, after the peer has confirmed that their approvals count. */
     public List<KeyPair> keys(PeerOption peer) {
         if (keys.isEmpty()) {
             requireMembers(peer);
             for (Path file : files) {
                 KeyPair key = reader.apply(file);
-                if (!isAdmin(key.publicKey(), peer) && !hasResigned(key.publicKey(), peer)) {
+                if (!counts(key.publicKey(), peer) && !hasResigned(key.publicKey(), peer)) {
                     throw new CommandFailed(
                             ExitCode.REFUSED,
                             "the key in '" + file + "' is "
@@ -123,6 +134,14 @@ public final class AdminOption {
                 .flatMap(continuation -> continuation.earlier().stream())
                 .flatMap(step -> Payloads.decision(step).stream())
                 .anyMatch(change -> change.content().member().equals(key));
+    }
+
+    private boolean counts(PublicKey key, PeerOption peer) {
+        return signers.contains(key) || isAdmin(key, peer);
+    }
+
+    private static int adminsNeeded(PeerOption peer) {
+        return requireMembers(peer).membership().orElseThrow().adminsNeeded();
     }
 
     private static boolean isAdmin(PublicKey key, PeerOption peer) {
@@ -148,14 +167,23 @@ public final class AdminOption {
             List<Recovery.Approval> earlier, PeerOption peer, Function<KeyPair, Recovery.Approval> signature) {
         Map<PublicKey, Recovery.Approval> all = new TreeMap<>();
         earlier.stream()
-                .filter(approval -> isAdmin(approval.operator(), peer))
+                .filter(approval -> counts(approval.operator(), peer))
                 .forEach(approval -> all.put(approval.operator(), approval));
         for (KeyPair key : keys(peer)) {
             all.putIfAbsent(key.publicKey(), signature.apply(key));
         }
+        PublicKey admin = all.keySet().stream()
+                .filter(key -> signers.isEmpty() || isAdmin(key, peer))
+                .findFirst()
+                .orElseThrow(() -> new CommandFailed(
+                        ExitCode.REFUSED,
+                        "no administrator has approved this; nothing was changed; add one with --admin-key"));
         return all.values().stream()
-                .sorted(Comparator.comparing(Recovery.Approval::operator))
+                .sorted(Comparator.comparing(
+                                (Recovery.Approval each) -> !each.operator().equals(admin))
+                        .thenComparing(each -> !signers.contains(each.operator())))
                 .limit(MembershipRules.NEEDED_MAX)
+                .sorted(Comparator.comparing(Recovery.Approval::operator))
                 .toList();
     }
 
@@ -189,9 +217,7 @@ public final class AdminOption {
         List<PublicKey> approvers = keys(peer).stream().map(KeyPair::publicKey).toList();
         if (!hasWarned
                 && TreasuryGuard.of(state)
-                        .filter(guard -> !guard.isBackedBy(
-                                approvers,
-                                requireMembers(peer).membership().orElseThrow().adminsNeeded()))
+                        .filter(guard -> !guard.isBackedBy(approvers, adminsNeeded(peer)))
                         .isPresent()
                 && (state.setting(Setting.CREDIT_LIMIT, Optional.empty()).orElse(0) > 0
                         || state.proposal(Setting.CREDIT_LIMIT, Optional.empty())
@@ -245,6 +271,18 @@ public final class AdminOption {
     /** How many administrators must still approve. */
     static int missing(Roster roster, boolean isCritical, int approvals) {
         return Math.max(0, roster.needed(isCritical) - approvals);
+    }
+
+    /** How many signers of the treasury must still approve a new validator. */
+    static int missingSigners(PeerOption peer, List<Recovery.Approval> approvals) {
+        return TreasuryGuard.missingForValidator(new Preview(Club.stateOf(peer)), adminsNeeded(peer), approvals);
+    }
+
+    /** Who must still approve; a network asks for either. */
+    static String words(int admins, int signers) {
+        return signers > 0
+                ? Count.of(signers, "more signer") + " of the treasury"
+                : Count.of(admins, "more administrator");
     }
 
     /** The first key, which sends the decisions. */

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.kindling.api.member.People;
 import org.kindling.api.pledge.TabAnswer;
 import org.kindling.cli.support.CommandFailed;
@@ -16,9 +17,11 @@ import org.kindling.cli.transaction.Club;
 import org.kindling.cli.transaction.Dispatch;
 import org.kindling.cli.transaction.KeyChangeWords;
 import org.kindling.cli.transaction.Sending;
+import org.kindling.cli.transaction.Succession;
 import org.kindling.club.Plan;
 import org.kindling.club.RemovalPlan;
 import org.kindling.club.WriteOffPlan;
+import org.kindling.peer.core.chain.entry.PresentKeys;
 import org.kindling.peer.core.chain.entry.Preview;
 import org.kindling.peer.core.chain.entry.StoredTakeovers;
 import org.kindling.protocol.crypto.PublicKey;
@@ -171,6 +174,18 @@ record Departure(Club club, PublicKey member, boolean isWrittenOff, boolean isFo
 
     /** Under all versions of the rules, and for each administrator who approves. */
     static void warnOfSharedKeys(Club club, PublicKey member, Roster roster, Printer printer) {
+        Preview before = new Preview(club.state());
+        if (before.has(Feature.PRESENT_KEYS) && before.hasKeyChanges()) {
+            Preview after = new Preview(before);
+            after.setMember(member, new MemberEntry(Optional.empty(), 1));
+            Stream.concat(Stream.of(member), club.signers(member).keys().stream())
+                    .flatMap(key -> club.signedBy(key).stream())
+                    .distinct()
+                    .filter(other -> after.member(other).role().isPresent()
+                            && !club.isTreasury(other)
+                            && PresentKeys.needsBarred(after, other))
+                    .forEach(other -> printer.message(Succession.locked(club, other)));
+        }
         RemovalPlan.sharedKeys(club, member).forEach((key, accounts) -> {
             String others = accounts.stream()
                     .map(other -> club.isTreasury(other) ? "the treasury" : roster.label(other))

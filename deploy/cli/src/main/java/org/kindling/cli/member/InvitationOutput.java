@@ -78,8 +78,13 @@ final class InvitationOutput {
         KnownInvitation invitation = KnownInvitation.of(grant);
         Roster roster = Roster.of(peer, printer);
         Duration left = roster.timeLeft(invitation);
-        int missing = AdminOption.missing(
-                roster, content.role() != MemberRole.MEMBER, grant.approvals().size());
+        int signers =
+                content.role().includes(MemberRole.VALIDATOR) ? AdminOption.missingSigners(peer, grant.approvals()) : 0;
+        int missing = signers
+                + AdminOption.missing(
+                        roster,
+                        content.role() != MemberRole.MEMBER,
+                        grant.approvals().size());
         Optional<Prediction> prediction = content.role().includes(MemberRole.VALIDATOR)
                 ? Prediction.ask(peer, content.invitation(), Optional.of(content.role()))
                 : Optional.empty();
@@ -116,7 +121,7 @@ final class InvitationOutput {
                         ? (isLink
                                 ? "to join with it: open it in the browser of the phone"
                                 : "to join with it: kindling join " + named)
-                        : "not valid yet: " + Count.of(missing, "more administrator")
+                        : "not valid yet: " + AdminOption.words(missing, signers)
                                 + " must approve it with: kindling invite approve " + named
                                 + " --admin-key FILE --data DIR" + (isForWallet ? " --phone" : ""));
     }

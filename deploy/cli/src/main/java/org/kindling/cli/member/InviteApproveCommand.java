@@ -48,6 +48,7 @@ final class InviteApproveCommand implements Runnable {
                         ExitCode.REFUSED, "this capsule contains no invitation, so there is nothing to approve"));
         Grant grant = invitation.grant();
         requireUsable(grant);
+        admin.grants(grant.content().role(), peer);
         List<Recovery.Approval> approvals =
                 admin.approvals(grant.approvals(), peer, key -> grant.content().sign(key));
         output.print(

@@ -105,6 +105,7 @@ final class InviteCreateCommand implements Runnable {
     @Override
     public void run() {
         output.check(printer);
+        admin.grants(role, peer);
         if (role == MemberRole.VALIDATOR_ADMIN) {
             Sending.require(Feature.DUAL_ROLE, peer.read(PeerRoutes.NETWORK), "a key with both roles");
         }

@@ -7,6 +7,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.kindling.api.json.Answer;
 import org.kindling.api.member.ForecastAnswer;
@@ -14,7 +15,6 @@ import org.kindling.api.member.RoleName;
 import org.kindling.cli.option.PeerOption;
 import org.kindling.cli.option.WaitTargetOption;
 import org.kindling.cli.support.CommandFailed;
-import org.kindling.cli.support.Count;
 import org.kindling.cli.support.ExitCode;
 import org.kindling.cli.support.Printer;
 import org.kindling.cli.transaction.Actor;
@@ -139,6 +139,7 @@ public final class MemberDecision {
 
     /** @param isWrittenOff whether the treasury gives up the debt of a member that is removed */
     void decide(String member, Optional<MemberRole> role, boolean isWrittenOff) {
+        role.ifPresent(next -> admin.grants(next, peer));
         Roster roster = prepare();
         MemberNames names = new MemberNames(roster, /* areInvitationsMeant= */ role.isEmpty());
         PublicKey key = continuation.earlier().stream()
@@ -292,6 +293,7 @@ public final class MemberDecision {
     void approve(String text) {
         MemberChange change = parse(text);
         MemberChange.Content content = change.content();
+        content.role().ifPresent(next -> admin.grants(next, peer));
         Roster roster = prepare();
         roster.requireSameNetwork(content.network(), "decision");
         printer.message("approved so far by "
@@ -350,10 +352,14 @@ public final class MemberDecision {
                 roster,
                 prediction.isCritical() || barsSigner,
                 change.approvals().size());
-        if (missing > 0) {
-            printer.message("nothing was changed yet: " + Count.of(missing, "more administrator")
+        Predicate<MemberRole> validates = role -> role.includes(MemberRole.VALIDATOR);
+        boolean appoints = content.role().filter(validates).isPresent()
+                && prediction.before().filter(validates).isEmpty();
+        int signers = appoints ? AdminOption.missingSigners(peer, change.approvals()) : 0;
+        if (missing + signers > 0) {
+            printer.message("nothing was changed yet: " + AdminOption.words(missing, signers)
                     + " must approve this with: kindling member approve TEXT --admin-key FILE --data DIR");
-            return new Outcome(prediction, decision, missing, /* isRepeated= */ false, Optional.empty());
+            return new Outcome(prediction, decision, missing + signers, /* isRepeated= */ false, Optional.empty());
         }
         Hash id =
                 admin.sender(price, peer).send(new Payload.ChangeMember(change)).id();

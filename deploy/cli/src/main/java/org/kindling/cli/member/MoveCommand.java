@@ -132,6 +132,7 @@ public final class MoveCommand implements Runnable {
     public void run() {
         Endpoint endpoint = endpoint();
         Roster roster = Roster.of(peer, printer);
+        admin.grants(MemberRole.VALIDATOR, peer);
         requireApprovals(roster);
         PublicKey node = peer.read(PeerRoutes.STATUS)
                 .membership()
@@ -357,6 +358,13 @@ public final class MoveCommand implements Runnable {
             }
             MemberChange.Content content = new MemberChange.Content(roster.network(), key, role, prediction.sequence());
             MemberChange change = new MemberChange(content, admin.approvals(List.of(), peer, content::sign));
+            if (role.equals(Optional.of(MemberRole.VALIDATOR))
+                    && AdminOption.missingSigners(peer, change.approvals()) > 0) {
+                throw new CommandFailed(
+                        ExitCode.REFUSED,
+                        "two signers of the treasury must approve the server; add their wallets with --admin-key, or send them the text of 'kindling member promote "
+                                + key.hex() + " --role validator" + admin.asTyped(peer) + "'");
+            }
             admin.sender(price, peer).send(new Payload.ChangeMember(change));
             return Optional.of("the decision waits for a block");
         });

@@ -242,9 +242,7 @@ public final class Succession {
                         .ifPresent(lines::add);
             }
             if (club.role(key).isPresent() && !club.isTreasury(key) && PresentKeys.needsBarred(after, key)) {
-                lines.add(
-                        "the standing orders of " + club.name(key)
-                                + " then wait, because it needs a former key; give it other signers with 'kindling wallet set-keys'");
+                lines.add(locked(club, key));
             }
             for (PresentKeys.Place place : PresentKeys.places(after, key)) {
                 if (!place.passed().isEmpty()) {
@@ -257,6 +255,12 @@ public final class Succession {
             }
         }
         return lines;
+    }
+
+    /** The warning for a member's account that is left with too few signers. */
+    public static String locked(Club club, PublicKey account) {
+        return "warning: " + club.name(account)
+                + " then cannot pay, because it needs a former key; first give it other signers with 'kindling wallet set-keys'. Afterwards, a removed key must be admitted for that with 'kindling member promote KEY --role member'";
     }
 
     /** Fails for an administrator whose approval of this version of the rules would not count. */

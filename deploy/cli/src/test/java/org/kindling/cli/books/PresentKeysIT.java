@@ -24,6 +24,9 @@ final class PresentKeysIT {
             rolesGoToPresentKeys(club);
             creditNeedsTheSigners(club);
             oneSignerStopsARecovery(club);
+            aValidatorNeedsTheSigners(club);
+            aRemovedKeyLocksAnAccountUntilItsReadmission(club);
+            theFounderPassesItsRoleOn(club);
         }
     }
 
@@ -100,6 +103,7 @@ final class PresentKeysIT {
                 admin@me$ member promote Ben --role admin
                 me$ treasury signers ~/club/founder.wallet Anna Ben --needed 2 --wait available:1
                 err: administrators can grant credit without the signers … network upgrade
+                err: stays an administrator: it can … treasury handover … founder.wallet --to NAME
                 me$ wallet set-keys ~/ben.wallet --signer ~/bens-new.wallet --wait available:1
                 err: still signs for the treasury … keeps the role admin
                 me$ network upgrade --admin-key ~/ben.wallet
@@ -161,6 +165,51 @@ final class PresentKeysIT {
                 admin@me$ credit set default ~/dora.wallet --admin-key ~/annas-third.wallet \
                 --admin-key ~/bens-new.wallet --wait available:1
                 me$ wallet send ~/dora.wallet --to Ben=50
+                """);
+    }
+
+    private static void aValidatorNeedsTheSigners(TestNetwork club) {
+        CommandOutput begun =
+                club.me().admin("member promote Cleo --role validator").ok();
+        assertThat(begun.err()).contains("2 more signers of the treasury");
+        String half = club.me()
+                .run("member approve " + begun.text() + " --admin-key ~/bens-new.wallet")
+                .ok()
+                .text();
+        club.play("""
+                me$ member promote Cleo --role validator --admin-key ~/bens-new.wallet
+                exit: 4
+                err: no administrator has approved
+                me$ member approve %s --admin-key ~/spare.wallet --admin-key ~/annas-third.wallet --wait available:1
+                err: takes effect
+                admin@me$ member promote Cleo --role member --wait available:1
+                admin@me$ invite create --role validator --admin-key ~/bens-new.wallet --force --save ~/half.txt
+                err: 1 more signer of the treasury
+                me$ invite approve ~/half.txt --admin-key ~/annas-third.wallet
+                err: to join with it
+                """, half);
+    }
+
+    private static void aRemovedKeyLocksAnAccountUntilItsReadmission(TestNetwork club) {
+        club.play("""
+                me$ wallet set-keys ~/dora.wallet --signer Cleo --wait available:1
+                admin@me$ member rename ~/dora.wallet Dora --wait available:1
+                admin@me$ member revoke Cleo --wait available:1
+                err: Dora then cannot pay … member promote KEY --role member
+                me$ wallet set-keys ~/cleo.wallet --account Dora --signer Ben
+                exit: 4
+                err: signer-removed
+                admin@me$ member promote Cleo --role member --wait available:1
+                me$ wallet set-keys ~/cleo.wallet --account Dora --signer Ben
+                """);
+    }
+
+    private static void theFounderPassesItsRoleOn(TestNetwork club) {
+        club.play("""
+                me$ treasury handover ~/club/founder.wallet --to Ben --wait available:1
+                admin@me$ member rename Cleo Clio
+                exit: 4
+                me$ member rename Cleo Clio --admin-key ~/bens-new.wallet
                 """);
     }
 

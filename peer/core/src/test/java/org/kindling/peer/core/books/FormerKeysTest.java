@@ -289,12 +289,17 @@ final class FormerKeysTest {
     }
 
     @Test
-    void noRemovalFreezesTheAccountOfAPresentMember() {
+    void aRemovedKeyThatAnAccountNeedsSignsOnlyAfterItsReadmissionOrForAnExit() {
         club.must(ANNA, keys(1, PHONE));
         club.must(CLEO, keys(2, PHONE, BEN));
         club.must(EVE, role(club, PHONE, ADMIN, EVE));
 
         club.must(PHONE, role(club, PHONE, Optional.empty(), PHONE));
+
+        assertThat(club.sendFor(ANNA, NOTE, PHONE)).contains(Fault.SIGNER_REMOVED);
+        assertThat(club.sendFor(CLEO, keys(1, PHONE), PHONE, BEN)).contains(Fault.SIGNER_REMOVED);
+        assertThat(ChildAccount.in(club.state(), CLEO.publicKey()).barred()).isEmpty();
+        club.must(EVE, role(club, PHONE, MEMBER, EVE));
 
         assertThat(club.sendFor(ANNA, NOTE, PHONE)).isEmpty();
         assertThat(club.sendFor(CLEO, keys(1, BEN), PHONE, BEN)).isEmpty();

@@ -125,6 +125,23 @@ final class GuardedTreasuryTest {
     }
 
     @Test
+    void aNewValidatorNeedsTwoSignersOrTheRecoveryOfTheirLostKeys() {
+        Optional<MemberRole> validator = Optional.of(MemberRole.VALIDATOR);
+        club.must(FOUNDER, keys(3, ANNA, BEN, EVE));
+
+        assertThat(club.send(EVE, role(club, PHONE, validator, EVE, FOUNDER, CLEO)))
+                .contains(Fault.APPROVALS_MISSING);
+        assertThat(club.send(EVE, role(club, PHONE, validator, ANNA, BEN))).contains(Fault.APPROVALS_MISSING);
+        assertThat(club.send(PHONE, join(club, PHONE, EVE, MemberRole.VALIDATOR_ADMIN)))
+                .contains(Fault.APPROVALS_MISSING);
+        club.must(EVE, role(club, PHONE, validator, EVE, ANNA));
+        club.must(EVE, role(club, PHONE, MEMBER, EVE));
+        assertThat(club.recover(FOUNDER, CLEO)).isEmpty();
+        club.grow(10);
+        club.must(EVE, role(club, PHONE, validator, EVE));
+    }
+
+    @Test
     void twoAdministratorsThatMustAgreeAreNoSingleKey() {
         ClubFixture two = new ClubFixture(FOURTH, 2);
         two.must(FOUNDER, keys(2, ANNA, BEN));

@@ -65,9 +65,13 @@ final class KeyActs {
     }
 
     static Payload join(ClubFixture club, KeyPair key, KeyPair admin) {
+        return join(club, key, admin, MemberRole.MEMBER);
+    }
+
+    static Payload join(ClubFixture club, KeyPair key, KeyPair admin, MemberRole role) {
         KeyPair invitation = BlockFixture.key("a further invitation");
-        Grant.Content grant = new Grant.Content(
-                club.spec().id(), invitation.publicKey(), MemberRole.MEMBER, 9, Height.of(1_000), "Dora");
+        Grant.Content grant =
+                new Grant.Content(club.spec().id(), invitation.publicKey(), role, 9, Height.of(1_000), "Dora");
         return new Payload.Join(
                 Credential.of(new Grant(grant, List.of(grant.sign(admin))), invitation, key.publicKey()));
     }

@@ -72,12 +72,15 @@ record Attempts(Trial trial, LedgerAudit audit, PublicKey account, List<PublicKe
                 Stream.of(
                         join(INVITATION, MemberRole.MEMBER),
                         join(INVITATION, MemberRole.ADMIN),
+                        join(INVITATION, MemberRole.VALIDATOR),
                         join(PUPPET, MemberRole.MEMBER));
             case CHANGE_MEMBER ->
                 Stream.of(
                         trial.decision(account, Optional.empty(), /* isNotice= */ false, approving),
                         trial.decision(account, Optional.of(MemberRole.MEMBER), /* isNotice= */ false, approving),
                         trial.decision(account, Optional.of(MemberRole.ADMIN), /* isNotice= */ false, approving),
+                        trial.decision(
+                                account, Optional.of(MemberRole.VALIDATOR_ADMIN), /* isNotice= */ false, approving),
                         trial.decision(account, Optional.of(MemberRole.ADMIN), /* isNotice= */ true, approving));
             case SET_KEYS -> nextSigners().map(next -> new PayloadV2.SetKeys(new AccountKeys(next, 1_000)));
             case RECOVER_KEYS ->

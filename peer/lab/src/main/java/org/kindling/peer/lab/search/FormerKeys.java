@@ -55,9 +55,7 @@ record FormerKeys(SmallClub club, LedgerAudit audit, Predicate<List<?>> isNew) {
             expectRefused(
                     PayloadKind.of(payload) == PayloadKind.COSIGN
                             ? trial.sendAlone(key, payload)
-                            : !payload.isFree()
-                                    && !audit.powers().isIndispensable(key, seat.account())
-                                    && trial.send(seat, signing, payload),
+                            : !payload.isFree() && trial.send(seat, signing, payload),
                     "signs '" + Slug.of(PayloadKind.of(payload)) + "' for an account");
         }
     }

@@ -160,6 +160,9 @@ final class LoneKey {
             club.fail(ClubProperty.TWO_SIGNATURES, nameOf(own.get(0)) + " alone takes the units of others: " + moves);
         } else if (trial.copy().send(TREASURY, own, new Payload.Notarisation(Hash.ZERO))) {
             club.fail(ClubProperty.TWO_SIGNATURES, nameOf(own.get(0)) + " alone takes the treasury: " + moves);
+        } else if (own.stream()
+                .anyMatch(key -> trial.state().isAwaited(key) && !start.state().isAwaited(key))) {
+            club.fail(ClubProperty.TWO_SIGNATURES, nameOf(own.get(0)) + " alone appoints a validator: " + moves);
         }
     }
 

@@ -152,6 +152,9 @@ final class MemberCommands {
                 .filter(guard -> role.isEmpty() && approving.size() == 1 && guard.needs(key))
                 .ifPresent(guard ->
                         guard.able().stream().limit(guard.needed()).map(pairs).forEach(approving::add));
+        TreasuryGuard.overValidators(view(at)::account, club.spec().membership().adminsNeeded())
+                .filter(any -> role.equals(Optional.of(MemberRole.VALIDATOR)))
+                .ifPresent(guard -> guard.able().stream().limit(2).map(pairs).forEach(approving::add));
         return submissions.submit(
                 at,
                 FOUNDER,

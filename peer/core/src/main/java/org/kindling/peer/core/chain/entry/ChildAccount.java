@@ -27,7 +27,17 @@ public record ChildAccount(PublicKey firstKey, Amount balance, Optional<Signers>
     public static ChildAccount in(StateView child, PublicKey firstKey) {
         Address address = Address.of(firstKey);
         Optional<Signers> keys = child.keys(address).map(status -> status.keys().signers());
-        List<PublicKey> barred = PresentKeys.unable(child, firstKey);
+        // No key can be admitted again in the last state of a child, so the balance would be lost.
+        boolean isShort = keys.isPresent()
+                && child.has(Feature.PRESENT_KEYS)
+                && !child.isTreasury(firstKey)
+                && PresentKeys.needsBarred(child, firstKey);
+        List<PublicKey> barred = isShort
+                ? PresentKeys.places(child, firstKey).stream()
+                        .filter(PresentKeys.Place::isVacant)
+                        .map(PresentKeys.Place::key)
+                        .toList()
+                : PresentKeys.unable(child, firstKey);
         return new ChildAccount(firstKey, child.account(address).balance(), keys, barred);
     }
 

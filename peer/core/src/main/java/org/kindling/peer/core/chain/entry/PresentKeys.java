@@ -131,10 +131,7 @@ public final class PresentKeys {
                 .map(own -> keysOf(own).get(0));
     }
 
-    /**
-     * The signers whose signatures do not count for an account. A removal concerns the treasury, and the account of a
-     * member as long as enough other signers remain.
-     */
+    /** The signers whose signatures do not count. A removal concerns the treasury and the accounts of members. */
     public static List<PublicKey> unable(StateView state, PublicKey account) {
         List<Place> places = places(state, account);
         boolean isTreasury = state.isTreasury(account);
@@ -143,8 +140,7 @@ public final class PresentKeys {
         }
         boolean isOfMember = isTreasury
                 || state.has(Feature.PRESENT_KEYS)
-                        && state.member(account).role().isPresent()
-                        && !needsBarred(state, account);
+                        && state.member(account).role().isPresent();
         return places.stream()
                 .filter(place -> isOfMember ? state.isBarred(place.key(), account) : place.isVacant())
                 .map(Place::key)

@@ -43,7 +43,17 @@ public record MemberRules(NetworkSpec spec) {
         if (state.uses(content.invitation()) >= content.uses()) {
             return Optional.of(Fault.INVITATION_USED_UP);
         }
-        return approvalFault(state, credential.grant().approvals(), content.role() != MemberRole.MEMBER);
+        List<Recovery.Approval> approvals = credential.grant().approvals();
+        return content.role().includes(MemberRole.VALIDATOR)
+                ? appointmentFault(state, approvals)
+                : approvalFault(state, approvals, content.role() != MemberRole.MEMBER);
+    }
+
+    /** Empty if these approvals are enough for a new validator. */
+    public Optional<Fault> appointmentFault(StateView state, List<Recovery.Approval> approvals) {
+        return TreasuryGuard.missingForValidator(state, spec.membership().adminsNeeded(), approvals) > 0
+                ? Optional.of(Fault.APPROVALS_MISSING)
+                : approvalFault(state, approvals, /* isCritical= */ true);
     }
 
     /** Empty if enough of the signers are administrators. */

@@ -59,6 +59,22 @@ public record TreasuryGuard(StateView state, KeyStatus treasury) {
                 .filter(guard -> !guard.isBackedBy(keys, spec.membership().adminsNeeded()));
     }
 
+    /** The guard whose signers must approve a new validator, which could hold their objections back. */
+    public static Optional<TreasuryGuard> overValidators(StateView state, int adminsNeeded) {
+        return adminsNeeded > 1 ? Optional.empty() : of(state);
+    }
+
+    /** How many signers must still approve a new validator. Two fit beside the approval of an administrator. */
+    public static int missingForValidator(StateView state, int adminsNeeded, List<Recovery.Approval> approvals) {
+        return overValidators(state, adminsNeeded)
+                .map(guard -> approvals.stream()
+                        .map(Recovery.Approval::operator)
+                        .filter(guard.able()::contains)
+                        .count())
+                .map(signers -> (int) Math.max(0, 2 - signers))
+                .orElse(0);
+    }
+
     /** Whether these are enough signers, or enough administrators where several must agree. */
     public boolean isBackedBy(List<PublicKey> keys, int adminsNeeded) {
         return missing(keys) == 0

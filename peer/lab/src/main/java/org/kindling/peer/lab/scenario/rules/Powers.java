@@ -258,14 +258,6 @@ public final class Powers {
                 || !removed.contains(key) && isPerson(account) && places.size() == 1;
     }
 
-    /** Whether the account of a member would be frozen without this barred signer, which then signs but has no vote. */
-    public boolean isIndispensable(PublicKey key, PublicKey account) {
-        return isPerson(account)
-                && places(account).containsKey(key)
-                && !isReplaced(key)
-                && !suffice(able(account), account);
-    }
-
     /** The signers whose signatures count. */
     public List<PublicKey> able(PublicKey account) {
         return signers(account).keys().stream()

@@ -53,7 +53,8 @@ public record ChangeMemberRule(Payload.ChangeMember payload) implements PayloadR
         if (before.sequence() != content().sequence() || !changesAnything(state, before)) {
             return Optional.of(Fault.MEMBER_CHANGED_SINCE);
         }
-        if (after.is(MemberRole.VALIDATOR) && !before.is(MemberRole.VALIDATOR) && state.isGuilty(member)) {
+        boolean appoints = after.is(MemberRole.VALIDATOR) && !before.is(MemberRole.VALIDATOR);
+        if (appoints && state.isGuilty(member)) {
             return Optional.of(Fault.VALIDATOR_GUILTY);
         }
         boolean losesAdmin = before.is(MemberRole.ADMIN) && !after.is(MemberRole.ADMIN);
@@ -68,6 +69,7 @@ public record ChangeMemberRule(Payload.ChangeMember payload) implements PayloadR
         }
         return context.members()
                 .approvalFault(state, approvals, isCritical(before) || isCritical(after))
+                .or(() -> appoints ? context.members().appointmentFault(state, approvals) : Optional.empty())
                 .or(() -> keysFault(state, context.spec(), before));
     }
 

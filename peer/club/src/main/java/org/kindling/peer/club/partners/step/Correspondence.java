@@ -307,7 +307,9 @@ final class Correspondence {
 
     private Pending<byte[]> answer(Letter.Wish wish, Source source, Optional<Hash> after, long deadlineMillis) {
         Optional<Edition> written = edition;
-        Pending<Letter> answer = wish.decided().isPresent() && showsBalances(source)
+        long turn = exits.turn();
+        boolean isExit = wish.decided().isPresent() && showsBalances(source);
+        Pending<Letter> answer = isExit
                 ? exit(wish, deadlineMillis)
                 : writer.write(
                         partner,
@@ -319,10 +321,13 @@ final class Correspondence {
         return answer.then(letter -> around.work(() -> isNews.test(letter) ? letter.encoded() : new byte[0]))
                 .then(encoded -> encoded.length > 0
                         ? Pending.of(encoded)
-                        : change(written, deadlineMillis)
-                                .then(hasChanged -> hasChanged
-                                        ? answer(wish, source, after, deadlineMillis)
-                                        : Pending.of(encoded)));
+                        : change(written, deadlineMillis).then(hasChanged -> {
+                            // Pages of unnamed accounts have the same mark, which earlier releases compute, too.
+                            if (isExit && exits.turn() != turn) {
+                                return answer(wish, source, Optional.empty(), deadlineMillis);
+                            }
+                            return hasChanged ? answer(wish, source, after, deadlineMillis) : Pending.of(encoded);
+                        }));
     }
 
     /** Rationale: the members of both ledgers can know the password, and a replay is expensive. */

@@ -71,7 +71,12 @@ final class Exits {
 
     /** It changes whenever the letter does. */
     long version() {
-        return changes + (isPaged ? around.timerMillis() / PAGE_MILLIS : 0);
+        return changes + turn();
+    }
+
+    /** It changes whenever the letters go on to further accounts. */
+    long turn() {
+        return isPaged ? around.timerMillis() / PAGE_MILLIS : 0;
     }
 
     Optional<String> problem() {

@@ -7,6 +7,7 @@ import static org.kindling.peer.core.books.ClubFixture.CLEO;
 import static org.kindling.peer.core.books.ClubFixture.EVE;
 import static org.kindling.peer.core.books.ClubFixture.transfer;
 
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -142,8 +143,8 @@ final class DeliveryTest {
         assertThat(claimants(club.letter(), true)).containsExactlyInAnyOrder(GUEST.publicKey(), silent.publicKey());
     }
 
-    @Test
-    void aLargeChildTellsEveryBalanceInTurn() throws MalformedException {
+    /** More accounts without a known key than fit one letter. */
+    private List<Address> openLargeChild() {
         List<Address> guests =
                 IntStream.range(0, 513).mapToObj(i -> Address.of(guest(i))).toList();
         openChild();
@@ -156,6 +157,39 @@ final class DeliveryTest {
                             .map(guest -> new Payment(guest, Amount.of(1)))
                             .toList()));
         }
+        return guests;
+    }
+
+    @Test
+    void aParentThatOnlyListensGetsEveryBalanceOfALargeChild() throws MalformedException {
+        List<Address> guests = openLargeChild();
+        club.locate();
+        assertThat(other.side.end(EVE)).isEmpty();
+        club.runWith(other, 8);
+        List<byte[]> answers = new ArrayList<>();
+
+        for (int second = 0; second < 180; second += 10) {
+            club.pass(10_000);
+            other.pass(10_000);
+            club.calls.forEach(
+                    call -> call.outcome().whenDone(done -> done.value().ifPresent(answers::add)));
+            club.reach(other);
+        }
+
+        answers.removeIf(answer -> answer.length == 0);
+        Set<Address> told = new HashSet<>();
+        for (byte[] answer : answers) {
+            told.addAll(
+                    ChildExit.unnamed(Letter.decode(answer), club.side.stored().root())
+                            .keySet());
+        }
+        assertThat(guests).filteredOn(guest -> !told.contains(guest)).isEmpty();
+        assertThat(answers).as("about one letter a minute").hasSizeLessThan(6);
+    }
+
+    @Test
+    void aLargeChildTellsEveryBalanceInTurn() throws MalformedException {
+        List<Address> guests = openLargeChild();
         endChild();
         club.runWith(other, 8);
 

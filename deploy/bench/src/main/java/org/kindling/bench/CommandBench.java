@@ -1,7 +1,6 @@
 package org.kindling.bench;
 
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -20,6 +19,7 @@ import org.kindling.localnet.spec.NetworkDirectory;
 import org.kindling.localnet.spec.StakeNetwork;
 import org.kindling.peer.lab.scenario.measure.Distribution;
 import org.kindling.protocol.crypto.KeyPair;
+import org.kindling.protocol.internal.Resources;
 import org.kindling.protocol.internal.Wait;
 import org.kindling.protocol.ledger.Address;
 
@@ -143,9 +143,7 @@ public final class CommandBench {
         String name = Empty.class.getName().replace('.', '/') + ".class";
         Path classes = directory.resolve("classes");
         Files.createDirectories(classes.resolve(name).getParent());
-        try (InputStream bytes = Objects.requireNonNull(Empty.class.getResourceAsStream("/" + name))) {
-            Files.copy(bytes, classes.resolve(name));
-        }
+        Files.write(classes.resolve(name), Resources.bytes(Empty.class, "/" + name));
         Path java = Path.of(System.getProperty("java.home"), "bin", "java");
         return List.of(java.toString(), "-cp", classes.toString(), Empty.class.getName());
     }

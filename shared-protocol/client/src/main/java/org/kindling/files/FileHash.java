@@ -21,7 +21,7 @@ public final class FileHash {
     public static Hash sha256(Path file, long bytesMax) throws IOException {
         long left = bytesMax;
         try (InputStream in = Files.newInputStream(file)) {
-            MessageDigest sha256 = MessageDigest.getInstance("SHA-256");
+            MessageDigest sha256 = newDigest();
             byte[] buffer = new byte[1 << 16];
             for (int length = in.read(buffer); length >= 0; length = in.read(buffer)) {
                 left -= length;
@@ -32,6 +32,13 @@ public final class FileHash {
                 sha256.update(buffer, 0, length);
             }
             return Hash.of(sha256.digest());
+        }
+    }
+
+    /** SHA-256, for a file that is hashed while it is read or written. */
+    public static MessageDigest newDigest() {
+        try {
+            return MessageDigest.getInstance("SHA-256");
         } catch (NoSuchAlgorithmException e) {
             throw new IllegalStateException("every Java platform has SHA-256", e);
         }

@@ -1,13 +1,11 @@
 package org.kindling.http;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.kindling.protocol.crypto.Hash;
+import org.kindling.protocol.internal.Resources;
 
 /**
  * A static HTML page with one style and one script.
@@ -31,10 +29,10 @@ public record Page(String html, String policy) {
      * document.
      */
     public static Page of(Class<?> home, String name) {
-        String html = PART.matcher(read(home, name)).replaceAll(part -> {
+        String html = PART.matcher(Resources.text(home, name)).replaceAll(part -> {
             String file = part.group(1);
             Class<?> place = file.startsWith("look.") ? Page.class : home;
-            return Matcher.quoteReplacement(read(place, file).strip());
+            return Matcher.quoteReplacement(Resources.text(place, file).strip());
         });
         String policy =
                 "default-src 'none'; frame-ancestors 'none'; base-uri 'none'; form-action 'none'; connect-src 'self'; "
@@ -49,16 +47,5 @@ public record Page(String html, String policy) {
         byte[] digest =
                 Hash.sha256(text.getBytes(StandardCharsets.UTF_8)).bytes().toArray();
         return "'sha256-" + Base64.getEncoder().encodeToString(digest) + "'";
-    }
-
-    private static String read(Class<?> home, String name) {
-        try (InputStream stream = home.getResourceAsStream(name)) {
-            if (stream == null) {
-                throw new IllegalStateException("the resource " + name + " is missing from the build");
-            }
-            return new String(stream.readAllBytes(), StandardCharsets.UTF_8);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
     }
 }

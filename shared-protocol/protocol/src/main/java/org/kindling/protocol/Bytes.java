@@ -4,6 +4,7 @@ import java.nio.ByteBuffer;
 import java.security.MessageDigest;
 import java.util.Arrays;
 import java.util.HexFormat;
+import java.util.random.RandomGenerator;
 
 /**
  * An immutable byte string, ordered lexicographically as unsigned bytes.
@@ -41,6 +42,13 @@ public final class Bytes implements Comparable<Bytes> {
     /** Wraps the given array without a copy; the caller must not modify it afterwards. */
     public static Bytes wrap(byte[] array) {
         return array.length == 0 ? EMPTY : new Bytes(array);
+    }
+
+    /** The next bytes of this generator; a secret needs a secure one. */
+    public static Bytes random(RandomGenerator random, int size) {
+        byte[] bytes = new byte[size];
+        random.nextBytes(bytes);
+        return wrap(bytes);
     }
 
     /**

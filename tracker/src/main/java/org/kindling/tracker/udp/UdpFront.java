@@ -85,9 +85,8 @@ public final class UdpFront {
             InstantSource clock,
             String host,
             int port) {
-        byte[] secret = new byte[SECRET_BYTES];
-        new SecureRandom().nextBytes(secret);
-        UdpRequestHandler requestHandler = new UdpRequestHandler(directory, metrics, limits, Bytes.wrap(secret));
+        Bytes secret = Bytes.random(new SecureRandom(), SECRET_BYTES);
+        UdpRequestHandler requestHandler = new UdpRequestHandler(directory, metrics, limits, secret);
         VertxInternal internal = (VertxInternal) vertx;
         ContextInternal context = internal.getOrCreateContext();
         InetSocketAddress place = new InetSocketAddress(host, port);

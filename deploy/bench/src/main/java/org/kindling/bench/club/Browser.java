@@ -1,20 +1,17 @@
 package org.kindling.bench.club;
 
 import java.io.IOException;
-import java.io.InputStream;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.WebSocket;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletionStage;
@@ -27,6 +24,7 @@ import org.kindling.localnet.process.Await;
 import org.kindling.localnet.process.Leftovers;
 import org.kindling.localnet.process.PeerProcess;
 import org.kindling.localnet.process.StartFailed;
+import org.kindling.protocol.internal.Resources;
 
 /** Headless Chromium with an empty profile, in which {@code member.js} uses the wallet; driven by its DevTools port. */
 final class Browser implements AutoCloseable {
@@ -96,17 +94,13 @@ final class Browser implements AutoCloseable {
             Browser browser =
                     new Browser(process, newTab(Files.readAllLines(ports).get(0), messages), messages);
             browser.call("Page.enable", Map.of());
-            browser.call("Page.addScriptToEvaluateOnNewDocument", Map.of("source", script()));
+            browser.call(
+                    "Page.addScriptToEvaluateOnNewDocument",
+                    Map.of("source", Resources.text(Browser.class, "member.js")));
             return browser;
         } catch (IOException | RuntimeException e) {
             process.destroy();
             throw e;
-        }
-    }
-
-    private static String script() throws IOException {
-        try (InputStream text = Objects.requireNonNull(Browser.class.getResourceAsStream("member.js"))) {
-            return new String(text.readAllBytes(), StandardCharsets.UTF_8);
         }
     }
 

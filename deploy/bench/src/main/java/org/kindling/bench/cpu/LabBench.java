@@ -111,9 +111,7 @@ public final class LabBench {
     }
 
     private static KeyPair key(SplittableRandom random) {
-        byte[] seed = new byte[KeyPair.SEED_SIZE];
-        random.nextBytes(seed);
-        return KeyPair.fromSeed(Bytes.wrap(seed));
+        return KeyPair.fromSeed(Bytes.random(random, KeyPair.SEED_SIZE));
     }
 
     /**

@@ -19,6 +19,7 @@ import org.kindling.localnet.process.Await;
 import org.kindling.localnet.process.StartFailed;
 import org.kindling.localnet.process.Stopper;
 import org.kindling.peer.boundary.file.FileSettings;
+import org.kindling.protocol.internal.Wait;
 
 /**
  * Two validators of a private network. A client adds the files at the first; the time runs from the moment at which
@@ -90,7 +91,7 @@ final class KindlingPair implements Contender {
     private void awaitAll(LocalPeer receiver) throws IOException {
         Stopper interruption = new Stopper();
         long receivedBytes = 0;
-        long progressNanos = System.nanoTime();
+        Wait stall = Wait.upTo(STALL_MAX);
         do {
             FilesSummary files = receiver.api().status().files().orElse(null);
             if (files != null && files.whole() == load.files()) {
@@ -102,9 +103,9 @@ final class KindlingPair implements Contender {
             }
             if (files != null && files.activity().receivedBytes() > receivedBytes) {
                 receivedBytes = files.activity().receivedBytes();
-                progressNanos = System.nanoTime();
+                stall.renew();
             }
-        } while (System.nanoTime() - progressNanos < STALL_MAX.toNanos() && !interruption.pause(POLL_MILLIS));
+        } while (!stall.isOver() && !interruption.pause(POLL_MILLIS));
         throw new StartFailed(
                 "the second peer has received only " + receivedBytes + " of " + load.totalBytes() + " bytes");
     }

@@ -1,10 +1,9 @@
 package org.kindling.bench.file;
 
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Objects;
+import org.kindling.protocol.internal.Resources;
 
 /**
  * Two sessions of libtorrent with a torrent of version 2, timed from their connection. {@code torrent.py} has the
@@ -20,9 +19,7 @@ record LibtorrentPair(String python) implements Contender {
     @Override
     public Round copy(Path source, Path directory) throws IOException {
         String script = directory.resolve(SCRIPT).toString();
-        try (InputStream text = Objects.requireNonNull(LibtorrentPair.class.getResourceAsStream(SCRIPT))) {
-            Files.copy(text, Path.of(script));
-        }
+        Files.write(Path.of(script), Resources.bytes(LibtorrentPair.class, SCRIPT));
         String torrent = directory.resolve("files.torrent").toString();
         Path copy = Files.createDirectory(directory.resolve("copy"));
         try (Rival seed = start(directory, python, script, "seed", source.toString(), torrent);

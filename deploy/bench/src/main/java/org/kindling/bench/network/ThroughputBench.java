@@ -62,11 +62,7 @@ public final class ThroughputBench {
      * @param ratePerSecond payments offered per second; 0 for as many as the peers accept
      * @param paced for how long four fifths of the measured rate are offered afterwards; zero for not at all
      */
-    public record Load(int peers, int accounts, int transactions, int ratePerSecond, Duration slot, Duration paced) {
-        public Load(int peers, int accounts, int transactions, int ratePerSecond, Duration slot) {
-            this(peers, accounts, transactions, ratePerSecond, slot, Duration.ZERO);
-        }
-    }
+    public record Load(int peers, int accounts, int transactions, int ratePerSecond, Duration slot, Duration paced) {}
 
     /** @param directory directory for the data of all peers; not deleted */
     public ThroughputBench(Load load, Path directory, Consumer<String> progress) {

@@ -46,9 +46,7 @@ final class MemberRenewSecretCommand implements Runnable {
         dispatch.requireReachable();
         Payload payload = dispatch.continuation().plan(Payload.class, () -> {
             requireAllGone(Roster.of(dispatch.peer(), dispatch.printer()));
-            byte[] secret = new byte[NetworkSecret.SIZE];
-            new SecureRandom().nextBytes(secret);
-            return new PayloadV2.RenewSecret(new NetworkSecret(Bytes.wrap(secret)));
+            return new PayloadV2.RenewSecret(new NetworkSecret(Bytes.random(new SecureRandom(), NetworkSecret.SIZE)));
         });
         Hash id = sender.send(payload).id();
         dispatch.printer()

@@ -2,7 +2,6 @@ package org.kindling.cli.option;
 
 import java.time.Duration;
 import java.util.Optional;
-import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.Count;
@@ -39,11 +38,6 @@ public final class WaitOption {
     void untilAfter(String what, Duration least, Supplier<Optional<String>> missing) {
         Duration chosen = Duration.ofSeconds(timeoutSeconds);
         untilNothingMissing(what, chosen.compareTo(least) < 0 ? least : chosen, missing);
-    }
-
-    /** Returns when the condition holds. */
-    public static void until(String what, Duration limit, BooleanSupplier condition) {
-        untilNothingMissing(what, limit, () -> condition.getAsBoolean() ? Optional.empty() : Optional.of(""));
     }
 
     /** Polls; a peer that does not respond yet counts as an unmet condition. */

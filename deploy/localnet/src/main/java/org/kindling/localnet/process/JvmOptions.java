@@ -1,12 +1,8 @@
 package org.kindling.localnet.process;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;
-import java.util.Objects;
+import org.kindling.protocol.internal.Resources;
 
 /**
  * The argument files with the JVM options of Kindling's processes (decision 19). They are resources of this class; the
@@ -31,13 +27,9 @@ public enum JvmOptions {
 
     /** The lines of the file without its comments; each is one option. */
     public List<String> read() {
-        try (InputStream file = Objects.requireNonNull(JvmOptions.class.getResourceAsStream(fileName()), fileName())) {
-            return new String(file.readAllBytes(), StandardCharsets.UTF_8)
-                    .lines()
-                    .filter(line -> !line.isBlank() && !line.startsWith("#"))
-                    .toList();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return Resources.text(JvmOptions.class, fileName())
+                .lines()
+                .filter(line -> !line.isBlank() && !line.startsWith("#"))
+                .toList();
     }
 }

@@ -54,15 +54,11 @@ public record PeerProcess(Process process) {
         }
     }
 
-    public long pid() {
-        return process.pid();
-    }
-
     /** Calls the listener when the process ends for any reason; on another thread. */
     public void onExit(Runnable listener) {
-        Thread watch = new Thread(() -> awaitExit(listener), "watch-" + process.pid());
-        watch.setDaemon(true);
-        watch.start();
+        Daemons.named("watch-" + process.pid())
+                .newThread(() -> awaitExit(listener))
+                .start();
     }
 
     private void awaitExit(Runnable listener) {

@@ -16,8 +16,8 @@ public final class MemberNetwork {
     /** The same network with members. Transactions are free there, because new members have no units. */
     public static NetworkSpec spec(
             NetworkSpec open, MembershipRules.Access access, int adminsNeeded, List<KeyPair> admins) {
-        byte[] secret = new byte[access == MembershipRules.Access.PRIVATE ? NetworkSecret.SIZE : 0];
-        new SecureRandom().nextBytes(secret);
+        Bytes secret =
+                Bytes.random(new SecureRandom(), access == MembershipRules.Access.PRIVATE ? NetworkSecret.SIZE : 0);
         return new NetworkSpec(
                 open.name(),
                 open.genesisTimeMillis(),
@@ -30,7 +30,7 @@ public final class MemberNetwork {
                 open.voting(),
                 new MembershipRules(
                         access,
-                        Bytes.wrap(secret),
+                        secret,
                         adminsNeeded,
                         admins.stream().map(KeyPair::publicKey).sorted().toList()));
     }

@@ -144,9 +144,7 @@ public final class Partners {
     }
 
     public static Hash newPassword() {
-        byte[] random = new byte[Hash.SIZE];
-        RANDOM.nextBytes(random);
-        return new Hash(Bytes.wrap(random));
+        return new Hash(Bytes.random(RANDOM, Hash.SIZE));
     }
 
     /** The public listeners of this ledger that the peer knows. */

@@ -21,9 +21,7 @@ public record DhtKey(Bytes bytes) implements Comparable<DhtKey> {
     }
 
     public static DhtKey random(RandomGenerator random) {
-        byte[] bytes = new byte[InfoHash.SIZE];
-        random.nextBytes(bytes);
-        return new DhtKey(Bytes.wrap(bytes));
+        return new DhtKey(Bytes.random(random, InfoHash.SIZE));
     }
 
     /** How many leading bits the keys have in common; all 160 if they are equal. */

@@ -70,8 +70,8 @@ public record EncryptedSeed(PublicKey publicKey, Cost cost, Bytes salt, Bytes no
 
     /** Encrypts the seed of this key. */
     public static EncryptedSeed of(KeyPair key, char[] passphrase, Cost cost, SecureRandom random) {
-        Bytes salt = random(random, SALT_BYTES);
-        Bytes nonce = random(random, NONCE_BYTES);
+        Bytes salt = Bytes.random(random, SALT_BYTES);
+        Bytes nonce = Bytes.random(random, NONCE_BYTES);
         try {
             byte[] sealed = cipher(Cipher.ENCRYPT_MODE, passphrase, cost, salt, nonce)
                     .doFinal(key.seed().toArray());
@@ -92,12 +92,6 @@ public record EncryptedSeed(PublicKey publicKey, Cost cost, Bytes salt, Bytes no
         } catch (GeneralSecurityException e) {
             throw new AssertionError("every Java platform has AES-GCM", e);
         }
-    }
-
-    private static Bytes random(SecureRandom random, int size) {
-        byte[] bytes = new byte[size];
-        random.nextBytes(bytes);
-        return Bytes.wrap(bytes);
     }
 
     private static Cipher cipher(int mode, char[] passphrase, Cost cost, Bytes salt, Bytes nonce)

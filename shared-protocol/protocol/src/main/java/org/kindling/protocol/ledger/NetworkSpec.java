@@ -264,42 +264,20 @@ public record NetworkSpec(
 
     /** The same rules with other members. */
     public NetworkSpec with(MembershipRules others) {
-        return new NetworkSpec(
-                name,
-                genesisTimeMillis,
-                addressPrefix,
-                branch,
-                rules,
-                blockReward,
-                feePerKibMin,
-                allocations,
-                voting,
-                others,
-                firstRules,
-                inheritance,
-                unit);
+        return with(others, firstRules, unit);
     }
 
     /** The same network with other rules at its genesis. */
     public NetworkSpec with(RuleSet others) {
-        return new NetworkSpec(
-                name,
-                genesisTimeMillis,
-                addressPrefix,
-                branch,
-                rules,
-                blockReward,
-                feePerKibMin,
-                allocations,
-                voting,
-                membership,
-                others,
-                inheritance,
-                unit);
+        return with(membership, others, unit);
     }
 
     /** The same rules with another unit. */
     public NetworkSpec with(Unit other) {
+        return with(membership, firstRules, other);
+    }
+
+    private NetworkSpec with(MembershipRules otherMembership, RuleSet otherRules, Unit otherUnit) {
         return new NetworkSpec(
                 name,
                 genesisTimeMillis,
@@ -310,10 +288,10 @@ public record NetworkSpec(
                 feePerKibMin,
                 allocations,
                 voting,
-                membership,
-                firstRules,
+                otherMembership,
+                otherRules,
                 inheritance,
-                other);
+                otherUnit);
     }
 
     /** The same rules for a fork, in which only the inherited units exist besides the stakes. */

@@ -48,10 +48,6 @@ public final class Leases {
         return Optional.ofNullable(swarms.get(network)).flatMap(swarm -> swarm.find(node));
     }
 
-    public int size() {
-        return byExpiry.size();
-    }
-
     /** The number of peers that replies may contain. */
     public int namedSize() {
         return byExpiry.size() - unnamed.size();

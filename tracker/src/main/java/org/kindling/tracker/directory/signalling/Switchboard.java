@@ -72,10 +72,8 @@ public final class Switchboard {
      * @param seenPort the source port; 0 if a proxy hides it
      */
     public Channel open(Line line, SeenHost seen, int seenPort, long nowMillis) {
-        byte[] nonce = new byte[Signal.Challenge.NONCE_SIZE];
-        random.nextBytes(nonce);
-        Channel channel =
-                new Channel(line, new Signal.Challenge(Bytes.wrap(nonce), seen.ip(), seenPort), limits, nowMillis);
+        Bytes nonce = Bytes.random(random, Signal.Challenge.NONCE_SIZE);
+        Channel channel = new Channel(line, new Signal.Challenge(nonce, seen.ip(), seenPort), limits, nowMillis);
         if (!seen.isNearby() && channels.countOfHost(seen) >= limits.channelsPerHostMax()) {
             dismiss(channel, Dismissal.TOO_MANY_OF_ONE_HOST);
         } else if (makeRoom(channels, limits.channelsMax(), channel)) {

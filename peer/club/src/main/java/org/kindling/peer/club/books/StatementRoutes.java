@@ -3,7 +3,6 @@ package org.kindling.peer.club.books;
 import io.vertx.core.Future;
 import io.vertx.ext.web.RoutingContext;
 import java.nio.charset.StandardCharsets;
-import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneId;
@@ -15,7 +14,6 @@ import org.kindling.api.PeerRoutes;
 import org.kindling.api.books.StatementAnswer;
 import org.kindling.api.books.StatementQuery;
 import org.kindling.files.Csv;
-import org.kindling.http.Problem;
 import org.kindling.peer.club.books.statement.Daybook;
 import org.kindling.peer.club.books.statement.StatementScope;
 import org.kindling.peer.club.books.statement.TooLarge;
@@ -143,10 +141,10 @@ final class StatementRoutes {
     private StatementQuery query(RoutingContext context) {
         NetworkSpec spec = peer.spec();
         Optional<String> account = account(context).map(address -> address.text(spec.addressPrefix()));
-        ZoneId zone = parsed(context, "zone", ZoneId::of, "a time zone such as Europe/Berlin")
+        ZoneId zone = Parameters.time(context, "zone", ZoneId::of, "a time zone such as Europe/Berlin")
                 .orElse(ZoneId.of("UTC"));
-        Optional<LocalDate> since = parsed(context, "since", LocalDate::parse, "a date such as 2026-01-01");
-        LocalDate until = parsed(context, "until", LocalDate::parse, "a date such as 2026-12-31")
+        Optional<LocalDate> since = Parameters.time(context, "since", LocalDate::parse, "a date such as 2026-01-01");
+        LocalDate until = Parameters.time(context, "until", LocalDate::parse, "a date such as 2026-12-31")
                 .orElseGet(() -> LocalDate.now(zone));
         LocalDate founded = LocalDate.ofInstant(Instant.ofEpochMilli(spec.genesisTimeMillis()), zone);
         String dates = Objects.requireNonNullElse(context.queryParams().get("dates"), "ledger");
@@ -158,16 +156,6 @@ final class StatementRoutes {
                     account, since.orElse(founded.isAfter(until) ? until : founded), until, zone, dates.equals("bank"));
         } catch (IllegalArgumentException e) {
             throw Parameters.bad("since", String.valueOf(e.getMessage()));
-        }
-    }
-
-    private static <T> Optional<T> parsed(
-            RoutingContext context, String name, Function<String, T> parser, String form) {
-        String text = context.queryParams().get(name);
-        try {
-            return Optional.ofNullable(text).map(parser);
-        } catch (DateTimeException e) {
-            throw Parameters.bad(name, name + " is " + form + ", not '" + Problem.printable(text) + "'");
         }
     }
 }

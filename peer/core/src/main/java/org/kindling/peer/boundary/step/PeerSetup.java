@@ -64,48 +64,6 @@ public record PeerSetup(
         int rulesVersionMax,
         Optional<VouchedBlock> vouched,
         Optional<RenewedSecret> renewed) {
-    /** A peer that punches no holes. */
-    public PeerSetup(
-            NetworkSpec spec,
-            KeyPair key,
-            Limits limits,
-            List<Endpoint> reachableAt,
-            int openPort,
-            List<String> trackers,
-            List<Seed> seeds,
-            List<Door> doors,
-            List<PeerRecord> records,
-            TrackerService trackerService,
-            boolean isMining,
-            KeyPair validator,
-            Address rewardTo,
-            String agent,
-            Optional<Credential> credential,
-            RandomGenerator random,
-            Archive archive) {
-        this(
-                spec,
-                key,
-                limits,
-                reachableAt,
-                openPort,
-                trackers,
-                seeds,
-                doors,
-                records,
-                trackerService,
-                isMining,
-                validator,
-                rewardTo,
-                agent,
-                credential,
-                random,
-                archive,
-                /* isPunching= */ false,
-                RuleSet.LATEST_VERSION,
-                Optional.empty(),
-                Optional.empty());
-    }
 
     public PeerSetup {
         Check.argument(openPort >= 0 && openPort <= 65_535, "port %s is outside 0..65535", openPort);
@@ -140,7 +98,11 @@ public record PeerSetup(
                 "kindling",
                 /* credential= */ Optional.empty(),
                 random,
-                block -> Optional.empty());
+                block -> Optional.empty(),
+                /* isPunching= */ false,
+                RuleSet.LATEST_VERSION,
+                /* vouched= */ Optional.empty(),
+                /* renewed= */ Optional.empty());
     }
 
     /** A copy with some components changed. */

@@ -63,55 +63,7 @@ public record StoredState(
         proposals = List.copyOf(proposals);
     }
 
-    /** State without dropped submissions and proposals. */
-    public StoredState(
-            List<BlockHeader> headers,
-            Optional<Snapshot> snapshot,
-            List<Transaction> ownTransactions,
-            SavedAddressBook addressBook,
-            long recordSequence,
-            LastSigned lastSigned,
-            Optional<LastFinal> lastFinal,
-            List<Certificate> certificates,
-            Signatures signatures) {
-        this(
-                headers,
-                snapshot,
-                ownTransactions,
-                addressBook,
-                recordSequence,
-                lastSigned,
-                lastFinal,
-                certificates,
-                signatures,
-                List.of(),
-                List.of(),
-                Optional.empty());
-    }
-
-    /** State with all signatures of the local validator key. */
-    public StoredState(
-            List<BlockHeader> headers,
-            Optional<Snapshot> snapshot,
-            List<Transaction> ownTransactions,
-            SavedAddressBook addressBook,
-            long recordSequence,
-            LastSigned lastSigned,
-            Optional<LastFinal> lastFinal,
-            List<Certificate> certificates) {
-        this(
-                headers,
-                snapshot,
-                ownTransactions,
-                addressBook,
-                recordSequence,
-                lastSigned,
-                lastFinal,
-                certificates,
-                Signatures.ON_DISK);
-    }
-
-    /** State without certificates. */
+    /** State with all signatures, and without certificates, dropped submissions, proposals and a base. */
     public StoredState(
             List<BlockHeader> headers,
             Optional<Snapshot> snapshot,
@@ -120,7 +72,19 @@ public record StoredState(
             long recordSequence,
             LastSigned lastSigned,
             Optional<LastFinal> lastFinal) {
-        this(headers, snapshot, ownTransactions, addressBook, recordSequence, lastSigned, lastFinal, List.of());
+        this(
+                headers,
+                snapshot,
+                ownTransactions,
+                addressBook,
+                recordSequence,
+                lastSigned,
+                lastFinal,
+                List.of(),
+                Signatures.ON_DISK,
+                List.of(),
+                List.of(),
+                Optional.empty());
     }
 
     /** This state with another record of what the local validator key has signed. */

@@ -27,9 +27,7 @@ final class AnnounceTokens {
     }
 
     private KeyedHash secret() {
-        byte[] secret = new byte[SECRET_BYTES];
-        random.nextBytes(secret);
-        return new KeyedHash(Bytes.wrap(secret));
+        return new KeyedHash(Bytes.random(random, SECRET_BYTES));
     }
 
     Bytes of(String host, long nowMillis) {

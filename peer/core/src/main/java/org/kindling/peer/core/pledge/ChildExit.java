@@ -53,18 +53,8 @@ public final class ChildExit {
      * @param state with the root that the wish names, after the block at this height
      * @param choices the later ones of an account count if the parent refuses the earlier ones; at most {@link
      *     Letter#BALANCES_MAX}
+     * @param unnamed accounts whose keys the child does not know; their paths are for {@link #named}
      */
-    public static Letter letter(
-            PledgeRegister.Partner parent,
-            SentPayments sent,
-            StateTrie state,
-            Height height,
-            Letter.Wish wish,
-            List<PledgeAct.Choice> choices) {
-        return letter(parent, sent, state, height, wish, choices, List.of());
-    }
-
-    /** The same with the paths of accounts whose keys the child does not know, for {@link #named}. */
     public static Letter letter(
             PledgeRegister.Partner parent,
             SentPayments sent,

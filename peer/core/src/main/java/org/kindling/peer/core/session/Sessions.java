@@ -68,15 +68,9 @@ public final class Sessions {
         this.allLimits = limits;
         this.limits = limits.links();
         this.random = random;
-        this.inboundEviction = new InboundEviction(secret(random), NetworkGroup::of);
+        this.inboundEviction = new InboundEviction(Bytes.random(random, SECRET_BYTES), NetworkGroup::of);
         this.bans = new Bans(limits.links().bansMax());
         this.discouragedPeers = new DiscouragedPeers(this.limits.discouragedMax(), this.limits.discouragedMillis());
-    }
-
-    private static Bytes secret(RandomGenerator random) {
-        byte[] secret = new byte[SECRET_BYTES];
-        random.nextBytes(secret);
-        return Bytes.wrap(secret);
     }
 
     /**

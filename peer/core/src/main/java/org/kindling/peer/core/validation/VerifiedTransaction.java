@@ -1,6 +1,5 @@
 package org.kindling.peer.core.validation;
 
-import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.crypto.SignatureRule;
 import org.kindling.protocol.internal.PayloadCases;
@@ -29,10 +28,6 @@ public final class VerifiedTransaction {
 
     public Transaction transaction() {
         return transaction;
-    }
-
-    public Hash id() {
-        return transaction.id();
     }
 
     @Override

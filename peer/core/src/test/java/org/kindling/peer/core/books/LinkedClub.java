@@ -189,7 +189,13 @@ public final class LinkedClub {
             assertThat(replay.apply(blocks.next())).isTrue();
         }
         return ChildExit.letter(
-                partner(), club.pledges().sent(pledge), replay.accounts(), Height.of(replay.height()), wish, choices);
+                partner(),
+                club.pledges().sent(pledge),
+                replay.accounts(),
+                Height.of(replay.height()),
+                wish,
+                choices,
+                List.of());
     }
 
     public Optional<PledgeAct> next(Letter letter) {

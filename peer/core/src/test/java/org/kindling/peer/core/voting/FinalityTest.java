@@ -93,7 +93,11 @@ final class FinalityTest {
                 1_000,
                 new LastSigned(last.slot(), Slot.of(slots), false),
                 Optional.of(new LastFinal(last, Optional.of(certificates.get(slots - 1)))),
-                certificates);
+                certificates,
+                StoredState.Signatures.ON_DISK,
+                List.of(),
+                List.of(),
+                Optional.empty());
 
         PeerFixture upgraded = new PeerFixture(spec, old, id -> Optional.empty()).started();
         upgraded.step(new Event.Instructed(new Instruction.StartMining()));

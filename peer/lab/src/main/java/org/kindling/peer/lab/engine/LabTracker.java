@@ -19,7 +19,6 @@ import org.kindling.protocol.crypto.KeyPair;
 import org.kindling.protocol.crypto.SignatureRule;
 import org.kindling.protocol.identity.Endpoint;
 import org.kindling.protocol.identity.IpAddress;
-import org.kindling.protocol.identity.NodeId;
 import org.kindling.protocol.identity.PeerRecord;
 import org.kindling.protocol.traversal.Signal;
 import org.kindling.tracker.directory.DirectoryLimits;
@@ -104,15 +103,9 @@ public final class LabTracker {
         this.simulation = simulation;
         this.url = url;
         this.random = simulation.random().stream("tracker " + url);
-        this.key = KeyPair.fromSeed(Bytes.wrap(seed()));
+        this.key = KeyPair.fromSeed(Bytes.random(random, KeyPair.SEED_SIZE));
         this.lies = new TrackerLies(key, random, invented -> new Endpoint("198.18." + invented + ".1", 7000));
         this.directory = emptyDirectory();
-    }
-
-    private byte[] seed() {
-        byte[] seed = new byte[KeyPair.SEED_SIZE];
-        random.nextBytes(seed);
-        return seed;
     }
 
     private Directory emptyDirectory() {
@@ -355,10 +348,5 @@ public final class LabTracker {
             simulation.faultCounts().count("tracker-invented");
         }
         return lies.falsify(behaviour, reply, announce, simulation.now().toEpochMilli());
-    }
-
-    /** Whether {@link Behaviour#HIDING} hides this peer: one in five, always the same. */
-    public static boolean isHidden(NodeId node) {
-        return TrackerLies.isHidden(node);
     }
 }

@@ -203,9 +203,7 @@ public final class TrackerLies {
     }
 
     private KeyPair inventedKey() {
-        byte[] seed = new byte[KeyPair.SEED_SIZE];
-        random.nextBytes(seed);
-        return KeyPair.fromSeed(Bytes.wrap(seed));
+        return KeyPair.fromSeed(Bytes.random(random, KeyPair.SEED_SIZE));
     }
 
     private PeerRecord invent(NetworkId network, long nowMillis, int number) {

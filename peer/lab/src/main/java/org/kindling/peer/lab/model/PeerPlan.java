@@ -56,43 +56,8 @@ public record PeerPlan(
         int rulesVersionMax,
         Optional<VouchedBlock> vouched,
         Optional<RenewedSecret> renewed) {
-    /** A peer that is not at home and punches no holes. */
-    public PeerPlan(
-            NetworkSpec spec,
-            KeyPair key,
-            Limits limits,
-            Endpoint endpoint,
-            boolean isReachable,
-            List<Endpoint> advertised,
-            List<String> trackers,
-            List<Seed> seeds,
-            List<Door> doors,
-            boolean isMining,
-            Address rewardTo,
-            KeyPair validator,
-            Optional<Credential> credential) {
-        this(
-                spec,
-                key,
-                limits,
-                endpoint,
-                isReachable,
-                advertised,
-                trackers,
-                seeds,
-                doors,
-                isMining,
-                rewardTo,
-                validator,
-                credential,
-                Optional.empty(),
-                /* isPunching= */ false,
-                RuleSet.LATEST_VERSION,
-                Optional.empty(),
-                Optional.empty());
-    }
 
-    /** A peer that advertises its true endpoint. */
+    /** A peer that advertises its true endpoint, is not at home and punches no holes. */
     public PeerPlan(
             NetworkSpec spec,
             KeyPair key,
@@ -117,7 +82,12 @@ public record PeerPlan(
                 isMining,
                 rewardTo,
                 key,
-                Optional.empty());
+                /* credential= */ Optional.empty(),
+                /* home= */ Optional.empty(),
+                /* isPunching= */ false,
+                RuleSet.LATEST_VERSION,
+                /* vouched= */ Optional.empty(),
+                /* renewed= */ Optional.empty());
     }
 
     public PeerPlan {

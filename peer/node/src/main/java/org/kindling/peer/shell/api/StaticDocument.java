@@ -2,10 +2,8 @@ package org.kindling.peer.shell.api;
 
 import io.vertx.core.buffer.Buffer;
 import io.vertx.ext.web.RoutingContext;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
 import org.kindling.http.Page;
+import org.kindling.protocol.internal.Resources;
 
 /** A document served by the API, identical for every peer. */
 final class StaticDocument {
@@ -25,7 +23,10 @@ final class StaticDocument {
     }
 
     static StaticDocument description() {
-        return new StaticDocument(read("openapi.yaml"), "application/yaml", "default-src 'none'");
+        return new StaticDocument(
+                Buffer.buffer(Resources.bytes(StaticDocument.class, "openapi.yaml")),
+                "application/yaml",
+                "default-src 'none'");
     }
 
     void answer(RoutingContext context) {
@@ -33,16 +34,5 @@ final class StaticDocument {
                 .putHeader("Content-Type", type)
                 .putHeader("Content-Security-Policy", policy)
                 .end(content);
-    }
-
-    private static Buffer read(String name) {
-        try (InputStream stream = StaticDocument.class.getResourceAsStream(name)) {
-            if (stream == null) {
-                throw new IllegalStateException("the resource " + name + " is missing from the build");
-            }
-            return Buffer.buffer(stream.readAllBytes());
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
     }
 }

@@ -75,11 +75,6 @@ public final class IndexedRegister<R> {
                 .allMatch(address -> index.nextWith(address, height.next()).isAbove(index.height()));
     }
 
-    /** The id of the last block that was read. It changes whenever the register does. */
-    public synchronized Hash lastBlock() {
-        return block;
-    }
-
     private boolean turn(Index index) {
         return advance(index, TURN_NANOS);
     }

@@ -10,6 +10,7 @@ import java.security.DigestOutputStream;
 import java.security.MessageDigest;
 import java.util.function.IntConsumer;
 import org.kindling.files.Draft;
+import org.kindling.files.FileHash;
 import org.kindling.files.PrivateFiles;
 import org.kindling.peer.boundary.PeerView;
 import org.kindling.protocol.ledger.LedgerCodec;
@@ -48,7 +49,7 @@ public record NetworkExport(Path data, Path file) {
         try (FileChannel channel = PrivateFiles.create(unfinished)) {
             BufferedOutputStream buffer =
                     new BufferedOutputStream(Channels.newOutputStream(channel), NetworkFile.BUFFER_BYTES);
-            MessageDigest sha256 = NetworkFile.sha256();
+            MessageDigest sha256 = FileHash.newDigest();
             DataOutputStream out = new DataOutputStream(new DigestOutputStream(buffer, sha256));
             writeHeader(spec, head.height().value(), out);
             for (long height = 1; height <= head.height().value(); height++) {

@@ -2,8 +2,6 @@ package org.kindling.peer.shell.transfer;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.function.IntConsumer;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.ledger.NetworkSpec;
@@ -41,14 +39,6 @@ public final class NetworkFile {
     static void report(long height, long end, IntConsumer percent) {
         if (height % REPORTED_BLOCKS == 0) {
             percent.accept((int) (100 * height / end));
-        }
-    }
-
-    static MessageDigest sha256() {
-        try {
-            return MessageDigest.getInstance("SHA-256");
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java platform has SHA-256", e);
         }
     }
 }

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.IntConsumer;
 import org.kindling.files.Draft;
+import org.kindling.files.FileHash;
 import org.kindling.files.NewerFormat;
 import org.kindling.peer.boundary.storage.FrozenPage;
 import org.kindling.peer.boundary.storage.LastFinal;
@@ -60,7 +61,7 @@ public record NetworkImport(Path file, Path data) {
         try (BufferedInputStream buffer =
                         new BufferedInputStream(Files.newInputStream(file), NetworkFile.BUFFER_BYTES);
                 Draft draft = Draft.beside(data)) {
-            MessageDigest sha256 = NetworkFile.sha256();
+            MessageDigest sha256 = FileHash.newDigest();
             DataInputStream in = new DataInputStream(new DigestInputStream(buffer, sha256));
             NetworkSpec spec = readRules(in);
 

@@ -13,6 +13,7 @@ import java.util.Arrays;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.kindling.files.FileHash;
 import org.kindling.files.NewerFormat;
 import org.kindling.peer.boundary.storage.StoredState;
 import org.kindling.peer.shell.disk.LongChain;
@@ -105,7 +106,7 @@ final class NetworkFileTest {
                 .put(file.slice(second, file.capacity() - SHA_256_BYTES - second))
                 .array();
         Files.write(file(), content);
-        Files.write(file(), NetworkFile.sha256().digest(content), StandardOpenOption.APPEND);
+        Files.write(file(), FileHash.newDigest().digest(content), StandardOpenOption.APPEND);
 
         assertThatThrownBy(() -> imported("new"))
                 .isInstanceOf(NetworkFile.Invalid.class)

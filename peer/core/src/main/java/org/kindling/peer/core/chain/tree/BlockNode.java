@@ -127,10 +127,6 @@ public final class BlockNode {
         return children;
     }
 
-    Status status() {
-        return status;
-    }
-
     public boolean isApplied() {
         return status == Status.APPLIED;
     }

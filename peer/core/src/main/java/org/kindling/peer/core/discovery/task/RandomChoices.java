@@ -16,9 +16,7 @@ public final class RandomChoices {
     }
 
     public Bytes bytes(int count) {
-        byte[] bytes = new byte[count];
-        random.nextBytes(bytes);
-        return Bytes.wrap(bytes);
+        return Bytes.random(random, count);
     }
 
     public int below(int bound) {

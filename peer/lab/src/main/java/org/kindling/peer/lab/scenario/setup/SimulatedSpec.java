@@ -24,9 +24,7 @@ public final class SimulatedSpec {
     private SimulatedSpec() {}
 
     static KeyPair key(SplittableRandom random) {
-        byte[] seed = new byte[KeyPair.SEED_SIZE];
-        random.nextBytes(seed);
-        return KeyPair.fromSeed(Bytes.wrap(seed));
+        return KeyPair.fromSeed(Bytes.random(random, KeyPair.SEED_SIZE));
     }
 
     /** The same network with these validators, who also make the blocks if the setup is by stake. */

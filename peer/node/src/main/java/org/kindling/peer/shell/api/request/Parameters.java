@@ -126,8 +126,8 @@ public final class Parameters {
     public static HistoryFilter historyFilter(RoutingContext context) {
         HistoryFilter filter = new HistoryFilter(
                 Optional.ofNullable(context.queryParams().get("kind")).map(Parameters::kind),
-                time(context, "since", QueryTime::first).orElse(Instant.MIN),
-                time(context, "until", QueryTime::last).orElse(Instant.MAX));
+                time(context, "since", QueryTime::first, QueryTime.FORMS).orElse(Instant.MIN),
+                time(context, "until", QueryTime::last, QueryTime.FORMS).orElse(Instant.MAX));
         if (filter.since().isAfter(filter.until())) {
             throw bad("since", "since is later than until");
         }
@@ -141,12 +141,13 @@ public final class Parameters {
                 .orElseThrow(() -> bad("kind", "kind is reward or transaction, not '" + Problem.printable(text) + "'"));
     }
 
-    private static Optional<Instant> time(RoutingContext context, String name, Function<String, Instant> parser) {
+    /** @param form what the parser takes, for the refusal */
+    public static <T> Optional<T> time(RoutingContext context, String name, Function<String, T> parser, String form) {
         String text = context.queryParams().get(name);
         try {
             return Optional.ofNullable(text).map(parser);
         } catch (DateTimeException e) {
-            throw bad(name, name + " is " + QueryTime.FORMS + ", not '" + Problem.printable(text) + "'");
+            throw bad(name, name + " is " + form + ", not '" + Problem.printable(text) + "'");
         }
     }
 

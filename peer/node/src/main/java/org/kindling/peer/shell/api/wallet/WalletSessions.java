@@ -241,9 +241,7 @@ final class WalletSessions {
     }
 
     private Bytes randomBytes() {
-        byte[] bytes = new byte[Hash.SIZE];
-        random.nextBytes(bytes);
-        return Bytes.wrap(bytes);
+        return Bytes.random(random, Hash.SIZE);
     }
 
     private static Hash hashed(String text) {

@@ -9,6 +9,7 @@ import org.kindling.files.ChecksummedFile;
 import org.kindling.files.PrivateFiles;
 import org.kindling.peer.shell.disk.DiskReport;
 import org.kindling.protocol.Check;
+import org.kindling.protocol.MalformedException;
 
 /**
  * A file that is replaced as a whole: written to a temporary file, synced, renamed, and its directory synced. Only its
@@ -20,6 +21,11 @@ import org.kindling.protocol.Check;
  * @param reports receives reports of damage
  */
 public record SmallFile(Path path, Consumer<DiskReport> reports) {
+    /** Turns the content of a file into its value. */
+    public interface Decoder<T> {
+        T decode(byte[] content) throws MalformedException;
+    }
+
     /** Whether there is such a file, intact or not. */
     public boolean exists() {
         return Files.exists(path) || Files.exists(old());
@@ -40,6 +46,17 @@ public record SmallFile(Path path, Consumer<DiskReport> reports) {
                         ? "the file is missing or " + state + "; using the previous version, " + old().getFileName()
                         : "the file is " + state + " and there is no intact previous version"));
         return before;
+    }
+
+    /** The decoded content; a malformed one is reported, and counts as none. */
+    public <T> Optional<T> read(Decoder<T> decoder) {
+        Optional<byte[]> content = read();
+        try {
+            return content.isEmpty() ? Optional.empty() : Optional.of(decoder.decode(content.get()));
+        } catch (MalformedException e) {
+            reports.accept(new DiskReport(DiskReport.Kind.IGNORED, path, String.valueOf(e.getMessage())));
+            return Optional.empty();
+        }
     }
 
     /** Replaces the content; once this returns, it survives a power cut. */

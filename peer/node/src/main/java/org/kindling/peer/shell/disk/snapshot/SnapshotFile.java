@@ -13,12 +13,12 @@ import java.nio.file.Path;
 import java.security.DigestInputStream;
 import java.security.DigestOutputStream;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiConsumer;
+import org.kindling.files.FileHash;
 import org.kindling.files.PrivateFiles;
 import org.kindling.peer.boundary.storage.Snapshot;
 import org.kindling.peer.boundary.storage.StateImage;
@@ -52,7 +52,7 @@ public final class SnapshotFile {
     public static void write(Path file, NetworkId network, Snapshot snapshot) throws IOException {
         try (FileChannel channel = PrivateFiles.create(file)) {
             BufferedOutputStream buffer = new BufferedOutputStream(Channels.newOutputStream(channel), BUFFER_BYTES);
-            MessageDigest sha256 = sha256();
+            MessageDigest sha256 = FileHash.newDigest();
             DataOutputStream out = new DataOutputStream(new DigestOutputStream(buffer, sha256));
             out.writeLong(MAGIC);
             out.write(network.hash().toArray());
@@ -104,7 +104,7 @@ public final class SnapshotFile {
      */
     public static Snapshot read(Path file, NetworkId network) throws IOException, MalformedException {
         try (BufferedInputStream buffer = new BufferedInputStream(Files.newInputStream(file), BUFFER_BYTES)) {
-            MessageDigest sha256 = sha256();
+            MessageDigest sha256 = FileHash.newDigest();
             DataInputStream in = new DataInputStream(new DigestInputStream(buffer, sha256));
             long magic = in.readLong();
             require(magic >>> Byte.SIZE == MAGIC >>> Byte.SIZE, "it has no snapshot header");
@@ -164,14 +164,6 @@ public final class SnapshotFile {
     private static void require(boolean holds, String otherwise) throws MalformedException {
         if (!holds) {
             throw new MalformedException(Fault.UNREADABLE, "a snapshot: " + otherwise);
-        }
-    }
-
-    private static MessageDigest sha256() {
-        try {
-            return MessageDigest.getInstance("SHA-256");
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java platform has SHA-256", e);
         }
     }
 

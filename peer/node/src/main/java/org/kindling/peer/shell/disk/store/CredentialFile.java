@@ -6,7 +6,6 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import org.kindling.peer.shell.disk.DiskReport;
 import org.kindling.peer.shell.disk.log.SmallFile;
-import org.kindling.protocol.MalformedException;
 import org.kindling.protocol.membership.Credential;
 import org.kindling.protocol.membership.MembershipCodec;
 
@@ -18,22 +17,14 @@ public final class CredentialFile {
     private static final String NAME = "member.credential";
 
     private final SmallFile file;
-    private final Consumer<DiskReport> reports;
 
     public CredentialFile(Path directory, Consumer<DiskReport> reports) {
         this.file = new SmallFile(directory.resolve(NAME), reports);
-        this.reports = reports;
     }
 
     /** The credential of the last invitation. */
     public Optional<Credential> read() {
-        try {
-            Optional<byte[]> content = file.read();
-            return content.isEmpty() ? Optional.empty() : Optional.of(MembershipCodec.credential(content.get()));
-        } catch (MalformedException e) {
-            reports.accept(new DiskReport(DiskReport.Kind.IGNORED, file.path(), String.valueOf(e.getMessage())));
-            return Optional.empty();
-        }
+        return file.read(MembershipCodec::credential);
     }
 
     public void keep(Credential credential) throws IOException {

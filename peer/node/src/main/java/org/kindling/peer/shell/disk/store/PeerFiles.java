@@ -19,7 +19,6 @@ import org.kindling.peer.shell.disk.DiskReport;
 import org.kindling.peer.shell.disk.log.ChannelFile;
 import org.kindling.peer.shell.disk.log.SmallFile;
 import org.kindling.protocol.Bytes;
-import org.kindling.protocol.MalformedException;
 import org.kindling.protocol.crypto.EncryptedSeed;
 import org.kindling.protocol.crypto.KeyPair;
 import org.kindling.protocol.identity.NodeId;
@@ -139,14 +138,7 @@ public final class PeerFiles implements Closeable {
 
     /** The network this directory belongs to, if it has one yet. */
     public Optional<NetworkSpec> networkSpec() {
-        SmallFile file = file(DirectoryInventory.SPEC);
-        Optional<byte[]> content = file.read();
-        try {
-            return content.isEmpty() ? Optional.empty() : Optional.of(LedgerReader.networkSpec(content.get()));
-        } catch (MalformedException e) {
-            reports.accept(new DiskReport(DiskReport.Kind.IGNORED, file.path(), String.valueOf(e.getMessage())));
-            return Optional.empty();
-        }
+        return file(DirectoryInventory.SPEC).read(LedgerReader::networkSpec);
     }
 
     /** Why there is no {@link #networkSpec}, and what to do, as a text that can follow "cannot start: ". */

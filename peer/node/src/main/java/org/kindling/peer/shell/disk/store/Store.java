@@ -32,7 +32,6 @@ import org.kindling.peer.shell.disk.log.WriteFaults;
 import org.kindling.peer.shell.disk.snapshot.FetchedFiles;
 import org.kindling.peer.shell.disk.snapshot.LongReplay;
 import org.kindling.peer.shell.disk.snapshot.SnapshotStore;
-import org.kindling.protocol.MalformedException;
 import org.kindling.protocol.ledger.Block;
 import org.kindling.protocol.ledger.Checkpoint;
 import org.kindling.protocol.ledger.NetworkSpec;
@@ -124,41 +123,14 @@ public final class Store implements Closeable {
         }
     }
 
-    private static SavedAddressBook savedAddressBook(SmallFile file) {
-        Optional<byte[]> content = file.read();
-        try {
-            return content.isEmpty() ? SavedAddressBook.nothing() : AddressBookFile.decode(content.get());
-        } catch (MalformedException e) {
-            file.reports().accept(new DiskReport(DiskReport.Kind.IGNORED, file.path(), String.valueOf(e.getMessage())));
-            return SavedAddressBook.nothing();
-        }
-    }
-
-    private List<DroppedTransaction> savedDropped() {
-        try {
-            return DroppedFile.decode(dropped.read().orElse(new byte[0]));
-        } catch (MalformedException e) {
-            reports.accept(new DiskReport(DiskReport.Kind.IGNORED, dropped.path(), String.valueOf(e.getMessage())));
-            return List.of();
-        }
-    }
-
-    private List<RuleChange> savedProposals() {
-        try {
-            return ProposalsFile.decode(proposals.read().orElse(new byte[0]));
-        } catch (MalformedException e) {
-            reports.accept(new DiskReport(DiskReport.Kind.IGNORED, proposals.path(), String.valueOf(e.getMessage())));
-            return List.of();
-        }
-    }
-
     /** Reads the data of the previous run; must be called before anything is written. */
     public StoredState storedState() throws IOException {
         Optional<Snapshot> snapshot = new LongReplay(spec, blocks, snapshotStore, reports)
                 .run(snapshotStore.newest(blocks.headers(), blocks.frozen()));
         List<Transaction> transactions = own.transactions();
         snapshot.ifPresent(newest -> obsolete.note(newest, transactions));
-        List<DroppedTransaction> droppedBefore = savedDropped();
+        List<DroppedTransaction> droppedBefore =
+                dropped.read(DroppedFile::decode).orElse(List.of());
         obsolete.dropped(droppedBefore);
         Optional<FetchedSnapshot> found = base;
         base = Optional.empty();
@@ -166,14 +138,14 @@ public final class Store implements Closeable {
                 blocks.headers(),
                 snapshot,
                 transactions,
-                savedAddressBook(addressBook),
+                addressBook.read(AddressBookFile::decode).orElseGet(SavedAddressBook::nothing),
                 own.sequence(),
                 own.lastSigned(),
                 own.lastFinal(),
                 own.takeCertificates(),
                 StoredState.Signatures.ON_DISK,
                 droppedBefore,
-                savedProposals(),
+                proposals.read(ProposalsFile::decode).orElse(List.of()),
                 found);
     }
 

@@ -51,6 +51,16 @@ public final class Slots {
         return run.honest().stream().allMatch(peer -> holds(peer, earlier));
     }
 
+    public static void expectStillFinal(ScenarioRun run, PeerView.Finality earlier) {
+        run.expect(isStillFinal(run, earlier), "a final block is no longer on every best chain");
+    }
+
+    /** Runs until a later checkpoint is final; false if none is within the limit. */
+    public static boolean awaitFinalAfter(ScenarioRun run, PeerView.Finality earlier, Duration poll, Duration limit) {
+        return run.simulation()
+                .runUntil(() -> latest(run).last().slot().isAfter(earlier.last().slot()), poll, limit);
+    }
+
     /** Whether this peer still has this final block on its best chain. */
     public static boolean holds(LabPeer peer, PeerView.Finality earlier) {
         return peer.view()

@@ -5,7 +5,6 @@ import java.util.ArrayList;
 import java.util.List;
 import org.kindling.peer.lab.engine.LabPeer;
 import org.kindling.peer.lab.engine.LabTracker;
-import org.kindling.peer.lab.fault.Crashes;
 import org.kindling.peer.lab.scenario.Scenario;
 import org.kindling.peer.lab.scenario.ScenarioRun;
 
@@ -14,11 +13,8 @@ public final class PoisonedTracker extends Scenario {
     private static final Duration CALM = Duration.ofMinutes(1);
     private static final Duration POLL = Duration.ofSeconds(5);
     private static final Duration POISONED = Duration.ofMinutes(3);
-    private static final Duration DOWNTIME = Duration.ofSeconds(4);
-    private static final Duration RECOVERY = Duration.ofSeconds(8);
     private static final int RESTARTS = 10;
     private static final int NEWCOMERS = 5;
-    private static final double LINKS_P95_SECONDS_MAX = 5;
     private static final double JOINED_SECONDS_MAX = 10;
 
     /** Tolerance for the few extra links that peers hold for a while when a block is late. */
@@ -52,15 +48,7 @@ public final class PoisonedTracker extends Scenario {
         run.measure("suspectedBy", run.factRecorder().suspects());
         run.expect(run.factRecorder().suspects() > 0, "no peer suspects the tracker");
 
-        List<LabPeer> living = Crashes.shuffledRunning(run.simulation());
-        List<LabPeer> restarted = living.subList(0, Math.min(RESTARTS, living.size()));
-        for (LabPeer peer : restarted) {
-            run.simulation().crash(peer);
-            run.simulation().run(DOWNTIME);
-            run.simulation().start(peer);
-            run.simulation().run(RECOVERY);
-        }
-        run.expectLinks(restarted, LINKS_P95_SECONDS_MAX);
+        WarmStart.expectQuickRestarts(run, RESTARTS);
 
         List<LabPeer> newcomers = run.joinThroughOneDoor(NEWCOMERS);
         run.simulation().run(POISONED);

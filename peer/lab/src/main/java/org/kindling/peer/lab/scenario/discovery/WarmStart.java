@@ -28,8 +28,17 @@ public final class WarmStart extends Scenario {
         run.simulation().run(ADDRESS_BOOKS_SAVED);
 
         run.tracker().setBehaviour(LabTracker.Behaviour.DOWN);
+        expectQuickRestarts(run, RESTARTS);
+        run.expect(run.components() == 1, "the peers form " + run.components() + " components");
+        run.expectAgreement();
+        run.expectFault("peer-killed");
+        run.expectFault("tracker-silent");
+    }
+
+    /** Restarts so many peers, one after another, which must soon have their links again. */
+    static void expectQuickRestarts(ScenarioRun run, int most) {
         List<LabPeer> running = Crashes.shuffledRunning(run.simulation());
-        List<LabPeer> restarted = running.subList(0, Math.min(RESTARTS, running.size()));
+        List<LabPeer> restarted = running.subList(0, Math.min(most, running.size()));
         for (LabPeer peer : restarted) {
             run.simulation().crash(peer);
             run.simulation().run(DOWNTIME);
@@ -38,9 +47,5 @@ public final class WarmStart extends Scenario {
         }
 
         run.expectLinks(restarted, LINKS_P95_SECONDS_MAX);
-        run.expect(run.components() == 1, "the peers form " + run.components() + " components");
-        run.expectAgreement();
-        run.expectFault("peer-killed");
-        run.expectFault("tracker-silent");
     }
 }

@@ -54,7 +54,7 @@ public final class BackdatedBranch extends Scenario {
         run.measure("backingBefore", unfinal.backing());
         run.expect(unfinal.takenBack() > 0, "the coalition replaced no block");
         run.expect(unfinal.backing() <= BACKING_MAX, "a replaced block had a backing of " + unfinal.backing());
-        run.expect(Slots.isStillFinal(run, before), "a final block is no longer on every best chain");
+        Slots.expectStillFinal(run, before);
         restartValidators(run, before);
         run.expectFault("partition");
     }
@@ -68,10 +68,9 @@ public final class BackdatedBranch extends Scenario {
     private static void restartValidators(ScenarioRun run, PeerView.Finality before) {
         Simulation simulation = run.simulation();
         Crashes.shuffledStopped(simulation).forEach(simulation::start);
-        boolean isFinal = simulation.runUntil(
-                () -> Slots.latest(run).last().slot().isAfter(before.last().slot()), POLL, Duration.ofMinutes(5));
+        boolean isFinal = Slots.awaitFinalAfter(run, before, POLL, Duration.ofMinutes(5));
         run.expect(isFinal, "with all validators running, nothing becomes final");
-        run.expect(Slots.isStillFinal(run, before), "a final block is no longer on every best chain");
+        Slots.expectStillFinal(run, before);
         run.expectAgreement();
     }
 }

@@ -72,7 +72,7 @@ public final class ClocksApart extends Scenario {
         PeerView.Finality before = Slots.latest(run);
         boolean areAllVoting = simulation.runUntil(() -> areAllBacking(run), POLL, Slots.of(30));
         run.expect(areAllVoting, "with correct clocks, a validator does not vote");
-        run.expect(Slots.isStillFinal(run, before), "a final block is no longer on every best chain");
+        Slots.expectStillFinal(run, before);
         run.expectAgreement();
     }
 

@@ -42,14 +42,13 @@ public final class OperatorsGoOn extends Scenario {
         boolean isOrdered = simulation.runUntil(() -> run.paymentLoad().submit(peer, goOn), Slots.of(1), Slots.of(10));
         run.expect(isOrdered, "the recovery could not be submitted");
         long from = Slots.at(simulation.now());
-        boolean isFinal = simulation.runUntil(
-                () -> Slots.latest(run).last().slot().isAfter(before.last().slot()), Slots.of(1), Slots.of(100));
+        boolean isFinal = Slots.awaitFinalAfter(run, before, Slots.of(1), Slots.of(100));
 
         long slots = Slots.at(simulation.now()) - from;
         run.measure("slotsToFinal", slots);
         run.expect(
                 isFinal && slots <= SLOTS_TO_FINAL_MAX, "the other validators finalise only after " + slots + " slots");
-        run.expect(Slots.isStillFinal(run, before), "a final block is no longer on every best chain");
+        Slots.expectStillFinal(run, before);
         run.expectAgreement();
         run.expectFault("peer-killed");
     }

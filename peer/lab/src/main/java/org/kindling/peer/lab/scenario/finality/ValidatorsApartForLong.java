@@ -88,14 +88,11 @@ public final class ValidatorsApartForLong extends Scenario {
         for (int i = 0; i < CRASHES; i++) {
             restartOne(simulation, random);
         }
-        boolean isFinal = simulation.runUntil(
-                () -> Slots.latest(run).last().slot().isAfter(before.last().slot()),
-                Slots.of(1),
-                Duration.ofMinutes(5));
+        boolean isFinal = Slots.awaitFinalAfter(run, before, Slots.of(1), Duration.ofMinutes(5));
         run.expect(isFinal, "after the partition nothing becomes final");
         restartOne(simulation, random);
 
-        run.expect(Slots.isStillFinal(run, before), "a final block is no longer on every best chain");
+        Slots.expectStillFinal(run, before);
         boolean isReplaced = awaitAll(run, ValidatorsApartForLong::hasFrozenItsBestChain);
         run.expect(isReplaced, "the frozen blocks of the abandoned branch are not replaced");
         restartOne(simulation, random);

@@ -59,7 +59,7 @@ public final class ValidatorsGone extends Scenario {
                 during.last().equals(before.last()),
                 "a checkpoint became final without two thirds of the votes: " + during.last());
         run.expect(during.isStalled(), "no peer reports that finality has stalled");
-        run.expect(Slots.isStillFinal(run, before), "a final block is no longer on every best chain");
+        Slots.expectStillFinal(run, before);
         restartValidators(run, before);
         run.expectAgreement();
         run.expectFault("peer-killed");
@@ -100,13 +100,12 @@ public final class ValidatorsGone extends Scenario {
         run.measure("caughtUpSeconds", ScenarioRun.seconds(Duration.between(restartTime, simulation.now())));
         run.expect(isOneTip, "the validators do not catch up");
         Instant caughtUp = simulation.now();
-        boolean isFinal = simulation.runUntil(
-                () -> Slots.latest(run).last().slot().isAfter(before.last().slot()), POLL, Duration.ofMinutes(10));
+        boolean isFinal = Slots.awaitFinalAfter(run, before, POLL, Duration.ofMinutes(10));
         long checkpoints = Slots.at(simulation.now()) - Slots.at(caughtUp);
         run.measure("checkpointsToFinal", checkpoints);
         run.expect(
                 isFinal && checkpoints <= CHECKPOINTS_TO_FINAL_MAX,
                 "after the restart it takes " + checkpoints + " checkpoints until a block is final");
-        run.expect(Slots.isStillFinal(run, before), "a final block is no longer on every best chain");
+        Slots.expectStillFinal(run, before);
     }
 }

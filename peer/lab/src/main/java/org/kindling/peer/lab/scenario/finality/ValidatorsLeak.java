@@ -32,13 +32,12 @@ public final class ValidatorsLeak extends Scenario {
         simulation.run(Slots.of(2));
         PeerView.Finality before = Slots.latest(run);
 
-        boolean isFinal = simulation.runUntil(
-                () -> Slots.latest(run).last().slot().isAfter(before.last().slot()), Slots.of(1), Slots.of(300));
+        boolean isFinal = Slots.awaitFinalAfter(run, before, Slots.of(1), Slots.of(300));
 
         double slots = Slots.in(Duration.between(crashTime, simulation.now()));
         run.measure("slotsToFinal", slots);
         run.expect(isFinal && slots <= SLOTS_MAX, "the remaining fifth finalises again only after " + slots + " slots");
-        run.expect(Slots.isStillFinal(run, before), "a final block is no longer on every best chain");
+        Slots.expectStillFinal(run, before);
         run.expectAgreement();
         run.expectFault("peer-killed");
     }

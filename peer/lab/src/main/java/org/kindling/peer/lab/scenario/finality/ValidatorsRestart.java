@@ -37,7 +37,7 @@ public final class ValidatorsRestart extends Scenario {
 
         Crashes.shuffledStopped(simulation).forEach(simulation::start);
 
-        run.expect(Slots.isStillFinal(run, before), "a final block is no longer on every best chain");
+        Slots.expectStillFinal(run, before);
         Instant restartTime = simulation.now();
         boolean isFinal = simulation.runUntil(
                 () -> Slots.latest(run)

@@ -43,11 +43,10 @@ public final class ValidatorsSplit extends Scenario {
         run.expect(
                 isOne && toOneHead <= CHECKPOINTS_TO_ONE_HEAD_MAX,
                 "the peers agree on one tip only after " + toOneHead + " checkpoints");
-        boolean isFinal = simulation.runUntil(
-                () -> Slots.latest(run).last().slot().isAfter(before.last().slot()), POLL, Duration.ofMinutes(5));
+        boolean isFinal = Slots.awaitFinalAfter(run, before, POLL, Duration.ofMinutes(5));
         run.measure("checkpointsToFinal", Slots.at(simulation.now()) - Slots.at(from));
         run.expect(isFinal, "after the partition nothing becomes final");
-        run.expect(Slots.isStillFinal(run, before), "a final block is no longer on every best chain");
+        Slots.expectStillFinal(run, before);
         run.expectAgreement();
         run.expectFault("partition");
     }

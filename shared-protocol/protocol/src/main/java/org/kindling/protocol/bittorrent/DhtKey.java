@@ -1,6 +1,5 @@
 package org.kindling.protocol.bittorrent;
 
-import java.util.Arrays;
 import java.util.random.RandomGenerator;
 import org.kindling.protocol.Bytes;
 import org.kindling.protocol.Check;
@@ -50,15 +49,12 @@ public record DhtKey(Bytes bytes) implements Comparable<DhtKey> {
 
     /** Negative if {@code one} is closer to this key than {@code other}. */
     public int compareDistance(DhtKey one, DhtKey other) {
-        return Arrays.compareUnsigned(distance(one), distance(other));
-    }
-
-    private byte[] distance(DhtKey other) {
-        byte[] distance = bytes.toArray();
-        for (int i = 0; i < distance.length; i++) {
-            distance[i] ^= other.bytes.at(i);
+        for (int i = 0; i < InfoHash.SIZE; i++) {
+            if (one.bytes.at(i) != other.bytes.at(i)) {
+                return ((bytes.at(i) ^ one.bytes.at(i)) & 0xff) - ((bytes.at(i) ^ other.bytes.at(i)) & 0xff);
+            }
         }
-        return distance;
+        return 0;
     }
 
     @Override

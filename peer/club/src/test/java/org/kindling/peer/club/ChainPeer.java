@@ -2,51 +2,61 @@ package org.kindling.peer.club;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.lang.reflect.Proxy;
-import java.math.BigInteger;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Consumer;
 import org.kindling.peer.boundary.Direction;
+import org.kindling.peer.boundary.LastSigned;
 import org.kindling.peer.boundary.LinkId;
 import org.kindling.peer.boundary.PeerView;
-import org.kindling.peer.boundary.Presence;
+import org.kindling.peer.boundary.Token;
+import org.kindling.peer.boundary.step.Event;
+import org.kindling.peer.boundary.storage.LastFinal;
+import org.kindling.peer.boundary.storage.SavedAddressBook;
+import org.kindling.peer.boundary.storage.SavedPeer;
+import org.kindling.peer.boundary.storage.StoredState;
+import org.kindling.peer.core.PeerFixture;
 import org.kindling.peer.core.books.ClubFixture;
-import org.kindling.peer.core.chain.Chain;
-import org.kindling.peer.core.chain.trie.StateTrie;
-import org.kindling.protocol.crypto.Hash;
+import org.kindling.peer.core.chain.StakeChainFixture;
+import org.kindling.protocol.Bytes;
 import org.kindling.protocol.crypto.KeyPair;
-import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.identity.Endpoint;
-import org.kindling.protocol.identity.NodeId;
 import org.kindling.protocol.identity.PeerRecord;
 import org.kindling.protocol.identity.Role;
-import org.kindling.protocol.ledger.Account;
-import org.kindling.protocol.ledger.Address;
-import org.kindling.protocol.ledger.Amount;
 import org.kindling.protocol.ledger.Block;
-import org.kindling.protocol.ledger.BlockHeader;
-import org.kindling.protocol.ledger.Checkpoint;
-import org.kindling.protocol.ledger.Height;
+import org.kindling.protocol.ledger.Certificate;
+import org.kindling.protocol.ledger.RuleSet;
 import org.kindling.protocol.ledger.Transaction;
-import org.kindling.protocol.proof.AccountPath;
-import org.kindling.protocol.proof.LedgerProof;
+import org.kindling.protocol.membership.Claim;
+import org.kindling.protocol.message.Message;
 import org.kindling.protocol.proof.ValidatorStep;
 
-/** A peer on the real chain of a {@link ClubFixture}. A test sets what a peer would learn from its network. */
+/**
+ * A real peer that follows the chain of a {@link ClubFixture}, and signs nothing. Its one neighbour is the founder. It
+ * restarts when a test changes its traits.
+ */
 public final class ChainPeer {
     public static final KeyPair NODE = ClubFixture.CLEO;
 
+    private static final KeyPair NEIGHBOUR = ClubFixture.FOUNDER;
+    private static final Endpoint NEIGHBOUR_AT = new Endpoint("192.0.2.2", 7_000);
+
     public final ClubFixture club;
+
+    /** They are submitted to the peer, which must take them. */
     public final List<Transaction> waiting = new ArrayList<>();
+
     public final Set<Trait> traits = EnumSet.noneOf(Trait.class);
-    public final List<PeerView.KnownPeer> known = new ArrayList<>();
-    public final List<Long> visitors = new ArrayList<>();
-    private Hash certifiedHead = Hash.ZERO;
-    private Optional<ValidatorStep.Certified> finality = Optional.empty();
+
+    /** The address book of its next start. */
+    public final List<SavedPeer> remembered = new ArrayList<>();
+
+    private Set<Trait> startedWith;
+    private PeerFixture running;
+    private LinkId link = PeerFixture.inbound(0);
 
     /** How it differs from a linked validator that is up to date. */
     public enum Trait {
@@ -76,100 +86,129 @@ public final class ChainPeer {
         waiting.clear();
     }
 
+    /** Brings the peer up to the present chain first. */
     public PeerView view() {
-        return (PeerView) Proxy.newProxyInstance(
-                PeerView.class.getClassLoader(),
-                new Class<?>[] {PeerView.class},
-                (view, method, arguments) -> answer(method.getName(), arguments));
+        if (!traits.equals(startedWith) || (!followsNeighbour() && !newBlocks().isEmpty())) {
+            start();
+        } else if (!newBlocks().isEmpty()) {
+            follow();
+        }
+        PeerView view = running.peer.view();
+        assertThat(view.head()).isEqualTo(club.chain().chain().head());
+        for (Transaction transaction : waiting) {
+            if (view.waiting(transaction.id()).isEmpty()) {
+                running.step(new Event.Submitted(new Token(1), transaction));
+                running.serve();
+                assertThat(view.waiting(transaction.id()))
+                        .as("after %s", running.facts())
+                        .isPresent();
+            }
+        }
+        running.actions.clear();
+        return view;
     }
 
-    private Object answer(String question, Object[] arguments) {
-        StateTrie state = club.chain().chain().state();
-        BlockHeader head = club.chain().chain().headHeader();
-        Height height = head.height();
-        Checkpoint last = club.chain().chain().votesInBlocks().finalised();
-        PublicKey key = NODE.publicKey();
-        return switch (question) {
-            case "spec" -> club.spec();
-            case "network" -> club.spec().id();
-            case "head" -> new PeerView.Head(height, head.id(), head.stateRoot(), head.timeMillis(), BigInteger.ONE);
-            case "account" -> state.account((Address) arguments[0]);
-            case "knownPeers" -> known;
-            case "absentVisitorsMillis" -> visitors;
-            case "headerAt" ->
-                club.chain().blocks().stream()
-                        .map(Block::header)
-                        .filter(header -> header.height().equals(arguments[0]))
-                        .findFirst();
-            case "stateAfter" -> Optional.of(new Kept(state));
-            case "prove" -> prove((List<?>) arguments[0]);
-            case "waitingOf" ->
-                waiting.stream()
-                        .filter(each -> each.sender().equals(arguments[0]))
-                        .toList();
-            case "sync" -> new PeerView.Sync(height, height, !traits.contains(Trait.BEHIND));
-            case "unconfirmedTimeMillis" -> traits.contains(Trait.UNSURE_OF_TIME) ? now() : 0;
-            case "ownValidator" ->
-                new PeerView.OwnValidator(
-                        key, Amount.ZERO, Amount.ZERO, false, traits.contains(Trait.MEMBER) ? 0 : 1, false, false, 0);
-            case "finality" ->
-                new PeerView.Finality(true, last, height, last, height, traits.contains(Trait.STALLED), false, height);
-            case "links" -> traits.contains(Trait.UNLINKED) ? List.of() : List.of(link());
-            case "self" ->
-                new PeerRecord.Content(club.spec().id(), key, 1, List.of(), List.of(Role.FULL), 0, 1).sign(NODE);
-            case "presence" ->
-                new Presence(
-                        key,
-                        true,
-                        Optional.empty(),
-                        Optional.of(ClubFixture.BEN.publicKey()).filter(any -> traits.contains(Trait.CARRIES_BEN)),
-                        Presence.Contact.SYNCED,
-                        true,
+    private boolean isLinked() {
+        return !traits.contains(Trait.UNLINKED) && !traits.contains(Trait.UNSURE_OF_TIME);
+    }
+
+    /** Otherwise it restarts with new blocks on its disk. Rationale: the votes in a received block are a proof. */
+    private boolean followsNeighbour() {
+        return isLinked() && !traits.contains(Trait.UNPROVEN);
+    }
+
+    private List<Block> newBlocks() {
+        List<Block> all = club.chain().blocks();
+        return all.subList((int) running.peer.view().head().height().value(), all.size());
+    }
+
+    private long clockMillis() {
+        boolean isLate = traits.contains(Trait.STALLED) || traits.contains(Trait.UNSURE_OF_TIME);
+        return now() + (isLate ? Duration.ofDays(2).toMillis() : 0);
+    }
+
+    private Optional<Certificate> certificate() {
+        return club.certified().map(ValidatorStep.Certified::certificate);
+    }
+
+    private KeyPair validator() {
+        if (traits.contains(Trait.CARRIES_BEN)) {
+            return ClubFixture.BEN;
+        }
+        return traits.contains(Trait.MEMBER) ? NODE : ClubFixture.VALIDATORS.get(0);
+    }
+
+    private void start() {
+        List<Block> blocks = club.chain().blocks();
+        Optional<Certificate> proof = certificate().filter(any -> !traits.contains(Trait.UNPROVEN));
+        StoredState disk = new StoredState(
+                blocks.stream().map(Block::header).toList(),
+                Optional.empty(),
+                List.of(),
+                new SavedAddressBook(Bytes.EMPTY, remembered),
+                0,
+                LastSigned.NOTHING,
+                certificate().map(votes -> new LastFinal(votes.content().source(), proof)));
+        startedWith = Set.copyOf(traits);
+        running = new PeerFixture(
+                club.spec(),
+                clockMillis(),
+                to -> {
+                    to.key = NODE;
+                    to.validator = validator();
+                    to.archive = id -> blocks.stream()
+                            .filter(block -> block.id().equals(id))
+                            .findFirst();
+                },
+                disk);
+        running.started();
+        if (isLinked()) {
+            connect();
+        }
+        if (traits.contains(Trait.BEHIND)) {
+            StakeChainFixture ahead = club.chain().fork(ClubFixture.address(NEIGHBOUR));
+            running.pass(2 * StakeChainFixture.SLOT_MILLIS);
+            hear(new Message.Headers(List.of(ahead.grow().header(), ahead.grow().header())));
+        }
+    }
+
+    private void follow() {
+        running.pass(clockMillis() - running.now);
+        if (running.links() == 0) {
+            connect();
+        }
+        newBlocks().forEach(block -> hear(new Message.FullBlock(block)));
+        certificate().ifPresent(votes -> hear(new Message.Final(votes)));
+    }
+
+    private void connect() {
+        link = new LinkId(Direction.INBOUND, link.number() + 1);
+        running.step(new Event.Connected(link, NEIGHBOUR.publicKey(), NEIGHBOUR_AT, running.now));
+        Claim member = new Claim(Optional.empty(), Optional.empty(), /* isMember= */ true);
+        hear(new Message.Knock(
+                club.spec().secret().orElseThrow().proof(NEIGHBOUR.publicKey(), NODE.publicKey(), member)));
+        PeerRecord record = new PeerRecord.Content(
+                        club.spec().announcedId(),
+                        NEIGHBOUR.publicKey(),
+                        link.number(),
+                        List.of(),
+                        List.of(Role.FULL),
                         0,
-                        Optional.empty());
-            default -> throw new AssertionError("a service asks for " + question);
-        };
+                        running.now + 600_000)
+                .sign(NEIGHBOUR);
+        hear(new Message.Hello(
+                Message.Hello.VERSION,
+                club.spec().announcedId(),
+                record,
+                club.chain().chain().tip(),
+                "other/1 rules/" + RuleSet.LATEST_VERSION,
+                running.now,
+                running.seenHost));
+        assertThat(running.links()).as("links after %s", running.actions).isOne();
     }
 
-    private static PeerView.Link link() {
-        return new PeerView.Link(
-                new LinkId(Direction.INBOUND, 1),
-                NodeId.of(NODE.publicKey()),
-                Direction.INBOUND,
-                new Endpoint("192.0.2.1", 1),
-                "",
-                Height.GENESIS,
-                true,
-                0,
-                0,
-                0);
-    }
-
-    private Optional<LedgerProof> prove(List<?> entries) {
-        Chain chain = club.chain().chain();
-        if (!chain.headHeader().id().equals(certifiedHead)) {
-            certifiedHead = chain.headHeader().id();
-            finality = club.certified();
-        }
-        BlockHeader header = chain.header(chain.headHeader().parent()).orElseThrow();
-        StateTrie state = chain.stateAfter(header.id()).orElseThrow().accounts();
-        List<AccountPath> paths = entries.stream()
-                .map(Address.class::cast)
-                .map(entry -> state.proof(entry).pathOf(entry))
-                .toList();
-        return finality.filter(any -> !traits.contains(Trait.UNPROVEN))
-                .map(any -> new LedgerProof(Optional.empty(), List.of(), finality, header, paths, List.of()));
-    }
-
-    private record Kept(StateTrie state) implements PeerView.State {
-        @Override
-        public Account account(Address address) {
-            return state.account(address);
-        }
-
-        @Override
-        public void forEachAddress(Consumer<Address> visitor) {
-            state.forEach((address, account) -> visitor.accept(address));
-        }
+    private void hear(Message message) {
+        running.hear(link, message);
+        running.serve();
     }
 }

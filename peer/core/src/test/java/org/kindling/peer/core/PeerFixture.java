@@ -134,7 +134,7 @@ public final class PeerFixture {
                 storedState);
     }
 
-    private PeerFixture(NetworkSpec spec, long now, Consumer<PeerSetup.Changes> change, StoredState storedState) {
+    public PeerFixture(NetworkSpec spec, long now, Consumer<PeerSetup.Changes> change, StoredState storedState) {
         this.spec = spec;
         this.now = now;
         PeerSetup setup = PeerSetup.of(spec, BlockFixture.key("node"), new SplittableRandom(1))

@@ -12,7 +12,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.kindling.peer.boundary.PeerView;
+import org.kindling.peer.boundary.storage.SavedPeer;
 import org.kindling.peer.club.ChainPeer;
 import org.kindling.peer.core.books.ClubFixture;
 import org.kindling.peer.core.books.LateStops;
@@ -41,6 +41,18 @@ final class LateStopsTest {
         club.grow();
     }
 
+    /** A peer that was last linked before the outage. */
+    private void remember(String source) {
+        peer.remembered.add(new SavedPeer(
+                NodeId.of(ANNA.publicKey()),
+                new Endpoint("192.0.2.1", 1),
+                Optional.empty(),
+                source,
+                beforeMillis,
+                beforeMillis,
+                /* isAnchor= */ false));
+    }
+
     private int collectedAfter(Duration time) {
         RequestRegister register = new RequestRegister();
         club.chain().blocks().forEach(register::add);
@@ -55,14 +67,7 @@ final class LateStopsTest {
     void theNewPeriodWaitsForOtherPeers(String other, Duration time, int periods) {
         peer.traits.add(other.equals("linked") ? ChainPeer.Trait.PLAIN : ChainPeer.Trait.UNLINKED);
         if (other.equals("away")) {
-            peer.known.add(new PeerView.KnownPeer(
-                    Optional.of(NodeId.of(ANNA.publicKey())),
-                    new Endpoint("192.0.2.1", 1),
-                    false,
-                    false,
-                    beforeMillis,
-                    0,
-                    Optional.empty()));
+            remember("tracker");
         }
 
         assertThat(collectedAfter(time)).isEqualTo(periods);
@@ -78,7 +83,7 @@ final class LateStopsTest {
     @ParameterizedTest
     @CsvSource({"P1D", "P6D"})
     void aPeerWithoutAnAddressIsAwaitedOnThreeFurtherDaysAndAfterAStart(Duration gap) {
-        peer.visitors.add(beforeMillis);
+        remember("visitor");
         Transaction foreign = club.signed(DUES.collector(), 0, new Payload.Collect(DUES, 0, 2));
 
         for (int day = 0; day < 3; day++) {

@@ -64,6 +64,9 @@ import org.kindling.api.status.ProposalRequest;
 import org.kindling.api.status.RulesAnswer;
 import org.kindling.api.status.StatedTime;
 import org.kindling.api.status.StatusAnswer;
+import org.kindling.api.topic.PostsAnswer;
+import org.kindling.api.topic.TopicAnswer;
+import org.kindling.api.topic.TopicsAnswer;
 import org.kindling.api.wallet.FinalEvent;
 import org.kindling.api.wallet.NotarisationsAnswer;
 import org.kindling.api.wallet.WalletsAnswer;
@@ -231,6 +234,14 @@ public final class PeerRoutes {
     public static final ApiRoute<Void, FilesSummary> CHECK_FILES =
             change(Method.POST, "/v1/file-checks", Void.class, FilesSummary.class);
 
+    public static final ApiRoute<Void, TopicsAnswer> TOPICS = get("/v1/topics", TopicsAnswer.class, "after");
+
+    /** With {@code after}, it waits up to two seconds for a post with a higher number. */
+    public static final ApiRoute<Void, TopicAnswer> TOPIC = get("/v1/topics/{name}", TopicAnswer.class, "after");
+
+    public static final ApiRoute<Void, PostsAnswer> POSTS =
+            get("/v1/topics/{name}/posts", PostsAnswer.class, "after", "count", "size");
+
     public static final ApiRoute<Void, PeersAnswer> PEERS = get("/v1/peers", PeersAnswer.class);
 
     public static final ApiRoute<Void, KnownPeersAnswer> KNOWN_PEERS =
@@ -300,7 +311,8 @@ public final class PeerRoutes {
                     "electorate",
                     "with",
                     "time",
-                    "marks")
+                    "marks",
+                    "topic")
             .answering("application/octet-stream");
 
     public static final ApiRoute<Void, NotarisationsAnswer> NOTARISATIONS =

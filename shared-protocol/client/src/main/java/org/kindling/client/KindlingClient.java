@@ -25,6 +25,9 @@ import org.kindling.client.payment.Paid;
 import org.kindling.client.payment.PaymentUnknownException;
 import org.kindling.client.tab.TabSender;
 import org.kindling.client.tab.Tabs;
+import org.kindling.client.topic.Topic;
+import org.kindling.client.topic.internal.PagedTopic;
+import org.kindling.client.topic.internal.PostQueue;
 import org.kindling.client.wallet.Wallet;
 import org.kindling.files.FileHash;
 import org.kindling.protocol.Check;
@@ -155,6 +158,30 @@ public final class KindlingClient {
     /** Other ledgers, and the payloads that concern them. */
     public Partners partners() {
         return access().open(Partners.class);
+    }
+
+    /** A topic for reading only. */
+    public Topic topic(String name) {
+        return topicWith(name, batch -> {
+            throw new IllegalStateException("a post needs a wallet; use topic(name, wallet)");
+        });
+    }
+
+    /**
+     * A topic to which this wallet posts.
+     *
+     * @throws RefusedException if the network has no validators
+     */
+    public Topic topic(String name, Wallet wallet) throws IOException {
+        return read(() -> {
+            new WaitTarget.Final().requireReachable(peer);
+            return topicWith(name, batch -> send(wallet, batch).id());
+        });
+    }
+
+    private Topic topicWith(String name, PostQueue.Submission submission) {
+        PagedTopic.Pages pages = (after, max) -> access().read(PagedTopic.target(name, after, max));
+        return new PagedTopic(name, access(), () -> pages, new PostQueue(name, submission, this::awaitFinal));
     }
 
     LedgerAccess access() {

@@ -32,6 +32,7 @@ import org.kindling.peer.shell.api.RawRequest;
 import org.kindling.peer.shell.api.wallet.PublicOptions;
 import org.kindling.peer.shell.api.wallet.PublicServer;
 import org.kindling.peer.shell.disk.store.PeerBackup;
+import org.kindling.peer.shell.topic.TopicService;
 import org.kindling.tracker.Tracker;
 import org.kindling.tracker.TrackerOptions;
 
@@ -44,8 +45,8 @@ final class ServicesIT {
     private final PeerNetworkFixture network = PeerNetworkFixture.quick();
 
     @Test
-    void withoutAnyServicePeersMeetAtATrackerAndPayAfterItsEnd() throws Exception {
-        assertThat(Services.installed()).isEmpty();
+    void withoutTheClubPeersMeetAtATrackerAndPayAfterItsEnd() throws Exception {
+        assertThat(Services.installed()).singleElement().isInstanceOf(TopicService.class);
         Tracker tracker = settle(Tracker.start(network.facilities.vertx(), TrackerOptions.standard()));
         List<String> urls = List.of(tracker.url());
         PeerNode miner = network.start(

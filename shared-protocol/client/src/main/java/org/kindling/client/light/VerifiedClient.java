@@ -35,6 +35,9 @@ import org.kindling.client.payment.Paid;
 import org.kindling.client.payment.PaymentUnknownException;
 import org.kindling.client.tab.TabSender;
 import org.kindling.client.tab.Tabs;
+import org.kindling.client.topic.Topic;
+import org.kindling.client.topic.internal.PagedTopic;
+import org.kindling.client.topic.internal.PostQueue;
 import org.kindling.client.wallet.Wallet;
 import org.kindling.protocol.MalformedException;
 import org.kindling.protocol.crypto.Hash;
@@ -152,6 +155,21 @@ public final class VerifiedClient {
     /** Other ledgers. It is proven which ledger and which member a name means; totals are the word of a peer. */
     public Partners partners() {
         return access().open(Partners.class);
+    }
+
+    /** From version 4 of the rules on, it is proven that no post is missing, moved or invented. */
+    public Topic topic(String name) {
+        PostQueue queue = new PostQueue(name, this::send, sent -> {
+            try {
+                access().await(sent);
+            } catch (IOException e) {
+                throw new IOException(
+                        "the posts of transaction " + sent.hex()
+                                + " are not proven final, but may still be read; repeat only those with ids",
+                        e);
+            }
+        });
+        return new PagedTopic(name, access(), () -> new ProvenPages(this, peers, name), queue);
     }
 
     LedgerAccess access() {
@@ -323,7 +341,12 @@ public final class VerifiedClient {
 
     Trust.Proven prove(PeerClient peer, List<Address> wanted, List<Hash> ids)
             throws IOException, ProofRefused, MalformedException {
-        Trust.Proven proven = verified(peer, wanted, ids);
+        return prove(peer, PeerRoutes.PROOF.at(), wanted, ids);
+    }
+
+    Trust.Proven prove(PeerClient peer, ApiRoute.Target<Void, byte[]> query, List<Address> wanted, List<Hash> ids)
+            throws IOException, ProofRefused, MalformedException {
+        Trust.Proven proven = verified(peer, query, wanted, ids);
         long now = System.currentTimeMillis();
         long last = reviewedMillis.get();
         if (now - last >= REVIEW.toMillis() && reviewedMillis.compareAndSet(last, now)) {

@@ -95,7 +95,9 @@ public enum Domain {
     /** The start of the answer to an audit. */
     FILE_AUDIT("kindling/file-audit"),
     /** Tabs and partnerships: their ids, signatures and entries of the state. */
-    PLEDGE("kindling/pledge");
+    PLEDGE("kindling/pledge"),
+    /** Topics: their posts and entries of the state. */
+    TOPIC("kindling/topic");
 
     private static final int TAG_LENGTH_MAX = 255;
 

@@ -198,7 +198,14 @@ public enum EntryKind {
     /** 1 for the hash of the other ledger's name. */
     PARTNER_NAME(Domain.PLEDGE, 31, Scope.MARK),
     /** The free claims of a partnership that moved no units: the day in the upper half, their number in the lower. */
-    IDLE_CLAIMS(Domain.PLEDGE, 32, Scope.ACCOUNT);
+    IDLE_CLAIMS(Domain.PLEDGE, 32, Scope.ACCOUNT),
+
+    /** The {@link TopicTree#words} of a topic, by its address. */
+    TOPIC(Domain.TOPIC, 16, Scope.ACCOUNT),
+    /** The peaks of its tree, in words. */
+    TOPIC_PEAKS(Domain.TOPIC, 17, Scope.ACCOUNT),
+    /** 1 for an id that an account has used in a topic. */
+    POSTED(Domain.TOPIC, 18, Scope.MARK);
 
     /** The value of an {@link #INVITATION} that administrators have withdrawn. */
     public static final long WITHDRAWN = Long.MAX_VALUE >>> 11;

@@ -69,7 +69,9 @@ public enum Feature {
     /** The signers of the treasury can keep a member's account. */
     KEPT_ACCOUNTS(4),
     /** A partner's bank transfer can be booked at any time. */
-    BANK_TRANSFERS(4);
+    BANK_TRANSFERS(4),
+    /** The state commits to the posts of each topic, and to their order. */
+    TOPICS(4);
 
     private final int firstVersion;
 

@@ -145,6 +145,9 @@ final class ApiIT {
         assertThat(get("/v1/settings/{name}", "/v1/settings/stall").json().containsKey("value"))
                 .isFalse();
         assertThat(get("/v1/settings/{name}", "/v1/settings/colour").status()).isEqualTo(400);
+        for (String path : List.of("/v1/topics", "/v1/topics/{name}", "/v1/topics/{name}/posts")) {
+            assertThat(get(path, path.replace("{name}", "boats")).status()).isEqualTo(404);
+        }
         assertThat(get("/v1/kept").json().getJsonArray("accounts")).isEmpty();
         assertThat(get("/v1/charges/{key}", "/v1/charges/" + NOWHERE.hex())
                         .json()

@@ -14,6 +14,7 @@ import java.util.stream.Stream;
 import org.kindling.peer.core.chain.entry.Bond;
 import org.kindling.peer.core.chain.entry.Pauses;
 import org.kindling.peer.core.chain.entry.StoredBytes;
+import org.kindling.peer.core.chain.entry.StoredTopics;
 import org.kindling.peer.core.chain.payload.StakingRules;
 import org.kindling.peer.core.chain.payload.TreasuryGuard;
 import org.kindling.peer.core.chain.register.ForkPledges;
@@ -26,6 +27,7 @@ import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.internal.EntryKind;
 import org.kindling.protocol.internal.MemberEntry;
 import org.kindling.protocol.internal.PayloadKind;
+import org.kindling.protocol.internal.PostBatch;
 import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Amount;
 import org.kindling.protocol.ledger.Block;
@@ -53,6 +55,7 @@ public final class ForkState {
     private final ForkBooks books = new ForkBooks();
     private final ForkPledges pledges = new ForkPledges();
     private final Set<Address> senders = new TreeSet<>();
+    private final Set<Address> ofTopics = new TreeSet<>();
 
     /** Keys about which the state may have entries, besides those with a name. */
     private final Set<PublicKey> subjects = new TreeSet<>();
@@ -115,6 +118,9 @@ public final class ForkState {
     private void note(Transaction transaction, Height height) {
         senders.add(transaction.sender());
         names.add(transaction);
+        PostBatch.in(transaction.body().payload()).stream()
+                .flatMap(batch -> StoredTopics.entries(replay.state().accounts(), transaction.sender(), batch))
+                .forEach(ofTopics::add);
         books.note(transaction, last.timeMillis());
         subjects.addAll(trace(transaction, height));
     }
@@ -287,6 +293,7 @@ public final class ForkState {
                     known.stream().map(kind::at);
                 case PROPOSAL -> books.proposals(state);
                 // These begin anew.
+                case TOPIC, TOPIC_PEAKS, POSTED -> ofTopics.stream();
                 case PAUSED, PAUSE_BEGIN -> Stream.of(kind.at());
                 case CLOSING, TAKEOVER -> words(kind);
                 case CLOSING_DUE -> accounts().map(account -> kind.at(account, 0));

@@ -25,6 +25,7 @@ import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.internal.Feature;
 import org.kindling.protocol.internal.PayloadKind;
 import org.kindling.protocol.internal.Payloads;
+import org.kindling.protocol.internal.PostBatch;
 import org.kindling.protocol.ledger.Account;
 import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Block;
@@ -307,7 +308,10 @@ public final class Mempool {
         long waiting = index.queue(entry).between(-1, entry.nonce()).stream()
                 .mapToLong(earlier -> Quota.charge(state, earlier.transaction()))
                 .sum();
-        return waiting + entry.sizeBytes() > left.getAsLong() ? Optional.of(Fault.QUOTA_USED_UP) : Optional.empty();
+        long reserved = PostBatch.in(entry.transaction().body().payload()).isPresent() ? Quota.RESERVED_BYTES : 0;
+        return waiting + entry.sizeBytes() + reserved > left.getAsLong()
+                ? Optional.of(Fault.QUOTA_USED_UP)
+                : Optional.empty();
     }
 
     /**

@@ -366,6 +366,43 @@ paths:
         "400": {$ref: "#/components/responses/Problem"}
         "404": {$ref: "#/components/responses/Problem"}
         "503": {$ref: "#/components/responses/Problem"}
+  /v1/topics:
+    get:
+      operationId: topics
+      summary: "Topics with final posts, by name"
+      parameters:
+        - {name: after, in: query, description: "the value of next in the previous page", schema: {type: string}}
+      responses:
+        "200": {description: "As of the last final block", content: {application/json: {schema: {$ref: "#/components/schemas/Topics"}}}}
+        "400": {$ref: "#/components/responses/Problem"}
+        "404": {$ref: "#/components/responses/Problem"}
+        "503": {$ref: "#/components/responses/Problem"}
+  /v1/topics/{name}:
+    get:
+      operationId: topic
+      summary: "How many final posts a topic has; 0 if it is unknown"
+      parameters:
+        - {name: name, in: path, required: true, schema: {type: string}}
+        - {name: after, in: query, description: "wait up to two seconds for a post with a higher number", schema: {type: integer, minimum: 0}}
+      responses:
+        "200": {description: "As of the last final block", content: {application/json: {schema: {$ref: "#/components/schemas/Topic"}}}}
+        "400": {$ref: "#/components/responses/Problem"}
+        "404": {$ref: "#/components/responses/Problem"}
+        "503": {$ref: "#/components/responses/Problem"}
+  /v1/topics/{name}/posts:
+    get:
+      operationId: posts
+      summary: "Consecutive final posts, oldest first"
+      parameters:
+        - {name: name, in: path, required: true, schema: {type: string}}
+        - {name: after, in: query, description: "the number before the first post", schema: {type: integer, minimum: 0, default: 0}}
+        - {name: count, in: query, description: "the most posts; long ones end a page sooner", schema: {type: integer, minimum: 0, maximum: 1000, default: 1000}}
+        - {name: size, in: query, description: "the proven size of the tree; the page then ends within it, and has a path", schema: {type: integer, minimum: 0}}
+      responses:
+        "200": {description: "As of the last final block", content: {application/json: {schema: {$ref: "#/components/schemas/Posts"}}}}
+        "400": {$ref: "#/components/responses/Problem"}
+        "404": {$ref: "#/components/responses/Problem"}
+        "503": {$ref: "#/components/responses/Problem"}
   /v1/partners:
     get:
       operationId: partners
@@ -686,6 +723,7 @@ paths:
         - {name: electorate, in: query, description: "The root of the electorate that the client trusts; without it the proof has the charter", schema: {type: string}}
         - {name: with, in: query, description: "Separated by commas: `evidence` adds what proves an exclusion of validators, `books` the transactions of version 3 of the rules; clients of e06d6fb can read neither", schema: {type: string}}
         - {name: marks, in: query, description: "While debts are private: used marks of the reader, whose entries `accounts` may then name", schema: {type: string}}
+        - {name: topic, in: query, description: "While debts are private: a topic with final posts, whose entries `accounts` may then name", schema: {type: string}}
         - {name: time, in: query, description: "The client's clock in Unix milliseconds; at the public listener it confirms the time to a validator that was off", schema: {type: integer, minimum: 0}}
       responses:
         "200": {description: "ProofMessage of proof.proto", content: {application/octet-stream: {schema: {type: string, format: binary}}}}
@@ -2016,6 +2054,44 @@ components:
         made: {$ref: "#/components/schemas/Time"}
         transaction: {type: string, pattern: "^[0-9a-f]{64}$", description: "the one that made it"}
         termsHex: {type: string, description: "its encoding, whose hash is the id; an answer to it needs that"}
+      additionalProperties: false
+    Topics:
+      type: object
+      required: [topics]
+      properties:
+        topics: {type: array, items: {$ref: "#/components/schemas/Topic"}}
+        next: {type: string, description: "the value of after for the next page"}
+      additionalProperties: false
+    Topic:
+      type: object
+      required: [name, count, earlier]
+      properties:
+        name: {type: string}
+        count: {type: integer, minimum: 0, description: "the number of the last post"}
+        earlier: {type: integer, minimum: 0, description: "posts from before version 4 of the rules, which the tree lacks"}
+      additionalProperties: false
+    Posts:
+      type: object
+      required: [count, earlier, posts, path]
+      properties:
+        count: {type: integer, minimum: 0, description: "the number of the last post of the topic"}
+        earlier: {type: integer, minimum: 0, description: "posts from before version 4 of the rules; a page has only such posts, or none"}
+        earlierIn: {type: string, pattern: "^[0-9a-f]{64}$", description: "a transaction with such a post"}
+        posts: {type: array, items: {$ref: "#/components/schemas/Post"}}
+        path: {type: array, items: {$ref: "#/components/schemas/Hash"}, description: "the largest nodes beside the page, from left to right"}
+      additionalProperties: false
+    Post:
+      type: object
+      required: [number, sender, time, transaction, text]
+      properties:
+        number: {type: integer, minimum: 1}
+        sender: {type: string}
+        time: {$ref: "#/components/schemas/Time"}
+        transaction: {$ref: "#/components/schemas/Hash"}
+        id: {type: string}
+        text: {type: string}
+        index: {type: integer, minimum: 0, description: "the place of an earlier post in its transaction"}
+        repeats: {type: string, pattern: "^[0-9a-f]{64}$", description: "skip this post: this transaction used its id before version 4"}
       additionalProperties: false
     Tabs:
       type: object

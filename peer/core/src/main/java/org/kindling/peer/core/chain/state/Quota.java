@@ -9,6 +9,9 @@ import org.kindling.protocol.ledger.Transaction;
 
 /** The bytes that each member may write in a day (UTC) without a fee. All keys without a role share one quota. */
 public final class Quota {
+    /** What a mempool lets no post take, so that a busy program leaves its member about 40 payments. */
+    public static final long RESERVED_BYTES = 8 << 10;
+
     private static final long KIB = 1_024;
 
     private Quota() {}

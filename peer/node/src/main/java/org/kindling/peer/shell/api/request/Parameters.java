@@ -111,7 +111,7 @@ public final class Parameters {
     }
 
     /** @param allowed what the parameter can be, for the error message */
-    private static Optional<Long> number(RoutingContext context, String name, String allowed) {
+    public static Optional<Long> number(RoutingContext context, String name, String allowed) {
         String text = context.queryParams().get(name);
         if (text == null) {
             return Optional.empty();

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Set;
 import org.kindling.protocol.internal.PayloadKind;
 import org.kindling.protocol.internal.Payloads;
+import org.kindling.protocol.internal.PostBatch;
 import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Inheritance;
 import org.kindling.protocol.ledger.Movement;
@@ -68,7 +69,8 @@ public record Visibility(boolean isRestricted, Set<Address> own) {
                                 .recovery()
                                 .content()
                                 .account()));
-            case INSCRIPTION, STAKE, UNSTAKE, WITHDRAWAL, SET_KEYS, RENEW_SECRET -> isSent;
+            case INSCRIPTION -> isSent || PostBatch.in(payload).isPresent();
+            case STAKE, UNSTAKE, WITHDRAWAL, SET_KEYS, RENEW_SECRET -> isSent;
             case NOTARISATION -> isSent || transaction.failed().map(this::shows).orElse(true);
             case JOIN, RENAME, CHANGE_MEMBER, READY, EXCLUSION -> true;
         };

@@ -5,29 +5,37 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.EnumSet;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.kindling.api.chain.Confirmation;
 import org.kindling.api.ledger.TransactionAnswer;
 import org.kindling.peer.boundary.VotingFact;
 import org.kindling.peer.shell.PeerAccess;
 
-/** Holds the answer about a transaction back until it is final, for a limited time, so that clients need not poll. */
-final class FinalWait {
+/** Holds an answer back until finality brings what a client waits for, for a limited time. */
+public final class FinalWait<T> {
     private static final long WAIT_MILLIS_MAX = 2_000;
     private static final Set<Confirmation> OPEN =
             EnumSet.of(Confirmation.PENDING, Confirmation.AVAILABLE, Confirmation.JUSTIFIED);
 
-    private final Supplier<Future<TransactionAnswer>> lookup;
-    private final Promise<TransactionAnswer> answer = Promise.promise();
+    private final Supplier<Future<T>> lookup;
+    private final Predicate<T> isAwaited;
+    private final Promise<T> answer = Promise.promise();
     private boolean isOver;
 
-    private FinalWait(Supplier<Future<TransactionAnswer>> lookup) {
+    private FinalWait(Supplier<Future<T>> lookup, Predicate<T> isAwaited) {
+        this.isAwaited = isAwaited;
         this.lookup = lookup;
     }
 
     /** @param loop of the request */
     static Future<TransactionAnswer> of(PeerAccess peer, Context loop, Supplier<Future<TransactionAnswer>> lookup) {
-        FinalWait wait = new FinalWait(lookup);
+        return until(peer, loop, lookup, found -> !OPEN.contains(found.status()));
+    }
+
+    public static <T> Future<T> until(
+            PeerAccess peer, Context loop, Supplier<Future<T>> lookup, Predicate<T> isAwaited) {
+        FinalWait<T> wait = new FinalWait<>(lookup, isAwaited);
         PeerAccess.Subscription subscription = peer.listen(fact -> {
             if (fact instanceof VotingFact.Finalised) {
                 loop.runOnContext(here -> wait.look());
@@ -47,7 +55,7 @@ final class FinalWait {
     private void look() {
         if (!answer.future().isComplete()) {
             lookup.get().onFailure(answer::tryFail).onSuccess(found -> {
-                if (isOver || !OPEN.contains(found.status())) {
+                if (isOver || isAwaited.test(found)) {
                     answer.tryComplete(found);
                 }
             });

@@ -156,7 +156,8 @@ public final class LedgerRoutes {
                             ? debts.requireProvable(
                                     who.session().orElseThrow(ApiError.PRIVATE_DEBTS::rejection),
                                     proofs.accounts(context),
-                                    Parameters.hashes(context, "marks", MarksAnswer.MARKS_MAX))
+                                    Parameters.hashes(context, "marks", MarksAnswer.MARKS_MAX),
+                                    context.queryParam("topic"))
                             : Future.succeededFuture(true))
                     .compose(done -> proofs.proof(context, who.visibility()));
         });

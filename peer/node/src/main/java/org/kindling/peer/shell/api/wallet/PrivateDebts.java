@@ -144,7 +144,8 @@ final class PrivateDebts {
     }
 
     /** Fails unless the session may have a proof of each address. */
-    Future<Boolean> requireProvable(Requester.Session session, List<Address> asked, List<Hash> marks) {
+    Future<Boolean> requireProvable(
+            Requester.Session session, List<Address> asked, List<Hash> marks, List<String> topics) {
         record Known(
                 List<PublicKey> members,
                 List<RequestRegister.Entry> requests,
@@ -167,6 +168,7 @@ final class PrivateDebts {
                     Set<Address> left = new HashSet<>(asked);
                     Stream.of(
                                     provable.ofNetwork(),
+                                    topics.stream().limit(1).flatMap(topic -> ProvableAddresses.ofTopic(view, topic)),
                                     reader.accounts().stream().flatMap(provable::ofAccount),
                                     visibility.own().stream().flatMap(own -> provable.ofMarks(own, marks)),
                                     Stream.concat(Stream.of(session.key()), known.value().members().stream())

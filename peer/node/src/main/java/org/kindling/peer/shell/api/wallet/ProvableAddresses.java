@@ -4,6 +4,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.kindling.peer.boundary.PeerView;
 import org.kindling.peer.core.chain.entry.PresentKeys;
 import org.kindling.peer.core.chain.entry.StateView;
 import org.kindling.peer.core.chain.entry.StoredBooks;
@@ -11,10 +12,13 @@ import org.kindling.peer.core.chain.entry.StoredBytes;
 import org.kindling.peer.core.chain.entry.StoredHolders;
 import org.kindling.peer.core.chain.entry.StoredPartner;
 import org.kindling.peer.core.chain.entry.StoredTabs;
+import org.kindling.peer.core.chain.entry.StoredTopics;
 import org.kindling.peer.core.chain.register.PledgeRegister;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.internal.EntryKind;
+import org.kindling.protocol.internal.PostBatch;
+import org.kindling.protocol.internal.TopicTree;
 import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Pledge;
 import org.kindling.protocol.ledger.Request;
@@ -94,6 +98,15 @@ record ProvableAddresses(StateView state) {
         return marks.stream()
                 .filter(mark -> state.isBooked(account, mark))
                 .map(mark -> EntryKind.BOOKED.at(account, mark));
+    }
+
+    /** None if the proven state lacks the topic; the directory then proves that. */
+    static Stream<Address> ofTopic(PeerView view, String topic) {
+        boolean isPresent = view.prove(List.of())
+                .flatMap(proof -> view.stateAfter(proof.header().id()))
+                .filter(proven -> StoredTopics.size(proven::account, topic) > 0)
+                .isPresent();
+        return isPresent || topic.equals(PostBatch.DIRECTORY) ? TopicTree.entries(topic).stream() : Stream.empty();
     }
 
     /** Its status, its notice and its accounts. */

@@ -26,8 +26,8 @@ import org.kindling.protocol.crypto.Hash;
 final class CleanShutdownMark {
     private static final int FILE_BYTES = Long.BYTES + Integer.BYTES;
     private static final int BUFFER_BYTES = 1 << 16;
-    /** 2: references. 3: positions in {@link PositionTable}s. 5: evidence for recoveries. 6: files. 8: dues. */
-    private static final byte VERSION = 8;
+    /** 2: references. 3: {@link PositionTable}s. 5: evidence for recoveries. 6: files. 8: dues. 9: topics. */
+    private static final byte VERSION = 9;
 
     /** The last indexed block; height 0 if the index is empty. */
     record Reach(long height, Hash block) {

@@ -245,6 +245,7 @@ public final class DiskIndex extends Index {
             }
         }
         HistoryLines.forEachPosition(block, reward, votes.of(block), opened::addLine);
+        opened.topics().add(spec, block);
         opened.putBlock(block.height().value(), block.id());
         new HistoryNodes(opened).added(block.header());
         steps(opened).ifPresent(known -> known.added(block));
@@ -580,6 +581,13 @@ public final class DiskIndex extends Index {
     @Override
     public synchronized Optional<Height> takeUnreadable() {
         return indexed.takeUnreadable();
+    }
+
+    /** Empty unless this final block is indexed. */
+    public synchronized <T> Optional<T> topics(Height height, Hash block, Function<FinalTopics, T> query) {
+        return contains(height, block)
+                ? ask(opened -> query.apply(new FinalTopics(opened.topics(), indexed, spec, height)))
+                : Optional.empty();
     }
 
     private Optional<Hash> idAt(Height height) {

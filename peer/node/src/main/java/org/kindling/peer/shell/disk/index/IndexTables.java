@@ -32,6 +32,7 @@ import org.mapdb.Serializer;
  * <li>{@code transactions.db}, {@code steps} and {@code validators}: position → step, and one image, see
  * {@link ValidatorSteps}
  * <li>{@code histories.db}, {@code lines}: the positions of history lines, by the first 8 bytes of their addresses
+ * <li>{@code histories.db}, {@code topics}: see {@link TopicTable}
  * </ul>
  *
  * <p>{@code places} and {@code lines} are {@link PositionTable}s, which have a part of their entries in memory. Other
@@ -59,6 +60,7 @@ final class IndexTables implements Closeable {
     private final BTreeMap<byte[], byte[]> steps;
     private final BTreeMap<byte[], byte[]> validators;
     private final PositionTable lines;
+    private final TopicTable topics;
 
     private IndexTables(DB transactionsFile, DB historiesFile) {
         this.transactionsFile = transactionsFile;
@@ -70,6 +72,7 @@ final class IndexTables implements Closeable {
         this.steps = table(transactionsFile, "steps");
         this.validators = table(transactionsFile, "validators");
         this.lines = new PositionTable(historiesFile, "lines", LINES_GATHERED_MAX);
+        this.topics = new TopicTable(historiesFile);
     }
 
     static IndexTables open(Path directory) {
@@ -116,6 +119,10 @@ final class IndexTables implements Closeable {
                 .createOrOpen();
     }
 
+    TopicTable topics() {
+        return topics;
+    }
+
     Optional<Hash> blockAt(long height) {
         byte[] block = spine.get(heightKey(height));
         return block == null ? Optional.empty() : Optional.of(Hash.of(block));
@@ -127,6 +134,7 @@ final class IndexTables implements Closeable {
 
     void removeBlock(long height) {
         spine.remove(heightKey(height));
+        topics.remove(height);
     }
 
     Hash node(int level, long from) {

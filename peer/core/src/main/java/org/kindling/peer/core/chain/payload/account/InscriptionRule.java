@@ -5,6 +5,7 @@ import java.util.Optional;
 import org.kindling.peer.core.chain.entry.StateEditor;
 import org.kindling.peer.core.chain.entry.StateView;
 import org.kindling.peer.core.chain.entry.StoredPartner;
+import org.kindling.peer.core.chain.entry.StoredTopics;
 import org.kindling.peer.core.chain.payload.Offices;
 import org.kindling.peer.core.chain.payload.PayloadRule;
 import org.kindling.peer.core.chain.payload.RuleContext;
@@ -13,12 +14,13 @@ import org.kindling.protocol.Fault;
 import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.file.FileRecord;
 import org.kindling.protocol.internal.Feature;
+import org.kindling.protocol.internal.PostBatch;
 import org.kindling.protocol.ledger.BankTransfer;
 import org.kindling.protocol.ledger.Partnership;
 import org.kindling.protocol.ledger.Payload;
 import org.kindling.protocol.ledger.Signers;
 
-/** Any bytes may be stored. Only a {@link BankTransfer} of the treasury changes the state. */
+/** Any bytes may be stored. Only a {@link PostBatch} and a {@link BankTransfer} of the treasury change the state. */
 public record InscriptionRule(Payload.Inscription payload) implements PayloadRule {
     @Override
     public Feature feature() {
@@ -38,6 +40,9 @@ public record InscriptionRule(Payload.Inscription payload) implements PayloadRul
 
     @Override
     public void apply(StateEditor state, StakeChanges stakes, RuleContext context) {
+        if (state.has(Feature.TOPICS)) {
+            PostBatch.in(payload).ifPresent(batch -> StoredTopics.append(state, context.transaction(), batch));
+        }
         BankTransfer.decode(payload.content())
                 .filter(any -> state.has(Feature.BANK_TRANSFERS) && state.isTreasury(context.sender()))
                 .filter(transfer -> isPartner(state.partner(transfer.pledge())))

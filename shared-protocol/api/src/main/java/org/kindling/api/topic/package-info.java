@@ -1,0 +1,5 @@
+/** Topics and their posts. */
+@NullMarked
+package org.kindling.api.topic;
+
+import org.jspecify.annotations.NullMarked;

@@ -42,6 +42,7 @@ import org.kindling.cli.start.InitCommand;
 import org.kindling.cli.start.JoinCommand;
 import org.kindling.cli.start.PeerCommand;
 import org.kindling.cli.tab.TabCommand;
+import org.kindling.cli.topic.TopicCommand;
 import org.kindling.cli.tracker.TrackerCommand;
 import org.kindling.cli.wallet.TxCommand;
 import org.kindling.cli.wallet.WalletCommand;
@@ -77,6 +78,7 @@ enum TopCommand {
     BLOCK,
     TX,
     WATCH,
+    TOPIC,
     STATEMENT,
     PROVE,
     VERIFY,
@@ -170,6 +172,7 @@ enum TopCommand {
             case BLOCK -> BlockCommand.class;
             case TX -> TxCommand.class;
             case WATCH -> WatchCommand.class;
+            case TOPIC -> TopicCommand.class;
             case STATEMENT -> StatementCommand.class;
             case PROVE -> ProveCommand.class;
             case VERIFY -> VerifyCommand.class;
@@ -207,7 +210,7 @@ enum TopCommand {
             case TREASURY, CREDIT, REQUEST, ORDER, DUES, STATEMENT, TAB, PARTNER -> true;
             case CHILD -> false;
             case INIT, JOIN -> false;
-            case IMPORT, FILE -> true;
+            case IMPORT, FILE, TOPIC -> true;
             case HELP, OPTIONS, COMPLETION, VERSION, MAN_PAGES, SHARE_CLASSES -> false;
         };
     }
@@ -224,7 +227,7 @@ enum TopCommand {
             case INIT, JOIN, MOVE -> Task.START;
             case NETWORK, PEER, TRACKER, HOST, STOP, BACKUP -> Task.RUN;
             case CAPSULE, INVITE, MEMBER -> Task.MEMBERS;
-            case WALLET, TX, BLOCK, WATCH -> Task.PAY;
+            case WALLET, TX, BLOCK, WATCH, TOPIC -> Task.PAY;
             case PROVE, VERIFY -> Task.PROVE;
             case STATUS, DOCTOR, PEERS, CONFIRM -> Task.CHECK;
             case TREASURY, CREDIT, REQUEST, ORDER, DUES, IMPORT, STATEMENT, FILE, TAB, PARTNER, CHILD -> Task.BOOKS;

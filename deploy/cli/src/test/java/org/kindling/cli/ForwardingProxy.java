@@ -1,5 +1,7 @@
 package org.kindling.cli;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
@@ -13,6 +15,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -28,6 +31,7 @@ public final class ForwardingProxy implements AutoCloseable {
     private final BlockingQueue<Integer> statuses = new LinkedBlockingQueue<>();
     private final String target;
     private final UnaryOperator<String> paths;
+    private volatile Map<String, UnaryOperator<String>> changes = Map.of();
 
     ForwardingProxy(String target) throws IOException {
         this(target, path -> path);
@@ -40,6 +44,11 @@ public final class ForwardingProxy implements AutoCloseable {
         server.setExecutor(threads);
         server.createContext("/", this::forward);
         server.start();
+    }
+
+    /** Changes the text of the answers to one path from now on. */
+    void change(String path, UnaryOperator<String> answers) {
+        changes = Map.of(path, answers);
     }
 
     public String url() {
@@ -71,6 +80,11 @@ public final class ForwardingProxy implements AutoCloseable {
             exchange.sendResponseHeaders(response.statusCode(), 0);
             try (InputStream in = response.body()) {
                 OutputStream out = exchange.getResponseBody();
+                UnaryOperator<String> change =
+                        changes.get(exchange.getRequestURI().getPath());
+                if (change != null && response.statusCode() == 200) {
+                    out.write(change.apply(new String(in.readAllBytes(), UTF_8)).getBytes(UTF_8));
+                }
                 byte[] part = new byte[8_192];
                 for (int count = in.read(part); count >= 0; count = in.read(part)) {
                     out.write(part, 0, count);

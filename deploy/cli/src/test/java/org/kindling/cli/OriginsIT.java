@@ -217,6 +217,7 @@ final class OriginsIT {
                 Map.entry(
                         "requests/{id}",
                         me.read("/v1/requests").at("/requests/0/id").asText()),
+                Map.entry("topics/{name}", "boats"),
                 Map.entry("tabs/{id}", me.read("/v1/tabs").at("/tabs/0/id").asText()),
                 Map.entry("files/{id}", me.read("/v1/files").at("/files/0/id").asText()),
                 Map.entry(PeerRoutes.FORECAST.path(), "?role=none"),

@@ -10,9 +10,12 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.kindling.api.json.Json;
 import org.kindling.api.json.JsonInline;
 import org.kindling.bench.Rounding;
@@ -23,7 +26,7 @@ import org.kindling.protocol.internal.Wait;
 
 /**
  * Writes as many values to etcd as payments are sent to Kindling's peer, each of the size of a payment and under a key
- * of its own. It is one member on loopback, which syncs each write before its answer and checks no signature. The
+ * of its own. Its members are on loopback, sync each write before its answer and check no signature. The
  * requests go to its JSON gateway.
  */
 public final class EtcdBench {
@@ -35,6 +38,7 @@ public final class EtcdBench {
     private final RequestLoad load;
     private final Path directory;
     private final Consumer<String> progress;
+    private int valueBytes = PAYMENT_BYTES;
 
     /**
      * @param program path or name of etcd
@@ -57,17 +61,27 @@ public final class EtcdBench {
             double cpuMillisPerTransaction, @JsonInline RequestLoad.Result requests) {}
 
     public Result run() {
+        return run(1, PAYMENT_BYTES);
+    }
+
+    /** With values of another size. The CPU time is that of the first member, which gets the requests. */
+    public Result run(int members, int bytes) {
+        valueBytes = bytes;
+        List<Process> started = new ArrayList<>();
         try {
-            List<String> urls = freeUrls();
-            Process etcd = start(urls.get(0), urls.get(1));
-            try {
-                awaitAnswer(etcd, URI.create(urls.get(0) + "/v3/kv/put"));
-                return measure(etcd, urls.get(0));
-            } finally {
-                etcd.destroyForcibly().onExit().join();
+            List<String> urls = freeUrls(2 * members);
+            String cluster = IntStream.range(0, members)
+                    .mapToObj(i -> "etcd" + i + "=" + urls.get(members + i))
+                    .collect(Collectors.joining(","));
+            for (int i = 0; i < members; i++) {
+                started.add(start("etcd" + i, urls.get(i), urls.get(members + i), cluster));
             }
+            awaitAnswer(started.get(0), URI.create(urls.get(0) + "/v3/kv/put"));
+            return measure(started.get(0), urls.get(0));
         } catch (IOException e) {
             throw notStarted(String.valueOf(e.getMessage()));
+        } finally {
+            started.forEach(etcd -> etcd.destroyForcibly().onExit().join());
         }
     }
 
@@ -92,37 +106,39 @@ public final class EtcdBench {
         return new Result(Rounding.thousandths(cpuMillis / load.transactions()), requests);
     }
 
-    private static Put put(String key) {
+    private Put put(String key) {
         Base64.Encoder base64 = Base64.getEncoder();
-        return new Put(base64.encodeToString(key.getBytes(US_ASCII)), base64.encodeToString(new byte[PAYMENT_BYTES]));
+        return new Put(base64.encodeToString(key.getBytes(US_ASCII)), base64.encodeToString(new byte[valueBytes]));
     }
 
     private static boolean isRefusal(String answer) {
         return !answer.contains("\"revision\"");
     }
 
-    /** One for clients and one for other members. */
-    private static List<String> freeUrls() throws IOException {
-        InetAddress loopback = InetAddress.getLoopbackAddress();
-        try (ServerSocket clients = new ServerSocket(0, 1, loopback);
-                ServerSocket members = new ServerSocket(0, 1, loopback)) {
-            return List.of("http://127.0.0.1:" + clients.getLocalPort(), "http://127.0.0.1:" + members.getLocalPort());
+    /** Each port stays bound until all are chosen. */
+    private static List<String> freeUrls(int count) throws IOException {
+        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            List<String> urls = count == 1 ? new ArrayList<>() : freeUrls(count - 1);
+            urls.add("http://127.0.0.1:" + socket.getLocalPort());
+            return urls;
         }
     }
 
-    private Process start(String clients, String members) throws IOException {
+    private Process start(String name, String clients, String members, String cluster) throws IOException {
         ProcessBuilder etcd = new ProcessBuilder(
                 program,
-                "--data-dir=" + directory.resolve("etcd"),
+                "--name=" + name,
+                "--data-dir=" + directory.resolve(name),
                 "--listen-client-urls=" + clients,
                 "--advertise-client-urls=" + clients,
                 "--listen-peer-urls=" + members,
                 "--initial-advertise-peer-urls=" + members,
-                "--initial-cluster=default=" + members,
+                "--initial-cluster=" + cluster,
                 "--max-txn-ops=" + load.batch());
         // These variables could change its durability, or make it join a cluster.
-        etcd.environment().keySet().removeIf(name -> name.startsWith("ETCD_"));
-        return Leftovers.start(etcd.redirectErrorStream(true).redirectOutput(log().toFile()));
+        etcd.environment().keySet().removeIf(variable -> variable.startsWith("ETCD_"));
+        return Leftovers.start(
+                etcd.redirectErrorStream(true).redirectOutput(ProcessBuilder.Redirect.appendTo(log().toFile())));
     }
 
     private void awaitAnswer(Process etcd, URI url) throws IOException {
@@ -138,7 +154,7 @@ public final class EtcdBench {
         }
     }
 
-    private static boolean takesWrites(URI url) {
+    private boolean takesWrites(URI url) {
         try {
             return !isRefusal(RequestLoad.post(url, "", Json.write(put("ready"))));
         } catch (IOException notYet) {

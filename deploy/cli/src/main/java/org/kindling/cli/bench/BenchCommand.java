@@ -29,6 +29,7 @@ import picocli.CommandLine.Option;
             BenchThroughputCommand.class,
             BenchPaymentsCommand.class,
             BenchClientsCommand.class,
+            BenchPostsCommand.class,
             BenchFinalityCommand.class,
             BenchPledgeCommands.Cheques.class,
             BenchPledgeCommands.Partnered.class,

@@ -21,6 +21,7 @@ import org.kindling.files.FileFailure;
 import org.kindling.localnet.spec.StakeNetwork;
 import org.kindling.peer.club.files.FileService;
 import org.kindling.peer.core.chain.Fork;
+import org.kindling.peer.shell.topic.TopicService;
 import org.kindling.peer.shell.transfer.ForkSource;
 import org.kindling.protocol.Bytes;
 import org.kindling.protocol.Unit;
@@ -86,7 +87,8 @@ final class NetworkForkCommand implements Runnable {
             List<LeftBehind> leftBehind,
             long unfinal,
             long unexplained,
-            long files) {}
+            long files,
+            long topics) {}
 
     private record LeftBehind(Fork.Loss what, String address, String name) {}
 
@@ -131,7 +133,8 @@ final class NetworkForkCommand implements Runnable {
                         leftBehind(source),
                         taken.unfinal(),
                         taken.unexplained(),
-                        source.losses().getOrDefault(FileService.class, 0L)));
+                        source.losses().getOrDefault(FileService.class, 0L),
+                        source.losses().getOrDefault(TopicService.class, 0L)));
     }
 
     private static List<LeftBehind> leftBehind(ForkSource source) {
@@ -196,6 +199,9 @@ final class NetworkForkCommand implements Runnable {
         }
         if (result.files() > 0) {
             printer.line(indent + Count.of(result.files(), "file") + "; receipts belong to the old history");
+        }
+        if (result.topics() > 0) {
+            printer.line(indent + Count.of(result.topics(), "topic") + "; numbers and ids of posts begin anew");
         }
         result.leftBehind().forEach(left -> printer.line(indent + words(left)));
         if (result.unexplained() > 0) {

@@ -76,6 +76,12 @@ public final class WaitTargetOption implements IgnoredOption.Source {
         return needsFinality();
     }
 
+    /** For a command whose transaction has no effect until it is final. */
+    public void finalByDefault() {
+        waitTarget = waitTarget == null ? new WaitTarget.Final() : waitTarget;
+        hasWaited = true;
+    }
+
     /** Whether the command has {@code --wait final}. */
     public boolean needsFinality() {
         return waitTarget instanceof WaitTarget.Final;

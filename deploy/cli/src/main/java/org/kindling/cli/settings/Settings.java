@@ -118,6 +118,8 @@ public final class Settings implements IDefaultValueProvider {
             "--server",
             "--search",
             "--forget",
+            "--follow",
+            "--lines",
             "--at",
             "--withdraw");
 

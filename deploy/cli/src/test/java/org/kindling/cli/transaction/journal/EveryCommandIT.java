@@ -101,6 +101,7 @@ final class EveryCommandIT {
             1 file rent $FOUNDER --per-audit 1 --budget 3 --until $LATER
             1 file remove $FOUNDER bank.csv
             1 file restore $FOUNDER bank.csv
+            1 topic post $FOUNDER boats Swan
             1 member renew-secret $ADMIN
             """;
 
@@ -160,7 +161,7 @@ final class EveryCommandIT {
             peers remove, peers unban, prove, request list, share-classes, show, statement, status, stop, tab accept,
             tab list, tab pay, tab proof, tab resume, tab take-back, tracker*, treasury, tx, up, verify, version,
             wallet address, wallet balance, wallet history, wallet keys, wallet link, wallet new, wallet page,
-            wallet passphrase, wallet restore, wallet sign, watch""";
+            wallet passphrase, wallet restore, wallet sign, watch, topic count, topic list, topic read""";
 
     private final Map<String, String> values = new HashMap<>(Map.of(
             "FOUNDER",

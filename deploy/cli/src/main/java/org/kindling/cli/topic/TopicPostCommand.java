@@ -40,7 +40,7 @@ import picocli.CommandLine.Parameters;
         mixinStandardHelpOptions = true,
         footerHeading = "%nExamples:%n",
         footer = {
-            "  kindling topic post anna.wallet boats 'Swan on Friday' --id booking-17 --data me",
+            "  kindling topic post anna.wallet boats Swan --id booking-17 --data me",
             "  kindling topic post anna.wallet boats --json --data me < posts.jsonl"
         })
 final class TopicPostCommand implements Runnable {

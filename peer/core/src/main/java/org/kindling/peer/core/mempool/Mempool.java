@@ -302,7 +302,7 @@ public final class Mempool {
         OptionalLong left = Quota.left(state, entry.transaction().body().sender());
         if (left.isEmpty()
                 || Quota.charge(state, entry.transaction()) == 0
-                || index.queue(entry).bytes() + entry.sizeBytes() <= left.getAsLong()) {
+                || index.queue(entry).bytes() + entry.sizeBytes() + Quota.RESERVED_BYTES <= left.getAsLong()) {
             return Optional.empty();
         }
         long waiting = index.queue(entry).between(-1, entry.nonce()).stream()

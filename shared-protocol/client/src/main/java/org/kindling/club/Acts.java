@@ -7,6 +7,7 @@ import org.kindling.protocol.internal.Payloads;
 import org.kindling.protocol.ledger.Amount;
 import org.kindling.protocol.ledger.Payload;
 import org.kindling.protocol.ledger.Purpose;
+import org.kindling.protocol.ledger.Request;
 import org.kindling.protocol.ledger.Schedule;
 
 /** Divides an act on the books into transactions. */
@@ -42,6 +43,18 @@ public final class Acts {
                 .mapToObj(first -> shares.subList(first, Math.min(shares.size(), first + most)))
                 .map(part -> new Payload.Ask(part, purpose, schedule, serial))
                 .toList();
+    }
+
+    public static Request withSerial(Request terms, long serial) {
+        return new Request(
+                terms.payer(),
+                terms.payee(),
+                terms.amount(),
+                terms.purpose(),
+                terms.schedule(),
+                serial,
+                terms.corrects(),
+                terms.once());
     }
 
     /** The serial of the request by which signers propose a booking with this mark; the same for all of them. */

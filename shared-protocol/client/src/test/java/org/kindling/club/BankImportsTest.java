@@ -8,18 +8,23 @@ import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.kindling.club.BankMatching.Choice;
-import org.kindling.club.BankMatching.Entry;
+import org.kindling.club.BankAnswer.Choice;
 import org.kindling.club.BankMatching.Finding;
 import org.kindling.club.BankMatching.Match;
+import org.kindling.club.BankMatching.Reply;
+import org.kindling.club.BankMatching.Result;
+import org.kindling.club.BankMatching.Share;
 import org.kindling.club.BankMatching.Transfer;
 import org.kindling.protocol.crypto.Hash;
+import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Amount;
 import org.kindling.protocol.ledger.Charge;
 import org.kindling.protocol.ledger.Payload;
@@ -27,215 +32,282 @@ import org.kindling.protocol.ledger.Payment;
 import org.kindling.protocol.ledger.Progress;
 import org.kindling.protocol.ledger.Purpose;
 import org.kindling.protocol.ledger.Request;
+import org.kindling.protocol.ledger.Schedule;
 
-/** Files overlap, repeat and change their format, while signers forget their options and book by hand. */
+/**
+ * Files overlap, repeat and change their format, while signers book by hand and are interrupted. Each import has a new
+ * operator, who knows no earlier option, says nothing unasked about earlier bookings, and answers truthfully.
+ */
 final class BankImportsTest {
     private static final List<String> MEMBERS = List.of("Anna", "Ben", "Cleo");
     private static final LocalDate START = LocalDate.of(2021, 3, 1);
+    private static final Address TREASURY = ExampleClub.address("Club");
 
     private enum Format {
         CSV,
-        CAMT
+        CAMT,
+        BY_VALUE_DAY
     }
 
-    /** @param named the member that the bank names, who may pay for another */
+    /**
+     * @param named the member that the bank names, who may pay for others
+     * @param members who get equal parts
+     * @param returns the deposit that it takes back
+     */
     private record Event(
-            int id, LocalDate day, LocalDate valueDay, long units, long fee, String named, String member) {}
+            int id,
+            LocalDate day,
+            LocalDate valueDay,
+            long units,
+            long fee,
+            String named,
+            List<String> members,
+            Optional<Event> returns) {
+        long part() {
+            return units / members.size();
+        }
+    }
 
     @Test
-    void noEventOfTheBankIsBookedTwiceAndAnswersBookEachDeposit() {
+    void eachMemberIsCreditedWithWhatTheBankGotAndNoQuestionReturns() {
         long reversals = 0;
-        for (int seed = 0; seed < 1_300; seed++) {
+        for (int seed = 0; seed < Integer.getInteger("kindling.bank.seeds", 1_300); seed++) {
             World world = new World(seed);
             for (int step = 0; step < 12; step++) {
                 world.step();
-                if (step == 8 && seed >= 1_000) {
+                if (step == 8 && seed % 5 == 0) {
                     world.fork();
                 }
             }
-            world.importFile(world.events, Format.CSV, 1, 1);
+            world.new Import(world.events, Format.CSV, Integer.MAX_VALUE).run(30);
 
-            assertThat(world.ledger.keySet())
-                    .as("seed %s", seed)
-                    .containsAll(world.events.stream()
-                            .filter(event -> event.units() > 0)
-                            .toList());
-            reversals += world.ledger.values().stream()
-                    .filter(entry ->
-                            entry.corrects().isPresent() && entry.begun().isEmpty())
+            assertThat(world.credited()).as("seed %s", seed).isEqualTo(world.due);
+            Result again = world.new Import(world.events, Format.CSV, 0).match();
+            assertThat(isSettled(again)).as("seed %s: %s", seed, again).isTrue();
+            reversals += world.ledger.stream()
+                    .filter(entry -> entry.units() < 0 && entry.isImported())
                     .count();
         }
         assertThat(reversals).isGreaterThan(500);
     }
 
+    @Test
+    void monthlyFilesAskOnlyAboutCashAndOnlyOnce() {
+        World world = new World(1);
+        for (int month = 0; month < 12; month++) {
+            LocalDate first = START.plusMonths(month);
+            List<Event> file = new ArrayList<>();
+            for (String member : MEMBERS) {
+                LocalDate day = member.equals("Anna") ? first.plusMonths(1).minusDays(1) : first;
+                file.add(world.add(day, day, 20, member, List.of(member), Optional.empty()));
+            }
+            int weeks = month % 2 * 4;
+            for (int week = 0; week < weeks; week++) {
+                world.hand("Ben", 20, first.plusWeeks(week), Optional.empty(), List.of());
+            }
+            World.Import run = world.new Import(file, Format.CSV, Integer.MAX_VALUE);
+
+            run.run(2);
+
+            assertThat(run.notBank).hasSize(weeks);
+            assertThat(run.replies).isEmpty();
+            assertThat(isSettled(run.match())).isTrue();
+        }
+    }
+
+    private static boolean isSettled(Result result) {
+        return result.unexplained().isEmpty()
+                && result.answers().isEmpty()
+                && result.matches().values().stream()
+                        .allMatch(match -> !match.isBegun()
+                                && List.of(Finding.MARKED, Finding.SAME, Finding.IMPORTED)
+                                        .contains(match.finding()));
+    }
+
+    private static Hash mark(Format format, Event event) {
+        Hash mark = Hash.sha256((format.name() + event.id()).getBytes(StandardCharsets.UTF_8));
+        return format == Format.CAMT ? BankMatching.markWithSource(mark, Hash.ZERO) : mark;
+    }
+
     private static final class World {
         private final int seed;
         private final Random random;
-        private final boolean hasTwoSigners;
         private final List<Event> events = new ArrayList<>();
-        private final Map<Event, Entry> ledger = new LinkedHashMap<>();
+        private final Map<Address, Long> due = new HashMap<>();
+        private final List<BankEntry> ledger = new ArrayList<>();
+        private final List<BankEntry> inherited = new ArrayList<>();
+        private final List<Request> notes = new ArrayList<>();
         private final Map<Request, Progress> withdrawn = new HashMap<>();
 
-        private final List<Entry> inherited = new ArrayList<>();
+        /** By the name of an entry. */
+        private final Map<String, List<Event>> truth = new HashMap<>();
+
         private LocalDate forkDay = LocalDate.MIN;
+        private long serial;
 
         World(int seed) {
             this.seed = seed;
             this.random = new Random(seed);
-            this.hasTwoSigners = seed % 2 == 0;
             for (int count = 0; count < 6; count++) {
-                LocalDate day = START.plusDays(20L * random.nextInt(3));
-                long units = random.nextInt(3) == 0 ? 60 : 20;
+                LocalDate day = START.plusDays(20L * random.nextInt(3) + any(List.of(0, 0, 2)));
+                long units = any(List.of(20, 20, 40, 60));
                 String named = any(MEMBERS);
-                String member = random.nextBoolean() ? named : any(MEMBERS);
-                events.add(new Event(events.size(), day, day.minusDays(random.nextInt(7)), units, 0, named, member));
+                List<String> own = List.of(named);
+                List<String> members =
+                        any(List.of(own, own, List.of(any(MEMBERS)), List.of(any(MEMBERS)), List.of("Anna", "Ben")));
+                Event paid = add(day, day.minusDays(random.nextInt(7)), units, named, members, Optional.empty());
+                LocalDate later = day.plusDays(any(List.of(0, 20, members.equals(own) ? 80 : 56)));
                 if (random.nextBoolean()) {
-                    LocalDate later = day.plusDays(any(List.of(0, 20, 80)));
-                    events.add(new Event(events.size(), later, later, -units, any(List.of(0, 3)), named, member));
+                    add(later, later, -units, named, members, Optional.of(paid));
+                } else if (random.nextInt(4) == 0) {
+                    add(later, later, -any(List.of(5, 20)), named, own, Optional.empty());
                 }
             }
         }
 
+        Event add(
+                LocalDate day,
+                LocalDate valueDay,
+                long units,
+                String named,
+                List<String> members,
+                Optional<Event> returns) {
+            Event event = new Event(
+                    events.size(),
+                    day,
+                    valueDay,
+                    units,
+                    returns.isPresent() ? any(List.of(0, 3)) : 0,
+                    named,
+                    members,
+                    returns);
+            events.add(event);
+            members.forEach(member -> due.merge(ExampleClub.address(member), event.part(), Long::sum));
+            MEMBERS.forEach(member -> due.putIfAbsent(ExampleClub.address(member), 0L));
+            return event;
+        }
+
+        Map<Address, Long> credited() {
+            Map<Address, Long> sums = new HashMap<>();
+            MEMBERS.forEach(member -> sums.put(ExampleClub.address(member), 0L));
+            Stream.concat(inherited.stream(), ledger.stream())
+                    .forEach(entry -> sums.merge(entry.member(), entry.units(), Long::sum));
+            return sums;
+        }
+
         void fork() {
-            List.copyOf(ledger.keySet()).forEach(this::collect);
-            inherited.addAll(ledger.values());
-            forkDay = ledger.keySet().stream()
+            List.copyOf(ledger).forEach(this::collect);
+            forkDay = events.stream()
+                    .filter(this::isBooked)
                     .map(Event::day)
                     .max(LocalDate::compareTo)
                     .orElse(START);
+            inherited.addAll(ledger);
+            ledger.clear();
+            notes.clear();
         }
 
         void step() {
             Event event = any(events);
-            Entry known = ledger.get(event);
-            if (random.nextBoolean()) {
+            if (random.nextInt(5) < 2) {
                 List<Event> file = new ArrayList<>(events);
-                file.removeIf(each -> random.nextInt(3) == 0);
+                int kept = 1 + random.nextInt(4);
+                file.removeIf(each -> random.nextInt(5) >= kept);
+                List<Event> chosen = List.copyOf(file);
+                file.removeIf(each -> each.returns()
+                        .filter(paid -> !isBooked(paid) && !chosen.contains(paid))
+                        .isPresent());
                 Collections.shuffle(file, random);
-                importFile(file, any(List.of(Format.values())), random.nextDouble(), any(List.of(0.0, 0.5)));
-            } else if (known != null) {
-                if (known.begun().isPresent() && random.nextInt(3) == 0) {
-                    withdrawn.put(known.begun().get(), new Progress(Progress.Stage.WITHDRAWN, 0, 0, 0));
-                    ledger.remove(event);
+                new Import(file, any(List.of(Format.values())), random.nextInt(12)).run(1 + random.nextInt(3));
+            } else if (!isBooked(event)) {
+                byHand(event, /* mayMerge= */ true);
+            } else if (random.nextInt(3) == 0) {
+                long cash = any(List.of(20, -20, 7));
+                collect(hand(event.named(), cash, event.day(), Optional.empty(), List.of()));
+                due.merge(ExampleClub.address(event.named()), cash, Long::sum);
+            } else if (entries(ledger, event).size() == 1) {
+                BankEntry entry = entries(ledger, event).get(0);
+                entry.begun().ifPresent(request -> {
+                    withdrawn.put(request, new Progress(Progress.Stage.WITHDRAWN, 0, 0, 0));
+                    ledger.remove(entry);
+                });
+            }
+        }
+
+        /** Early or late, and perhaps merged with another, mistyped, or first for a wrong member. */
+        private void byHand(Event event, boolean mayMerge) {
+            LocalDate day = event.day().plusDays(any(List.of(-25, 0, 3, 30, 100)));
+            int way = event.units() > 0 ? random.nextInt(6) : 0;
+            List<Event> meant = new ArrayList<>(List.of(event));
+            events.stream()
+                    .filter(other -> way == 1
+                            && mayMerge
+                            && event.members().size() == 1
+                            && other.units() > 0
+                            && other.day().isBefore(event.day())
+                            && other.members().equals(event.members())
+                            && !isBooked(other))
+                    .limit(1)
+                    .forEach(meant::add);
+            long units = meant.stream().mapToLong(Event::part).sum();
+            for (String member : event.members()) {
+                if (way == 2) {
+                    mistake(member, 10 * units, 9 * units, day, meant);
+                } else if (way == 3) {
+                    hand(member, 2, day, Optional.empty(), meant);
+                    hand(member, units - 2, day.plusDays(9), Optional.empty(), meant);
                 } else {
-                    collect(event);
-                }
-            } else if (event.units() > 0 && random.nextBoolean()) {
-                // As a34d8bc, perhaps with columns that are not chosen again.
-                deposit(event, event.member(), event.valueDay(), mark(any(List.of("released", "chosen")), event));
-            } else {
-                byHand(event);
-            }
-        }
-
-        /** Options are given with these chances. An answer is always true. */
-        void importFile(List<Event> file, Format format, double assigning, double answering) {
-            List<Transfer> rows = file.stream()
-                    .map(event -> row(event, format, random.nextDouble() < assigning, random.nextDouble() < answering))
-                    .toList();
-            // The command books deposits, and then matches again for the returns.
-            for (Finding due : List.of(Finding.NEW, Finding.TO_REVERSE)) {
-                Map<Integer, Match> matches = BankMatching.of(
-                        rows,
-                        ledger.values().stream()
-                                .filter(entry -> !inherited.contains(entry))
-                                .toList(),
-                        mark -> inherited.stream()
-                                .anyMatch(entry -> entry.mark().equals(Optional.of(mark))),
-                        forkDay);
-                for (Transfer row : rows) {
-                    Event event = events.get(row.line());
-                    Match match = matches.get(row.line());
-                    String member = row.isAssigned() ? event.member() : event.named();
-                    if (match.finding() == due && row.units() > 0) {
-                        deposit(event, member, event.day(), match.mark());
-                    } else if (match.finding() == due) {
-                        match.entry().ifPresent(entry -> reverse(event, member, entry, match));
-                    } else if (match.finding() == Finding.MARKED && due == Finding.NEW) {
-                        collect(event);
+                    if (way == 4) {
+                        mistake(any(MEMBERS), units, units, day, List.of());
                     }
+                    hand(member, units, day, Optional.empty(), meant);
                 }
             }
         }
 
-        private Transfer row(Event event, Format format, boolean isAssigned, boolean isAnswered) {
-            long units = event.units() - (format == Format.CSV ? event.fee() : 0);
-            List<Hash> marks = format == Format.CSV
-                    ? List.of(mark("text", event), mark("released", event))
-                    : List.of(BankMatching.markWithSource(mark("id", event), Hash.ZERO));
-            boolean lacksValueDay = format == Format.CAMT && event.named().equals(event.member());
-            return new Transfer(
-                    event.id(),
-                    event.day(),
-                    units,
-                    units < 0,
-                    new BankMatching.Traces(
-                            marks,
-                            List.of(event.day(), lacksValueDay ? event.day() : event.valueDay()),
-                            List.of(Math.abs(units))),
-                    Optional.of(ExampleClub.address(isAssigned ? event.member() : event.named())),
-                    isAssigned,
-                    !isAnswered ? Choice.NONE : ledger.containsKey(event) ? Choice.SAME : Choice.NEW);
+        private void mistake(String member, long units, long back, LocalDate day, List<Event> meant) {
+            BankEntry wrong = hand(member, units, day, Optional.empty(), meant);
+            collect(wrong);
+            collect(hand(member, -back, day, Optional.of(wrong.id()), List.of()));
         }
 
-        private void byHand(Event event) {
-            boolean isDeposit = event.units() > 0;
-            Payload.Booking booking = Payload.Booking.to(
-                    ExampleClub.address(isDeposit ? event.member() : "Club"),
-                    Amount.of(Math.abs(event.units())),
-                    Purpose.of(isDeposit ? Purpose.Kind.DEPOSIT : Purpose.Kind.CORRECTION, ""));
-            begin(event, Request.of(ExampleClub.key(isDeposit ? "Club" : event.member()), booking, event.id()));
+        BankEntry hand(String member, long units, LocalDate day, Optional<Hash> corrects, List<Event> meant) {
+            boolean isCorrection = corrects.isPresent()
+                    || meant.stream().anyMatch(event -> event.returns().isPresent());
+            Purpose.Kind kind =
+                    units > 0 ? Purpose.Kind.DEPOSIT : isCorrection ? Purpose.Kind.CORRECTION : Purpose.Kind.WITHDRAWAL;
+            return begin(
+                    new Request(
+                            ExampleClub.key(units > 0 ? "Club" : member),
+                            units > 0 ? ExampleClub.address(member) : TREASURY,
+                            Amount.of(Math.abs(units)),
+                            Purpose.of(kind, ""),
+                            Schedule.ONCE,
+                            serial++,
+                            corrects,
+                            Optional.empty()),
+                    day,
+                    meant);
         }
 
-        private void deposit(Event event, String member, LocalDate day, Hash mark) {
-            Purpose purpose = Purpose.of(Purpose.Kind.DEPOSIT, new BankDate(day).transferReference());
-            ImportPlan.Row row = new ImportPlan.Row(mark, Amount.of(event.units()), purpose, Optional.empty());
-            begin(event, Request.of(ExampleClub.CLUB, row.booking(ExampleClub.address(member)), Acts.serial(mark)));
-        }
-
-        private void reverse(Event event, String member, Entry entry, Match match) {
-            assertThat(entry.member()).as("seed %s", seed).isEqualTo(ExampleClub.address(member));
-            if (entry.begun().isPresent()) {
-                assertThat(entry).as("seed %s", seed).isEqualTo(ledger.get(event));
-                collect(event);
-                return;
+        private BankEntry begin(Request request, LocalDate day, List<Event> meant) {
+            BankEntry entry = BankEntry.of(
+                    request, TREASURY, day.atStartOfDay(ZoneOffset.UTC).toInstant());
+            ledger.add(entry);
+            truth.put(entry.name(), meant);
+            // Even seeds have two signers.
+            if (seed % 2 == 1) {
+                collect(entry);
             }
-            assertThat(ledger.values())
-                    .as("seed %s", seed)
-                    .noneMatch(other -> other.corrects().equals(Optional.of(entry.id())));
-            Payload.Booking booking = Charge.reversal(
-                    new Payment(ExampleClub.address("Club"), Amount.of(match.units())),
-                    entry.id(),
-                    Purpose.of(Purpose.Kind.DEPOSIT, new BankDate(event.day()).returnReference()));
-            Request request = BankMatching.forRow(
-                    Request.of(ExampleClub.key(member), booking, 0),
-                    match.mark(),
-                    each -> withdrawn.getOrDefault(each, Progress.NONE));
-            assertThat(withdrawn).doesNotContainKey(request);
-            begin(event, request);
+            return entry;
         }
 
-        private void begin(Event event, Request request) {
-            // A booking by hand is offered to another member for a few days only.
-            boolean isPrompt = request.once().isEmpty() && !event.named().equals(event.member());
-            LocalDate today = event.day().plusDays(any(isPrompt ? List.of(0, 3, 6) : List.of(0, 3, 30, 100)));
-            assertThat(ledger.put(
-                            event,
-                            Entry.of(request, today.atStartOfDay(ZoneOffset.UTC).toInstant())))
-                    .as("seed %s: an earlier booking of %s", seed, event)
-                    .isNull();
-            if (!hasTwoSigners) {
-                collect(event);
-            }
-        }
-
-        private void collect(Event event) {
-            Entry was = ledger.get(event);
-            ledger.put(
-                    event,
-                    new Entry(
+        private void collect(BankEntry was) {
+            ledger.replaceAll(each -> !each.name().equals(was.name())
+                    ? each
+                    : new BankEntry(
                             was.id(),
-                            0,
+                            was.name(),
                             was.time(),
                             was.member(),
                             was.units(),
@@ -245,12 +317,202 @@ final class BankImportsTest {
                             Optional.empty()));
         }
 
+        private List<BankEntry> entries(List<BankEntry> all, Event event) {
+            return all.stream()
+                    .filter(entry -> truth.get(entry.name()).contains(event))
+                    .toList();
+        }
+
+        private boolean isBooked(Event event) {
+            return !entries(ledger, event).isEmpty()
+                    || !entries(inherited, event).isEmpty();
+        }
+
         private <T> T any(List<T> all) {
             return all.get(random.nextInt(all.size()));
         }
 
-        private static Hash mark(String kind, Event event) {
-            return Hash.sha256((kind + event.id()).getBytes(StandardCharsets.UTF_8));
+        /** One operator repeats the command for one file, with more and more options. */
+        final class Import {
+            private final List<Event> file;
+            private final Format format;
+            private final Map<Event, Reply> replies = new HashMap<>();
+            private final Set<Event> assigned = new HashSet<>();
+            private final List<String> notBank = new ArrayList<>();
+            private final List<String> notHere = new ArrayList<>();
+            private int transactionsLeft;
+
+            Import(List<Event> file, Format format, int transactions) {
+                this.file = file;
+                this.format = format;
+                this.transactionsLeft = transactions;
+                file.stream()
+                        .filter(event -> event.units() > 0 && !isBooked(event))
+                        .forEach(assigned::add);
+            }
+
+            Result match() {
+                return BankMatching.of(
+                        file.stream().map(this::row).toList(),
+                        new BankMatching.Ledger(
+                                ledger,
+                                BankAnswer.in(notes),
+                                mark -> inherited.stream()
+                                        .anyMatch(entry -> entry.mark().equals(Optional.of(mark))),
+                                forkDay),
+                        notBank,
+                        notHere);
+            }
+
+            private Transfer row(Event event) {
+                long units = event.units() - (format == Format.CAMT ? 0 : event.fee());
+                LocalDate day = format == Format.BY_VALUE_DAY ? event.valueDay() : event.day();
+                boolean isAssigned = assigned.contains(event);
+                return new Transfer(
+                        event.id(),
+                        day,
+                        units,
+                        event.returns().isPresent(),
+                        new BankMatching.Traces(
+                                List.of(mark(format, event)),
+                                List.of(day, format == Format.CSV ? event.valueDay() : day),
+                                List.of(Math.abs(units))),
+                        new BankMatching.Party(
+                                Optional.of(ExampleClub.address(
+                                        isAssigned ? event.members().get(0) : event.named())),
+                                Optional.of(ExampleClub.address(event.named())),
+                                isAssigned),
+                        replies.getOrDefault(event, Reply.NONE));
+            }
+
+            void run(int times) {
+                for (int time = 0; time < times && transactionsLeft > 0; time++) {
+                    Result result = match();
+                    if (isSettled(result)) {
+                        return;
+                    }
+                    result.answers().stream()
+                            .flatMap(answer -> answer.asks(serial++).stream())
+                            .filter(any -> transactionsLeft-- > 0)
+                            .forEach(ask -> notes.addAll(ask.requests(TREASURY)));
+                    result.unexplained().forEach(share -> explain(share.entry().name(), result));
+                    file.stream().takeWhile(any -> transactionsLeft > 0).forEach(event -> act(event, result));
+                }
+            }
+
+            private void explain(String name, Result result) {
+                assertThat(BankAnswer.in(notes))
+                        .as("seed %s", seed)
+                        .noneMatch(answer -> answer.choice() == Choice.NOT_BANK
+                                && answer.parts().containsKey(name));
+                List<Event> open = truth.get(name).stream()
+                        .filter(event -> storedName(event).isEmpty())
+                        .toList();
+                open.stream()
+                        .filter(file::contains)
+                        .filter(event -> result.matches().get(event.id()).finding() != Finding.SAME)
+                        .forEach(this::answer);
+                (file.containsAll(open) ? notBank : notHere).add(name);
+            }
+
+            /** The name under which the preview shows bookings by hand once a row has explained them. */
+            private Optional<String> storedName(Event event) {
+                List<String> names = entries(ledger, event).stream()
+                        .filter(entry -> !entry.isImported())
+                        .map(BankEntry::name)
+                        .toList();
+                return BankAnswer.in(notes).stream()
+                        .filter(answer -> !Collections.disjoint(answer.parts().keySet(), names))
+                        .map(BankAnswer::subject)
+                        .filter(subject -> Stream.of(Format.values())
+                                .anyMatch(each -> mark(each, event).equals(subject)))
+                        .map(BankEntry::nameOf)
+                        .findFirst();
+            }
+
+            private void answer(Event event) {
+                List<String> names = new ArrayList<>(storedName(event)
+                        .map(List::of)
+                        .orElse(entries(ledger, event).stream()
+                                .map(BankEntry::name)
+                                .toList()));
+                if (names.isEmpty() || event.fee() > 0) {
+                    names.add(names.isEmpty() ? BankMatching.FORK : BankMatching.FEE);
+                }
+                replies.put(event, isBooked(event) ? new Reply(Choice.SAME, names) : new Reply(Choice.NEW, List.of()));
+            }
+
+            private void act(Event event, Result result) {
+                Match match = result.matches().get(event.id());
+                switch (match.finding()) {
+                    case MARKED, SAME, IMPORTED ->
+                        match.shares().stream().map(Share::entry).forEach(World.this::collect);
+                    case MAYBE_SAME, WAITS -> {
+                        if (result.unexplained().isEmpty()) {
+                            answer(event);
+                        }
+                    }
+                    case CONTESTED -> replies.put(event, new Reply(Choice.NEW, List.of()));
+                    default -> {
+                        if (match.isBegun()) {
+                            assertThat(entries(ledger, event))
+                                    .as("seed %s", seed)
+                                    .containsExactly(match.entry().orElseThrow());
+                            collect(match.entry().orElseThrow());
+                        } else {
+                            assertThat(isBooked(event))
+                                    .as("seed %s: an earlier booking of %s", seed, event)
+                                    .isFalse();
+                            book(event, match);
+                        }
+                    }
+                }
+            }
+
+            private void book(Event event, Match match) {
+                BankDate date = new BankDate(row(event).date());
+                boolean isWhole = event.members().size() == 1;
+                Address member = ExampleClub.address(event.members().get(0));
+                transactionsLeft--;
+                if (match.finding() == Finding.NEW && isWhole) {
+                    ImportPlan.Row row = new ImportPlan.Row(
+                            match.mark(),
+                            Amount.of(event.units()),
+                            Purpose.of(Purpose.Kind.DEPOSIT, date.transferReference()),
+                            Optional.empty());
+                    begin(Request.of(ExampleClub.CLUB, row.booking(member), serial++), event.day(), List.of(event));
+                } else if (match.finding() == Finding.TO_REVERSE
+                        && (!assigned.contains(event) || match.units() == -event.units())) {
+                    match.entry().ifPresent(deposit -> reverse(event, deposit, match, date));
+                } else if (!isWhole || event.returns().isEmpty() || !assigned.add(event)) {
+                    byHand(event, /* mayMerge= */ false);
+                    replies.remove(event);
+                    assigned.remove(event);
+                }
+            }
+
+            private void reverse(Event event, BankEntry deposit, Match match, BankDate date) {
+                String member = MEMBERS.stream()
+                        .filter(each -> ExampleClub.address(each).equals(deposit.member()))
+                        .findFirst()
+                        .orElseThrow();
+                assertThat(event.members())
+                        .as("seed %s: %s takes %s%n%s%n%s", seed, event, deposit, file, truth)
+                        .containsExactly(member);
+                Payload.Booking booking = Charge.reversal(
+                        new Payment(TREASURY, Amount.of(match.units())),
+                        deposit.id(),
+                        Purpose.of(Purpose.Kind.DEPOSIT, date.returnReference()));
+                Request request = BankEntry.forRow(
+                        Request.of(ExampleClub.key(member), booking, 0),
+                        match.mark(),
+                        each -> withdrawn.getOrDefault(each, Progress.NONE));
+                assertThat(withdrawn).doesNotContainKey(request);
+                begin(request, event.day(), List.of(event));
+                assertThat(new BankBook(ledger, List.of()).rest(deposit))
+                        .as("seed %s", seed)
+                        .isNotNegative();
+            }
         }
     }
 }

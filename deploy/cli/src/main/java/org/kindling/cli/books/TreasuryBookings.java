@@ -3,6 +3,7 @@ package org.kindling.cli.books;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import org.kindling.cli.list.TreasuryEntries;
 import org.kindling.cli.option.AccountArgument;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.ExitCode;
@@ -68,7 +69,12 @@ final class TreasuryBookings {
                                 + club.name(club.text(payment.to())) + " with "
                                 + club.text(payment.amount().units())));
             }
-            return Sending.checked(() -> new Payload.Booking(all, stated, Optional.empty(), Optional.empty()));
+            Payload.Booking booking =
+                    Sending.checked(() -> new Payload.Booking(all, stated, Optional.empty(), Optional.empty()));
+            if (!isPaid && TreasuryEntries.warnsOfImport(booking, club, dispatch)) {
+                Sending.confirm("Is this other money?");
+            }
+            return booking;
         }
     }
 

@@ -14,6 +14,7 @@ import org.kindling.cli.support.ExitCode;
 import org.kindling.cli.support.Printer;
 import org.kindling.cli.support.ShellWord;
 import org.kindling.cli.transaction.Club;
+import org.kindling.club.BankMatching;
 import org.kindling.protocol.ledger.Address;
 
 /** Finds the member of each transfer: by {@code --assign}, or else by its name. */
@@ -59,16 +60,14 @@ final class Assignments {
         assigned.put(rows, member);
     }
 
-    boolean hasLine(int line) {
+    private boolean hasLine(int line) {
         return assigned.containsKey(Integer.toString(line));
     }
 
-    /** Whether an incoming line is assigned to the member that it names anyway, which is how a34d8bc says --new. */
-    boolean confirms(BankRow row) {
-        BankRow.Transfer transfer = row.transfer().orElseThrow();
-        return hasLine(row.line())
-                && transfer.units() > 0
-                && byName(row, transfer).equals(of(row));
+    BankMatching.Party party(BankRow row, Assignment chosen) {
+        Assignment named =
+                assigned.isEmpty() ? chosen : byName(row, row.transfer().orElseThrow());
+        return new BankMatching.Party(chosen.member(), named.member(), hasLine(row.line()));
     }
 
     private static boolean isMeant(String rows, BankRow row) {

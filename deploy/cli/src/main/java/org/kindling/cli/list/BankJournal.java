@@ -22,9 +22,9 @@ final class BankJournal {
     /**
      * What the ledger has of a transfer, with its sign.
      *
-     * @param isInBank whether the club's journal has that in the bank account, and not as cash
+     * @param inBank how much of that the club's journal has in the bank account, and not as cash
      */
-    record Booked(long units, boolean isInBank) {}
+    record Booked(long units, long inBank) {}
 
     private BankJournal() {}
 
@@ -49,8 +49,9 @@ final class BankJournal {
             Map<Account, Long> postings = new LinkedHashMap<>(Map.of(JournalText.BANK, transfer.change()));
             Account other = open.contains(row.line()) ? UNMATCHED : transfer.change() > 0 ? INCOME : EXPENSES;
             long units = known != null ? known.units() : row.cause().isEmpty() ? transfer.units() : transfer.change();
-            postings.merge(
-                    known == null ? other : known.isInBank() ? JournalText.BANK : JournalText.CASH, -units, Long::sum);
+            long inBank = known == null ? 0 : known.inBank();
+            postings.merge(JournalText.BANK, -inBank, Long::sum);
+            postings.put(known == null ? other : JournalText.CASH, inBank - units);
             postings.put(FEES, units - transfer.change());
             postings.values().removeIf(amount -> amount == 0);
             if (!postings.isEmpty()) {

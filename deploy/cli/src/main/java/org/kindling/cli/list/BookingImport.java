@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import org.kindling.api.books.RequestAnswer;
 import org.kindling.cli.support.CommandFailed;
@@ -29,7 +30,7 @@ import org.kindling.protocol.ledger.Purpose;
 /** Shows the rows of a list, and books the new ones, each in a transaction of its own. */
 final class BookingImport {
     /** How many transactions wait at a time. A peer takes 64 of one account, and the wallet may send others. */
-    private static final int WAITING_MAX = 48;
+    static final int WAITING_MAX = 48;
 
     private static final int SUBJECT_CHARACTERS_MAX = 50;
 
@@ -38,6 +39,7 @@ final class BookingImport {
     private final Printer printer;
     private final Club club;
     private final Actor actor;
+    private final Function<Payload, Hash> sender;
     private Plan<ImportPlan.Finding> plan = new Plan<>(List.of(), List.of());
 
     /** The transaction of each mark. */
@@ -57,7 +59,8 @@ final class BookingImport {
             Optional<String> note,
             Optional<Hash> transaction) {}
 
-    BookingImport(ListOption list, Dispatch dispatch, Club club, Actor actor) {
+    BookingImport(ListOption list, Dispatch dispatch, Club club, Actor actor, Function<Payload, Hash> sender) {
+        this.sender = sender;
         this.list = list;
         this.dispatch = dispatch;
         this.printer = dispatch.printer();
@@ -120,9 +123,14 @@ final class BookingImport {
      * The rows afterwards; empty after a dry run.
      *
      * @param advice messages that follow the preview
+     * @param prelude acts before the first booking, if there are answers to store
      * @param sequel acts once the new rows are booked
      */
-    Optional<List<BookingRow>> run(List<BookingRow> rows, List<String> advice, UnaryOperator<List<BookingRow>> sequel) {
+    Optional<List<BookingRow>> run(
+            List<BookingRow> rows,
+            List<String> advice,
+            Optional<Runnable> prelude,
+            UnaryOperator<List<BookingRow>> sequel) {
         List<BookingRow> fresh =
                 rows.stream().filter(row -> row.state() == RowState.NEW).toList();
         long total = fresh.stream()
@@ -148,9 +156,11 @@ final class BookingImport {
         long returns =
                 rows.stream().filter(row -> row.state() == RowState.TO_REVERSE).count();
         String question = "Book " + deed + (returns == 0 ? "" : ", and reverse " + Count.of(returns, "deposit")) + "?";
-        if (!list.proceeds(bad, fresh.isEmpty() && returns == 0 ? "" : question, () -> print(rows))) {
+        String otherwise = prelude.isPresent() ? "Store the answers?" : "";
+        if (!list.proceeds(bad, fresh.isEmpty() && returns == 0 ? otherwise : question, () -> print(rows))) {
             return Optional.empty();
         }
+        prelude.ifPresent(Runnable::run);
         book(fresh, plan.payloads(Payload.Booking.class));
         return Optional.of(finish(rows, sequel));
     }
@@ -182,9 +192,7 @@ final class BookingImport {
     private void send(Payload.Booking booking) {
         try {
             for (Payload payload : actor.payloads(booking, club)) {
-                sent.put(
-                        booking.once().orElseThrow(),
-                        actor.send(payload, dispatch.price(), dispatch.peer()).id());
+                sent.put(booking.once().orElseThrow(), sender.apply(payload));
             }
         } catch (CommandFailed e) {
             if (isRefused(e, Fault.QUOTA_USED_UP)) {

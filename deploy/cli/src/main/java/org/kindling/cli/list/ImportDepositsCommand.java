@@ -5,14 +5,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.kindling.cli.key.PassphraseOption;
 import org.kindling.cli.list.bank.BankFile;
@@ -22,7 +20,6 @@ import org.kindling.cli.member.Roster;
 import org.kindling.cli.option.LedgerText;
 import org.kindling.cli.option.OverwriteOption;
 import org.kindling.cli.support.CommandFailed;
-import org.kindling.cli.support.Count;
 import org.kindling.cli.support.ExitCode;
 import org.kindling.cli.transaction.Actor;
 import org.kindling.cli.transaction.Club;
@@ -55,6 +52,7 @@ import picocli.CommandLine.Parameters;
             "  kindling import deposits bank.csv club/founder.wallet --assign 7=Anna --skip 9 --yes --data me"
         })
 final class ImportDepositsCommand implements Runnable {
+    private static final int TURNS_MAX = 20;
 
     @Mixin
     private ListOption list;
@@ -72,29 +70,8 @@ final class ImportDepositsCommand implements Runnable {
                     + " address; repeatable.")
     private List<String> assignments = new ArrayList<>();
 
-    @Option(
-            names = "--same",
-            paramLabel = "LINE",
-            split = ",",
-            converter = Count.FromOne.class,
-            description = "Lines that are the earlier bookings which the preview offers, such as 4,9.")
-    private Set<Integer> same = new HashSet<>();
-
-    @Option(
-            names = "--new",
-            paramLabel = "LINE",
-            split = ",",
-            converter = Count.FromOne.class,
-            description = "Lines that are none of the earlier bookings, although the preview offers one.")
-    private Set<Integer> distinct = new HashSet<>();
-
-    @Option(
-            names = "--imported",
-            paramLabel = "LINE",
-            split = ",",
-            converter = Count.FromOne.class,
-            description = "Lines that an import has booked or reversed before a fork, if the preview asks that.")
-    private Set<Integer> imported = new HashSet<>();
+    @Mixin
+    private AnswerOptions answers;
 
     @Option(
             names = "--incoming",
@@ -155,23 +132,24 @@ final class ImportDepositsCommand implements Runnable {
                 Payers.of(club, Roster.of(dispatch.peer(), dispatch.printer()).invitedNames()),
                 club.words().prefix());
         assignments.forEach(text -> members.add(text, file, club, dispatch.printer()));
-        Reconciliation ledger = reconciled(entries, members, new Reconciliation(dispatch, club, actor));
-        BookingImport bookings = new BookingImport(list, dispatch, club, actor);
-        List<BookingRow> rows = bookings.planned(
-                entries.stream().map(entry -> ledger.explained(entry.row())).toList());
-        bookings.run(rows, advice(rows, ledger, club), ledger::reverse).ifPresent(after -> {
-            if (journal != null) {
-                write(journal, file, ledger, after, club.words().unit());
-            }
-            List<BookingRow> open = after.stream().filter(ledger::isOpen).toList();
-            if (!open.isEmpty()) {
-                throw new CommandFailed(
-                                ExitCode.FAILED,
-                                "left out, although a member may be meant: " + BookingRow.lines(open)
-                                        + "; do what the note of each row says, or add --skip; a repetition books nothing twice")
-                        .because("rows-left-out");
-            }
-        });
+        TreasuryTurn turn = new TreasuryTurn(dispatch, club, actor);
+        Reconciliation ledger = new Reconciliation(dispatch, club, actor, turn, answers);
+        ledger.add(entries, members);
+        book(entries, ledger, new BookingImport(list, dispatch, club, actor, turn::send))
+                .ifPresent(after -> {
+                    if (journal != null) {
+                        write(journal, file, ledger, after, club.words().unit());
+                    }
+                    List<BookingRow> open =
+                            after.stream().filter(ledger::isOpen).toList();
+                    if (!open.isEmpty()) {
+                        throw new CommandFailed(
+                                        ExitCode.FAILED,
+                                        "left out, although a member may be meant: " + BookingRow.lines(open)
+                                                + "; do what the note of each row says, or add --skip or --ignore; a repetition books nothing twice")
+                                .because("rows-left-out");
+                    }
+                });
     }
 
     private BankFile.Terms terms(Unit unit) {
@@ -202,64 +180,27 @@ final class ImportDepositsCommand implements Runnable {
         return Actor.ofTreasury(club, wallet, key);
     }
 
-    private Reconciliation reconciled(List<BankList.Entry> entries, Assignments members, Reconciliation ledger) {
-        for (BankList.Entry entry : entries) {
-            int line = entry.row().line();
-            if (!entry.marks().isEmpty()) {
-                ledger.add(
-                        entry,
-                        members.of(entry.bank()),
-                        members.hasLine(line),
-                        imported.contains(line)
-                                ? BankMatching.Choice.IMPORTED
-                                : same.contains(line)
-                                        ? BankMatching.Choice.SAME
-                                        : distinct.contains(line) || members.confirms(entry.bank())
-                                                ? BankMatching.Choice.NEW
-                                                : BankMatching.Choice.NONE);
+    private Optional<List<BookingRow>> book(
+            List<BankList.Entry> entries, Reconciliation ledger, BookingImport bookings) {
+        for (int turn = 0; turn < TURNS_MAX; turn++) {
+            ledger.refresh();
+            List<BookingRow> rows = bookings.planned(
+                    entries.stream().map(entry -> ledger.explained(entry.row())).toList());
+            try {
+                return bookings.run(rows, advice(rows, ledger), ledger.storing(), ledger::reverse);
+            } catch (TreasuryTurn.Lost e) {
+                dispatch.printer().message("another command has signed meanwhile, so the rows are compared again");
             }
         }
-        for (int line : distinct) {
-            if (same.contains(line) || imported.contains(line) || !ledger.has(line)) {
-                throw new CommandFailed(
-                        ExitCode.USAGE,
-                        "--new names line " + line + ", which "
-                                + (ledger.has(line) ? answer(line) + " names too" : "is no transfer")
-                                + "; nothing was changed");
-            }
-        }
-        ledger.refresh();
-        for (int line : Stream.concat(same.stream(), imported.stream()).toList()) {
-            if (!ledger.is(line, BankMatching.Finding.SAME) && !ledger.is(line, BankMatching.Finding.MARKED)) {
-                throw new CommandFailed(
-                        ExitCode.USAGE,
-                        answer(line) + " names line " + line + ", which no earlier booking fits; nothing was changed"
-                                + "; for the return of a divided deposit, first reverse each part");
-            }
-        }
-        return ledger;
+        throw new CommandFailed(ExitCode.NOT_READY, "others keep signing for the treasury; repeat the command later");
     }
 
-    private String answer(int line) {
-        return imported.contains(line) ? "--imported" : "--same";
-    }
-
-    private static List<String> advice(List<BookingRow> rows, Reconciliation ledger, Club club) {
-        List<String> advice = new ArrayList<>();
-        Map<Boolean, List<BookingRow>> byDoubt = rows.stream()
-                .filter(row -> row.state() == RowState.UNMATCHED)
-                .filter(row -> !ledger.is(row.line(), BankMatching.Finding.UNCLEAR_RETURN))
-                .collect(Collectors.partitioningBy(row -> ledger.is(row.line(), BankMatching.Finding.MAYBE_SAME)));
-        List<BookingRow> doubted = byDoubt.getOrDefault(true, List.of());
-        if (!doubted.isEmpty()) {
-            advice.add(
-                    club.network().forkOf().isPresent()
-                            ? "perhaps booked before the fork, or since: " + BookingRow.lines(doubted)
-                                    + "; the options in their notes take lists"
-                            : "an earlier booking fits " + BookingRow.lines(doubted)
-                                    + "; list those that are booked after --same, and the others after --new");
-        }
-        List<BookingRow> unmatched = byDoubt.getOrDefault(false, List.of());
+    private static List<String> advice(List<BookingRow> rows, Reconciliation ledger) {
+        List<String> advice = ledger.questions(rows);
+        List<BookingRow> unmatched = rows.stream()
+                .filter(row ->
+                        row.state() == RowState.UNMATCHED && ledger.is(row.line(), BankMatching.Finding.NO_MEMBER))
+                .toList();
         if (!unmatched.isEmpty()) {
             advice.add("unmatched rows are not booked (" + BookingRow.lines(unmatched)
                     + "); to book one, repeat the command with --assign "

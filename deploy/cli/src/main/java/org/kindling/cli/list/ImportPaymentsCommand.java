@@ -101,7 +101,13 @@ final class ImportPaymentsCommand implements Runnable {
                         ? key.publicKey()
                         : club.firstKey(words.address(account))
                                 .orElseGet(() -> words.accounts().key(Objects.requireNonNull(account))));
-        BookingImport bookings = new BookingImport(list, dispatch, club, actor);
+        BookingImport bookings = new BookingImport(
+                list,
+                dispatch,
+                club,
+                actor,
+                payload ->
+                        actor.send(payload, dispatch.price(), dispatch.peer()).id());
         PaymentList.Terms terms =
                 new PaymentList.Terms(words.unit(), words.prefix(), purpose.of(kind), round, dates.order());
         Payers names = Payers.of(club, List.of());
@@ -109,7 +115,7 @@ final class ImportPaymentsCommand implements Runnable {
                 bookings.planned(PaymentList.read(table, terms, text -> recipient(text, names, words))).stream()
                         .map(row -> row.state() == RowState.NEW && row.note().isEmpty() ? noted(row, club, actor) : row)
                         .toList();
-        bookings.run(rows, advice(rows), UnaryOperator.identity());
+        bookings.run(rows, advice(rows), Optional.empty(), UnaryOperator.identity());
     }
 
     /** A cell never names a file, as an argument may. */

@@ -3,6 +3,8 @@ package org.kindling.cli.list;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -12,19 +14,28 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.kindling.api.books.BookingKind;
 import org.kindling.api.books.RequestAnswer;
 import org.kindling.cli.list.bank.BankRow;
 import org.kindling.cli.option.WaitOption;
+import org.kindling.cli.support.CommandFailed;
+import org.kindling.cli.support.ExitCode;
 import org.kindling.cli.support.ShellWord;
 import org.kindling.cli.transaction.Actor;
 import org.kindling.cli.transaction.Charging;
 import org.kindling.cli.transaction.Club;
 import org.kindling.cli.transaction.Dispatch;
+import org.kindling.cli.transaction.PurposeOption;
+import org.kindling.client.Books;
+import org.kindling.club.BankAnswer;
 import org.kindling.club.BankDate;
+import org.kindling.club.BankEntry;
 import org.kindling.club.BankMatching;
 import org.kindling.club.BankMatching.Finding;
 import org.kindling.club.BankMatching.Match;
+import org.kindling.club.BankMatching.Reply;
+import org.kindling.club.BankMatching.Share;
 import org.kindling.club.BankMatching.Transfer;
 import org.kindling.club.ChargePlan;
 import org.kindling.club.ImportPlan;
@@ -47,64 +58,130 @@ final class Reconciliation {
     private final Actor treasury;
     private final Map<Integer, Transfer> transfers = new LinkedHashMap<>();
     private final Map<Integer, String> questions = new HashMap<>();
-    private List<BankMatching.Entry> entries = List.of();
-    private Map<Integer, Match> matches = Map.of();
+    private final TreasuryTurn turn;
+    private final AnswerOptions answers;
+    private Map<Hash, List<BankEntry>> corrections = Map.of();
+    private BankMatching.Result result = new BankMatching.Result(Map.of(), List.of(), List.of());
 
-    Reconciliation(Dispatch dispatch, Club club, Actor treasury) {
+    Reconciliation(Dispatch dispatch, Club club, Actor treasury, TreasuryTurn turn, AnswerOptions answers) {
         this.dispatch = dispatch;
         this.club = club;
         this.treasury = treasury;
+        this.turn = turn;
+        this.answers = answers;
     }
 
-    void add(BankList.Entry entry, Assignments.Assignment assignment, boolean isAssigned, BankMatching.Choice choice) {
-        BankRow.Transfer money = entry.bank().transfer().orElseThrow();
-        int line = entry.row().line();
-        transfers.put(
-                line,
-                new Transfer(
-                        line,
-                        money.date(),
-                        money.units(),
-                        money.isReturn(),
-                        entry.traces(),
-                        assignment.member(),
-                        isAssigned,
-                        choice));
-        if (!assignment.question().isEmpty()) {
-            questions.put(line, assignment.question());
-        }
+    void add(List<BankList.Entry> all, Assignments members) {
+        Map<String, BankList.Entry> byLine = new LinkedHashMap<>();
+        all.stream()
+                .filter(entry -> !entry.marks().isEmpty())
+                .forEach(entry -> byLine.put(Integer.toString(entry.row().line()), entry));
+        Map<String, Reply> replies = answers.byLine(byLine.keySet());
+        byLine.forEach((text, entry) -> {
+            BankRow.Transfer money = entry.bank().transfer().orElseThrow();
+            int line = entry.row().line();
+            Assignments.Assignment assignment = members.of(entry.bank());
+            BankMatching.Party party = members.party(entry.bank(), assignment);
+            // To a34d8bc, a line that is assigned to the member whom it names is a second transfer.
+            boolean isSecond =
+                    money.units() > 0 && party.isAssigned() && party.member().equals(party.named());
+            Reply reply =
+                    replies.getOrDefault(text, isSecond ? new Reply(BankAnswer.Choice.SECOND, List.of()) : Reply.NONE);
+            transfers.put(
+                    line,
+                    new Transfer(line, money.date(), money.units(), money.isReturn(), entry.traces(), party, reply));
+            if (!assignment.question().isEmpty()) {
+                questions.put(line, assignment.question());
+            }
+        });
     }
 
     /** Compares the rows with the ledger as it is now. */
     void refresh() {
-        new Charging(dispatch, club, treasury).awaitVotes();
-        // A return may concern a deposit of any age.
-        entries = transfers.values().stream()
-                .map(row -> row.units() < 0 && (row.isReturn() || row.isAssigned()) ? LocalDate.EPOCH : row.date())
+        turn.begin();
+        List<BankAnswer> stored = BankAnswer.in(notes(/* isOnlyAlive= */ false));
+        // A return or an answer may concern a deposit of any age.
+        List<BankEntry> entries = transfers.values().stream()
+                .map(row ->
+                        !stored.isEmpty() || row.units() < 0 && row.member().isPresent() ? LocalDate.EPOCH : row.date())
                 .min(Comparator.naturalOrder())
                 .map(first -> TreasuryEntries.since(first, club, dispatch.peer()))
                 .orElse(List.of());
-        boolean lacksMarks = club.network().forkOf().isPresent()
-                || entries.stream()
-                        .anyMatch(each -> each.purpose().kind() == Purpose.Kind.DEPOSIT
-                                && each.bankDate().isPresent()
-                                && each.mark().isEmpty());
-        matches = BankMatching.of(
-                List.copyOf(transfers.values()),
+        corrections = entries.stream()
+                .filter(each -> each.corrects().isPresent())
+                .collect(Collectors.groupingBy(each -> each.corrects().orElseThrow()));
+        boolean lacksMarks =
+                isFork() || entries.stream().anyMatch(each -> each.mark().equals(Optional.of(each.id())));
+        BankMatching.Ledger ledger = new BankMatching.Ledger(
                 entries,
+                stored,
                 mark -> lacksMarks && club.isBooked(treasury.account(), mark),
                 // The bank may be in any zone.
-                club.network().forkOf().isPresent()
-                        ? LocalDate.ofInstant(club.network().genesisTime(), ZoneOffset.ofHours(14))
-                        : LocalDate.MIN);
+                isFork() ? LocalDate.ofInstant(club.network().genesisTime(), ZoneOffset.ofHours(14)) : LocalDate.MIN);
+        try {
+            result = BankMatching.of(List.copyOf(transfers.values()), ledger, answers.notBank, answers.notHere);
+        } catch (IllegalArgumentException e) {
+            throw new CommandFailed(ExitCode.USAGE, e.getMessage() + "; nothing was changed", e);
+        }
     }
 
-    boolean has(int line) {
-        return transfers.containsKey(line);
+    private boolean isFork() {
+        return club.network().forkOf().isPresent();
+    }
+
+    /** Oldest first. */
+    private List<Request> notes(boolean isOnlyAlive) {
+        List<Request> notes = new ArrayList<>();
+        club.requests(Address.of(BankAnswer.PAYER), isOnlyAlive).forEach(each -> notes.add(Club.terms(each)));
+        notes.removeIf(note -> !note.payee().equals(Address.of(treasury.account())));
+        Collections.reverse(notes);
+        return notes;
+    }
+
+    /** Writes the new answers, and withdraws their requests with those of an interrupted run; empty if there are none. */
+    Optional<Runnable> storing() {
+        List<Payload.Ask> asks = result.answers().stream()
+                .flatMap(answer -> answer.asks(Books.newSerial()).stream())
+                .toList();
+        List<Request> open = notes(/* isOnlyAlive= */ true);
+        asks.forEach(ask -> open.addAll(ask.requests(Address.of(treasury.account()))));
+        return open.isEmpty()
+                ? Optional.empty()
+                : Optional.of(() -> {
+                    turn.sendAll(asks);
+                    turn.sendAll(open.stream()
+                            .map(note -> new Payload.Answer(note, Payload.Answer.Action.WITHDRAW))
+                            .toList());
+                    dispatch.printer().message("the ledger has stored the answers");
+                });
+    }
+
+    /** What follows the preview about unexplained bookings. */
+    List<String> questions(List<BookingRow> rows) {
+        List<String> lines = new ArrayList<>();
+        result.unexplained()
+                .forEach(share -> lines.add("booked by hand, and not explained: " + words(share) + ", "
+                        + PurposeOption.words(share.entry().purpose())));
+        if (!lines.isEmpty()) {
+            lines.add(
+                    "for each of these add --same LINE=ID if it is a row (ID+ID for several), --not-here ID if it is a transfer of another file, or --not-bank ID if it is cash or a corrected mistake; the last two also take 'all'. Reverse one that repeats a booked row");
+        }
+        List<BookingRow> held = rows.stream()
+                .filter(row -> row.state() == RowState.UNMATCHED)
+                .filter(row -> is(row.line(), Finding.MAYBE_SAME) || is(row.line(), Finding.WAITS))
+                .toList();
+        if (!held.isEmpty()) {
+            lines.add("perhaps booked before" + (isFork() ? " the fork, or since: " : ": ") + BookingRow.lines(held)
+                    + "; the options take lists"
+                    + (isFork()
+                            ? "; for one from before the fork, add --imported LINE, or --same LINE=fork if by hand"
+                            : ""));
+        }
+        return lines;
     }
 
     boolean is(int line, Finding finding) {
-        return Optional.ofNullable(matches.get(line))
+        return Optional.ofNullable(result.matches().get(line))
                 .filter(match -> match.finding() == finding)
                 .isPresent();
     }
@@ -122,22 +199,23 @@ final class Reconciliation {
     }
 
     BookingRow explained(BookingRow row) {
-        Match match = matches.get(row.line());
+        Match match = result.matches().get(row.line());
         Transfer transfer = transfers.get(row.line());
         if (match == null || transfer == null) {
             return row;
         }
         Optional<Address> holder = holder(transfer, match);
-        String name = holder.map(club::text).map(club::name).orElse("");
+        String name = holder.map(this::name).orElse("");
         String assign = "--assign " + ShellWord.of(row.line() + "=" + name);
         String id = match.entry().map(entry -> entry.id().hex()).orElse("");
         String booking = booking(match, name);
+
         String amount = club.text(match.units());
         return switch (match.finding()) {
-            case NEW -> row.to(holder.orElseThrow(), transfer.isAssigned() ? "assigned" : "");
+            case NEW -> row.to(holder.orElseThrow(), transfer.party().isAssigned() ? "assigned" : "");
             case MARKED -> known(row, transfer, match);
             case TO_REBOOK ->
-                marked(row, match, BankMatching.rebookedReference(transfer.date()))
+                marked(row, match, BankEntry.REBOOKED + new BankDate(transfer.date()).transferReference())
                         .to(transfer.member().orElseThrow(), name + " has paid it back");
             case WITH_OTHER_MEMBER ->
                 BookingRow.without(
@@ -146,13 +224,16 @@ final class Reconciliation {
                         row.subject(),
                         name + " got it; repeat the command after: kindling "
                                 + (canReverse() ? "treasury reverse" : "wallet pay-back") + " WALLET " + id);
-            case SAME ->
-                isBegun(match)
+            case IGNORED -> row.as(RowState.SKIPPED, "it concerns no member; --new " + row.line() + " ends that");
+            case SAME, IMPORTED ->
+                match.isBegun()
                         ? row.as(RowState.BEGUN, "it is " + booking + "; 'kindling request pay' agrees to that")
                         : row.as(
                                 transfer.units() > 0 ? RowState.BOOKED_BEFORE : RowState.SKIPPED,
                                 (transfer.units() > 0 ? "" : "outgoing; ") + "it is " + booking);
-            case MAYBE_SAME ->
+            case CONTESTED ->
+                BookingRow.without(row.line(), RowState.UNMATCHED, row.subject(), question(row.line(), match, booking));
+            case MAYBE_SAME, WAITS ->
                 transfer.member()
                         .map(member -> row.to(member, ""))
                         .orElse(row)
@@ -170,42 +251,60 @@ final class Reconciliation {
             case RETURN_WITHOUT_DEPOSIT ->
                 row.as(
                         RowState.UNMATCHED,
-                        "a return, but " + name
-                                + " has no earlier deposit left that it fits; import that, or --assign"
-                                + " the line to the member who got it");
+                        "it fits no booked deposit of " + name + "; import that, or --assign the line to its member");
             case UNCLEAR_RETURN -> unclear(row, transfer, match, name);
             case REFUND -> refund(row, transfer, match, name);
         };
     }
 
-    private static String question(int line, Match match, String booking) {
-        return match.entry()
-                        .map(entry -> "is it " + (match.units() < entry.units() ? "a part of " : "") + booking
-                                + (entry.bankDate().isPresent() ? ", from another file" : ", booked by hand")
-                                + "? If so")
-                        .orElse("was it booked before the fork? If by an import, add --imported " + line
-                                + "; if by hand")
-                + ", add --same " + line + "; if not, --new " + line;
+    private String question(int line, Match match, String booking) {
+        String same = "add --same " + line + "=" + String.join("+", match.names());
+        String otherwise = "; if not, --new " + line;
+        if (match.shares().isEmpty()) {
+            return "was it booked before the fork? If by an import, add --imported " + line + "; if by hand, " + same
+                    + BankMatching.FORK + otherwise;
+        }
+        boolean isByHand = result.unexplained().stream()
+                .anyMatch(share -> match.names().contains(share.entry().name()));
+        if (isByHand && match.finding() != Finding.MAYBE_SAME) {
+            return "it waits until the bookings by hand are explained, such as "
+                    + match.names().get(0);
+        }
+        return "is it " + booking + (isByHand ? ", booked by hand" : ", from another file") + "? If so, "
+                + (match.finding() == Finding.CONTESTED ? "end one of the two with 'kindling request decline'" : same)
+                + (isByHand ? "" : otherwise);
     }
 
     private BookingRow unclear(BookingRow row, Transfer transfer, Match match, String name) {
+        String steps = match.shares().isEmpty()
+                ? "which deposit of " + name + " does it return? Take back each of its parts with "
+                        + (canReverse() ? "'kindling treasury reverse WALLET ID MEMBER', or else " : "")
+                        + "a correction by its member"
+                : "does it return " + booking(match, name) + "? If so, " + remedies(transfer, match);
         return row.as(
                 RowState.UNMATCHED,
-                "which deposit of " + name + " does it return? Add --same " + row.line() + " after "
-                        + (canReverse()
-                                ? "'kindling treasury reverse WALLET ID MEMBER' for each member who got a part, or after "
-                                : "")
-                        + "the member has run, less any fee: "
-                        + payment(match, "correction", new BankDate(transfer.date()).returnReference()));
+                steps + "; then repeat the import, and name the corrections with --same " + row.line() + "=ID+ID");
+    }
+
+    /** The commands that take back the shares of a match. */
+    private String remedies(Transfer transfer, Match match) {
+        String reference = new BankDate(transfer.date()).returnReference();
+        return match.shares().stream()
+                .map(share -> canReverse()
+                                && reversal(transfer, share).refusal().isEmpty()
+                        ? "run: kindling treasury reverse WALLET "
+                                + share.entry().id().hex() + " "
+                                + ShellWord.of(name(share.entry().member())) + " --amount "
+                                + club.words().unit().number(share.units()) + " --reference " + ShellWord.of(reference)
+                        : payment(share.entry().member(), share.units(), "correction", reference))
+                .collect(Collectors.joining("; "));
     }
 
     private BookingRow known(BookingRow row, Transfer transfer, Match match) {
         BookingRow marked = marked(row, match, new BankDate(transfer.date()).transferReference());
         // Before a fork, any member may have got it.
-        boolean isUnknown = match.entry().isEmpty()
-                && club.network().forkOf().isPresent()
-                && club.isBooked(treasury.account(), match.mark());
-        return holder(transfer, match)
+        boolean isUnknown = match.entry().isEmpty() && club.isBooked(treasury.account(), match.mark());
+        return (match.isBegun() ? transfer.member() : holder(transfer, match))
                 .filter(any -> !isUnknown)
                 .map(member -> marked.to(member, ""))
                 .orElse(marked);
@@ -213,47 +312,72 @@ final class Reconciliation {
 
     private BookingRow returned(BookingRow row, Transfer transfer, Match match, String booking) {
         return canReverse()
-                        && reversal(transfer, match)
-                                .flatMap(Plan::refusal)
-                                .filter(reason -> reason != ChargePlan.Reason.ALREADY_RETURNED || !isBegun(match))
+                        && match.shares().stream()
+                                .findFirst()
+                                .flatMap(share -> reversal(transfer, share).refusal())
+                                .filter(reason -> reason != ChargePlan.Reason.ALREADY_RETURNED || !match.isBegun())
                                 .isEmpty()
                 ? row.as(RowState.TO_REVERSE, "returns " + club.text(match.units()) + ": " + booking)
                 : row.as(
                         RowState.UNMATCHED,
-                        "returns " + booking + ", which the treasury cannot reverse; the member runs: "
-                                + payment(match, "correction", new BankDate(transfer.date()).returnReference()));
-    }
-
-    private static boolean isBegun(Match match) {
-        return match.entry().flatMap(BankMatching.Entry::begun).isPresent();
+                        "returns " + booking + ", which the treasury cannot reverse; "
+                                + payment(
+                                        transfer.member().orElseThrow(),
+                                        match.units(),
+                                        "correction",
+                                        new BankDate(transfer.date()).returnReference()));
     }
 
     private static Optional<Address> holder(Transfer transfer, Match match) {
-        return match.entry().map(BankMatching.Entry::member).or(transfer::member);
+        return match.entry().map(BankEntry::member).or(transfer::member);
     }
 
-    private static String booking(Match match, String name) {
-        return match.entry()
-                .map(entry -> (isBegun(match) ? "the begun " : "the ")
-                        + Slug.of(entry.purpose().kind()) + " " + entry.id().shortHex() + " of " + name + " on "
-                        + entry.day())
+    private String name(Address member) {
+        return club.name(club.text(member));
+    }
+
+    private String booking(Match match, String name) {
+        boolean isInherited = match.finding() == Finding.SAME || match.finding() == Finding.IMPORTED;
+        return match.shares().stream()
+                .map(this::words)
+                .reduce((one, other) -> one + " and " + other)
                 .orElse(
-                        match.finding() == Finding.SAME
+                        isInherited
                                 ? "a booking from before the fork"
                                 : "a deposit of " + name + " that is yet to be booked");
+    }
+
+    private String words(Share share) {
+        BankEntry entry = share.entry();
+        long back = corrections.getOrDefault(entry.id(), List.of()).stream()
+                .filter(each -> each.member().equals(entry.member()))
+                .mapToLong(each -> -each.units())
+                .sum();
+        return (entry.begun().isPresent() ? "the begun " : "the ")
+                + Slug.of(entry.purpose().kind()) + " " + entry.name() + " of " + name(entry.member())
+                + " on " + entry.day() + " (" + club.text(share.units())
+                + (share.units() < Math.abs(entry.units()) ? " of " + club.text(Math.abs(entry.units())) : "")
+                + (back > 0 ? ", " + club.text(back) + " taken back)" : ")");
     }
 
     private BookingRow refund(BookingRow row, Transfer transfer, Match match, String name) {
         return row.as(
                 RowState.SKIPPED,
-                "outgoing to " + name + "; if it pays out a balance, the member runs: "
-                        + payment(match, "withdrawal", new BankDate(transfer.date()).transferReference()));
+                "outgoing to " + name + "; if it pays out a balance, "
+                        + payment(
+                                transfer.member().orElseThrow(),
+                                match.units(),
+                                "withdrawal",
+                                new BankDate(transfer.date()).transferReference()));
     }
 
-    private String payment(Match match, String kind, String reference) {
-        return "kindling wallet send WALLET --to treasury="
-                + club.words().unit().number(match.units()) + " --kind " + kind + " --reference "
-                + ShellWord.of(reference);
+    private String payment(Address member, long units, String kind, String reference) {
+        boolean isKept = Charging.kept(club.network(), dispatch.peer()).accounts().stream()
+                .anyMatch(each -> Address.of(each.key()).equals(member));
+        return (isKept
+                        ? "run: kindling treasury debit WALLET " + ShellWord.of(name(member)) + " "
+                        : name(member) + " runs: kindling wallet send WALLET --to treasury=")
+                + club.words().unit().number(units) + " --kind " + kind + " --reference " + ShellWord.of(reference);
     }
 
     private static BookingRow marked(BookingRow row, Match match, String reference) {
@@ -274,23 +398,17 @@ final class Reconciliation {
         return Feature.REVERSALS.isIn(club.network().versionOfRules());
     }
 
-    /** Empty while the deposit is not booked. */
-    private Optional<Plan<ChargePlan.Reason>> reversal(Transfer transfer, Match match) {
-        return match.entry()
-                .map(deposit -> club.firstKey(club.text(deposit.member()))
-                        .map(member -> ChargePlan.reversal(
-                                club,
-                                club.charges(member, Optional.of(depositId(deposit))),
-                                new ChargePlan.Reversal(
-                                        depositId(deposit),
-                                        Optional.of(Amount.of(match.units())),
-                                        deposit.purpose().category(),
-                                        new BankDate(transfer.date()).returnReference())))
-                        .orElse(Plan.against(ChargePlan.Reason.NOT_REVERSIBLE)));
-    }
-
-    private static Hash depositId(BankMatching.Entry entry) {
-        return entry.begun().flatMap(Request::corrects).orElse(entry.id());
+    private Plan<ChargePlan.Reason> reversal(Transfer transfer, Share share) {
+        BankEntry entry = share.entry();
+        Hash deposit = entry.begun().flatMap(Request::corrects).orElse(entry.id());
+        ChargePlan.Reversal wish = new ChargePlan.Reversal(
+                deposit,
+                Optional.of(Amount.of(share.units())),
+                entry.purpose().category(),
+                new BankDate(transfer.date()).returnReference());
+        return club.firstKey(club.text(entry.member()))
+                .map(member -> ChargePlan.reversal(club, club.charges(member, Optional.of(deposit)), wish))
+                .orElse(Plan.against(ChargePlan.Reason.NOT_REVERSIBLE));
     }
 
     /** Takes back the returned deposits, and tells what has become of their rows. */
@@ -303,14 +421,15 @@ final class Reconciliation {
         settle();
         Charging charging = new Charging(dispatch, club, treasury);
         for (BookingRow row : returns) {
-            Match match = Objects.requireNonNull(matches.get(row.line()));
+            Match match = Objects.requireNonNull(result.matches().get(row.line()));
             if (match.finding() == Finding.TO_REVERSE) {
-                reversal(Objects.requireNonNull(transfers.get(row.line())), match).stream()
+                match.shares().stream()
+                        .map(share -> reversal(Objects.requireNonNull(transfers.get(row.line())), share))
                         .flatMap(plan -> plan.payloads(Payload.Cosign.class).stream())
                         .map(vote -> match.entry()
-                                .flatMap(BankMatching.Entry::begun)
-                                .orElseGet(() ->
-                                        BankMatching.forRow(vote.requests().get(0), match.mark(), club::progress)))
+                                .flatMap(BankEntry::begun)
+                                .orElseGet(
+                                        () -> BankEntry.forRow(vote.requests().get(0), match.mark(), club::progress)))
                         .forEach(charging::vote);
                 charging.awaitVotes();
             }
@@ -321,7 +440,9 @@ final class Reconciliation {
                         ? row
                         : row.as(
                                 is(row.line(), Finding.SAME)
-                                                && !isBegun(Objects.requireNonNull(matches.get(row.line())))
+                                                && !Objects.requireNonNull(
+                                                                result.matches().get(row.line()))
+                                                        .isBegun()
                                         ? RowState.REVERSED
                                         : treasury.isShared() ? RowState.BEGUN : RowState.UNMATCHED,
                                 row.note()))
@@ -348,41 +469,27 @@ final class Reconciliation {
 
     /** What the ledger has of each line. */
     Map<Integer, BankJournal.Booked> booked() {
-        Map<Hash, BankMatching.Entry> marked = new HashMap<>();
-        entries.stream()
-                .filter(entry -> entry.begun().isEmpty())
-                .forEach(entry -> entry.mark().ifPresent(mark -> marked.put(mark, entry)));
         Map<Integer, BankJournal.Booked> booked = new HashMap<>();
-        Set<BankMatching.Entry> counted = new HashSet<>();
-        matches.forEach((line, match) -> {
+        Set<Share> counted = new HashSet<>();
+        result.matches().forEach((line, match) -> {
             Transfer transfer = Objects.requireNonNull(transfers.get(line));
-            // Of a row that was booked for a second member, the first booking has the bank's date.
-            Optional<BankMatching.Entry> first = transfer.marks().stream()
-                    .filter(marked::containsKey)
-                    .findFirst()
-                    .map(marked::get)
-                    .or(match::entry);
             boolean isBooked = switch (match.finding()) {
-                case MARKED -> first.isPresent() || club.isBooked(treasury.account(), match.mark());
-                case SAME, WITH_OTHER_MEMBER, TO_REBOOK -> true;
+                case MARKED, SAME, IMPORTED, WITH_OTHER_MEMBER, TO_REBOOK -> true;
                 case MAYBE_SAME ->
-                    first.filter(entry -> !counted.contains(entry))
-                            .flatMap(BankMatching.Entry::bankDate)
-                            .filter(date -> transfer.traces().days().contains(date.day()))
-                            .isPresent();
-                case NEW, NO_MEMBER, TO_REVERSE, MAYBE_RETURN, RETURN_WITHOUT_DEPOSIT, UNCLEAR_RETURN, REFUND -> false;
+                    match.entry()
+                                    .flatMap(BankEntry::bankDate)
+                                    .filter(date -> transfer.traces().days().contains(date.day()))
+                                    .isPresent()
+                            && counted.addAll(match.shares());
+                case NEW, IGNORED, WAITS, CONTESTED, NO_MEMBER, REFUND -> false;
+                case TO_REVERSE, MAYBE_RETURN, RETURN_WITHOUT_DEPOSIT, UNCLEAR_RETURN -> false;
             };
-            if (isBooked && !isBegun(match)) {
-                first.ifPresent(counted::add);
-                booked.put(
-                        line,
-                        new BankJournal.Booked(
-                                Long.signum(transfer.units()) * match.units(),
-                                first.map(entry -> entry.bankDate()
-                                                .filter(date -> date.isOpenAt(entry.time()))
-                                                .isPresent())
-                                        .orElse(match.finding() == Finding.MARKED
-                                                || transfer.choice() == BankMatching.Choice.IMPORTED)));
+            long inBank = match.shares().isEmpty() && match.finding() != Finding.SAME
+                    ? match.units()
+                    : Share.sum(match.shares().stream().filter(Share::isInBank).toList());
+            int sign = Long.signum(transfer.units());
+            if (isBooked && !match.isBegun()) {
+                booked.put(line, new BankJournal.Booked(sign * match.units(), sign * inBank));
             }
         });
         return booked;

@@ -16,6 +16,7 @@ import org.kindling.cli.support.Printer;
 import org.kindling.cli.transaction.journal.Continuation;
 import org.kindling.client.Books;
 import org.kindling.client.wallet.Wallet;
+import org.kindling.club.Acts;
 import org.kindling.club.WriteOffPlan;
 import org.kindling.protocol.Slug;
 import org.kindling.protocol.crypto.Hash;
@@ -147,7 +148,7 @@ public final class Dispatch {
         if (actor.isShared()) {
             // With a new serial, what was declined can be begun again; the mark still lets it be paid only once.
             List<Request> payments = booking.payments().stream()
-                    .map(payment -> withSerial(actor.proposal(booking, payment), Books.newSerial()))
+                    .map(payment -> Acts.withSerial(actor.proposal(booking, payment), Books.newSerial()))
                     .toList();
             propose(actor, payments, club);
         } else {
@@ -196,7 +197,7 @@ public final class Dispatch {
         for (Request payment : payments) {
             Optional<RequestAnswer> equal = begun.stream()
                     .filter(other ->
-                            withSerial(Club.terms(other), payment.serial()).equals(payment))
+                            Acts.withSerial(Club.terms(other), payment.serial()).equals(payment))
                     .min(Comparator.comparing(
                             other -> other.cosigned().orElseThrow().contains(own)));
             equal.ifPresent(request -> {
@@ -209,18 +210,6 @@ public final class Dispatch {
             votes.add(new Payload.Answer(equal.map(Club::terms).orElse(payment), Payload.Answer.Action.ACCEPT));
         }
         return votes;
-    }
-
-    private static Request withSerial(Request terms, long serial) {
-        return new Request(
-                terms.payer(),
-                terms.payee(),
-                terms.amount(),
-                terms.purpose(),
-                terms.schedule(),
-                serial,
-                terms.corrects(),
-                terms.once());
     }
 
     /** Says what the other signers of a request must do. */

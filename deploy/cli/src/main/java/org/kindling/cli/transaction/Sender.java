@@ -37,6 +37,7 @@ public final class Sender {
     private final PeerOption peer;
     private @Nullable Numbering numbering;
     private Optional<String> reference = Optional.empty();
+    private Runnable check = () -> {};
     private boolean isForSigners;
     private boolean isLocked;
 
@@ -55,6 +56,12 @@ public final class Sender {
     /** Only a transaction that is numbered like this can replace a waiting one. */
     public Sender numberedBy(Numbering chosen) {
         numbering = chosen;
+        return this;
+    }
+
+    /** Runs a check once the nonce is chosen, so that no other transaction of the account can come in between. */
+    public Sender checkedBy(Runnable condition) {
+        check = condition;
         return this;
     }
 
@@ -120,6 +127,7 @@ public final class Sender {
     private SignedPayload sign(PeerClient client, Payload payload) throws IOException {
         checkHeldUp(payload);
         TransactionSigner next = next(client);
+        check.run();
         TransactionSigner own = numbered(next);
         return isForSigners && payload.isFree()
                 ? new SignedPayload(own.begin(payload, Amount.ZERO).complete(), Optional.empty())

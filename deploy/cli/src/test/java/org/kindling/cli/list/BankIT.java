@@ -9,6 +9,8 @@ import java.nio.file.Path;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -61,6 +63,7 @@ final class BankIT {
                     """.formatted(day, fingerprint));
             aRowOfAClosedYearGoesToTheWrongMember(club);
             aReceiptIsAddedAfterThePeriod(club, fingerprint);
+            aDividedDebitIsReturnedAfterAHandover(club);
         }
     }
 
@@ -122,11 +125,11 @@ final class BankIT {
                     %1$s
                     err: booked before the fork … lines 4,5,6,7; … nothing was booked
                     exit: 1
-                    %1$s --imported 4 --same 5 --new 6,7
-                    out: which deposit of Ben … --same 7 … treasury reverse WALLET ID MEMBER
+                    %1$s --imported 4 --same 5=fork --new 6,7
+                    out: which deposit of Ben … treasury reverse WALLET ID MEMBER … --same 7
                     exit: 1
-                    fork$ treasury reverse ~/club/founder.wallet %2$s Ben --wait final
-                    %1$s --imported 4 --same 5,7 --journal ~/bank.journal
+                    fork$ treasury reverse ~/club/founder.wallet %2$s Ben --reference 'Bank return of %3$s' --wait final
+                    %1$s --journal ~/bank.journal
                     fork$ dues set ~/club/founder.wallet 10 Cleo --every year --first %4$s --last %5$s --wait final
                     fork$ dues list
                     out: Cleo … paid
@@ -170,6 +173,15 @@ final class BankIT {
 
             Clubs.awaitBalance(club, "Cleo", "0.00 EUR");
             aDepositIsBookedBetweenTheVotesForAReturn(club);
+            bank("Anna,Rent,250,,");
+            club.play("""
+                    me$ import deposits ~/bank.csv ~/anna.wallet --ignore 2 --yes
+                    me$ import deposits ~/bank.csv ~/ben.wallet --yes
+                    out: it concerns no member
+                    me$ import deposits ~/bank.csv ~/ben.wallet --new 2 --yes
+                    me$ import deposits ~/bank.csv ~/anna.wallet --yes
+                    err: 1 booked
+                    """);
         }
     }
 
@@ -227,7 +239,7 @@ final class BankIT {
         club.play("me$ treasury reverse ~/club/founder.wallet %s --amount 270 --wait available:1", mistyped);
         for (String row : List.of("Anna,Dues,20,AB1001,120", "Anna,Dues,20,AB1002,140")) {
             bank(row);
-            club.play(IMPORT + "\nerr: 1 booked");
+            club.play(IMPORT + " --not-here all\nerr: 1 booked");
         }
         bank(
                 "Anna,Dues,20,AB1001,120",
@@ -243,12 +255,16 @@ final class BankIT {
                 %1$s --currency CHF
                 exit: 2
                 %1$s
-                out: does it return 60.00 EUR … 5=Ben … booked by hand? If so, add --same 6
-                err: 1 booked, 2 booked before … left out … lines 5,6;
+                out: it waits … 270.00 EUR taken back), booked by hand? If so, add --same 6
+                err: not explained: the deposit … not explained: the correction … nothing was booked … lines 4,5,6;
                 exit: 1
-                %1$s --assign 5=Ben --same 6
+                %1$s --same 6 --not-bank all
+                out: does it return 60.00 EUR … 5=Ben
+                err: 1 booked, 3 booked before … left out … line 5;
+                exit: 1
+                %1$s --assign 5=Ben
                 err: 1 reversed
-                %1$s --same 6 --journal ~/bank.journal
+                %1$s --journal ~/bank.journal
                 err: nothing was booked … ends at 152.00 EUR
                 """.formatted(IMPORT));
     }
@@ -278,7 +294,15 @@ final class BankIT {
 
     private void aReceiptIsAddedAfterThePeriod(TestNetwork club, String fingerprint) throws IOException {
         bank("Ben,Camp,30,AB1008,182");
-        club.play(IMPORT + " --assign 2=Anna\nout: of Cleo … booked by hand … --new 2\nexit: 1");
+        club.play("""
+                me$ treasury deposit ~/club/founder.wallet --to Anna=20
+                err: an import has booked a transfer of 20.00 EUR … for Anna
+                %1$s --assign 2=Anna
+                out: it waits
+                exit: 1
+                %1$s --not-here all --dry-run
+                err: 1 new
+                """.formatted(IMPORT));
         String deposit = club.me()
                 .run(IMPORT.substring("me$ ".length()) + " --new 2 --json")
                 .json()
@@ -292,6 +316,57 @@ final class BankIT {
                 """.formatted(day, fingerprint, deposit));
 
         assertThat(directory.resolve("late.html")).content().contains("slip.csv");
+    }
+
+    private void aDividedDebitIsReturnedAfterAHandover(TestNetwork club) throws IOException {
+        String id = club.me()
+                .run("treasury deposit ~/club/founder.wallet --to Ben=8 --to Cleo=60 --wait available:1")
+                .text();
+        String line = "import deposits ~/bank.csv ~/anna.wallet --yes";
+        bank("Ben,Family,14,AB1009,", "Ben,Returned debit,-17,AB1010,");
+        club.play("""
+                me$ treasury reverse ~/club/founder.wallet %1$s Cleo --amount 54 --wait available:1
+                %2$s --same 2 --not-bank all --skip 3
+                me$ treasury signers ~/club/founder.wallet Anna --wait available:1
+                """.formatted(id, IMPORT));
+        List<String> remedies = Pattern.compile("kindling ([^;]+);")
+                .matcher(club.me().run(line + " --new 3").out())
+                .results()
+                .map(found -> found.group(1) + " --wait available:1")
+                .toList();
+        assertThat(remedies).hasSize(2);
+        club.play("""
+                me$ %2$s
+                me$ %1$s --same 3
+                exit: 2
+                me$ %3$s
+                me$ %1$s --same 3 --journal ~/divided.journal
+                me$ request list
+                no out: bank import
+                """.formatted(
+                        line,
+                        remedies.get(0).replace("WALLET", "~/anna.wallet"),
+                        remedies.get(1).replace("WALLET", "~/cleo.wallet")));
+        assertThat(directory.resolve("divided.journal")).content().contains("bank fees  3.00", "cash  -14.00");
+    }
+
+    @Test
+    @Tag("processes")
+    void signersWhoImportTwoFormatsAtOnceBookEachTransferOnce() throws Exception {
+        try (TestNetwork club = Clubs.found(directory, "")) {
+            Clubs.admit(club);
+            club.play("me$ treasury signers ~/club/founder.wallet Anna Ben --needed 1 --wait available:1");
+            bank("Cleo,Dues,1,,", "Cleo,Dues,2,,", "Cleo,Dues,4,,");
+            Files.move(directory.resolve("bank.csv"), directory.resolve("other.csv"));
+            bank("Cleo,Fee,4,,", "Cleo,Fee,2,,", "Cleo,Fee,1,,");
+
+            CompletableFuture<CommandOutput> other = CompletableFuture.supplyAsync(
+                    () -> club.me().run("import deposits ~/other.csv ~/anna.wallet --yes"));
+            CommandOutput own = club.me().run("import deposits ~/bank.csv ~/ben.wallet --yes");
+
+            assertThat(List.of(own.exitCode(), other.get().exitCode())).containsExactlyInAnyOrder(0, 1);
+            Clubs.awaitBalance(club, "Cleo", "7.00 EUR");
+        }
     }
 
     private void bank(String... rows) throws IOException {

@@ -7,7 +7,14 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.function.Function;
+import org.kindling.club.BankAnswer;
 import org.kindling.club.ImportPlan;
+import org.kindling.protocol.crypto.Hash;
+import org.kindling.protocol.ledger.Address;
+import org.kindling.protocol.ledger.Amount;
+import org.kindling.protocol.ledger.Purpose;
+import org.kindling.protocol.ledger.Request;
+import org.kindling.protocol.ledger.Schedule;
 
 /** Any file is refused with a cause, or gives rows whose marks all differ. */
 class ListFuzzTest {
@@ -24,6 +31,19 @@ class ListFuzzTest {
     @FuzzTest(maxDuration = "60s")
     void rowOfAWorkbook(byte[] bytes) throws IOException {
         check(BankFilesTest.workbook(bytes, false));
+    }
+
+    @FuzzTest(maxDuration = "60s")
+    void storedAnswer(byte[] bytes) {
+        String text = "SAME," + Hash.ZERO.hex()
+                + new String(bytes, 0, Math.min(bytes.length, 70), StandardCharsets.US_ASCII).replaceAll("[^!-~]", ",");
+        Purpose purpose = new Purpose(Purpose.Kind.PAYMENT, "Note of a bank import, part 1", text);
+        Request note =
+                new Request(BankAnswer.PAYER, Address.of(BankAnswer.PAYER), Amount.of(1), purpose, Schedule.ONCE, 0);
+
+        assertThat(BankAnswer.in(List.of(note)))
+                .flatMap(answer -> answer.parts().values())
+                .allMatch(units -> units >= 0);
     }
 
     static void check(byte[] bytes) {

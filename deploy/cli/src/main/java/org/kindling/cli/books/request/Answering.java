@@ -8,6 +8,7 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.kindling.api.books.RequestAnswer;
+import org.kindling.cli.list.TreasuryEntries;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.ExitCode;
 import org.kindling.cli.transaction.Actor;
@@ -94,6 +95,12 @@ final class Answering {
         dispatch.printer().message("this " + deed + new RequestWords(club).of(answer.request()));
         new RequestWords(club).effects(request, action).forEach(dispatch.printer()::message);
         if (action == Payload.Answer.Action.ACCEPT) {
+            Request terms = answer.request();
+            TreasuryEntries.warnsOfImport(
+                    Payload.Booking.to(terms.payee(), terms.amount(), terms.purpose())
+                            .onlyOnce(terms.once().orElse(terms.id())),
+                    club,
+                    dispatch);
             Sending.confirm("Go on?");
         }
         if (cosign == null || request.waits()) {

@@ -73,7 +73,7 @@ final class EveryCommandIT {
             2 dues set $FOUNDER 4 Anna Ben --every month --last $LATER
             2 dues end $FOUNDER --everyone
             2 import payments ~/payments.csv $FOUNDER --yes
-            1 import deposits ~/bank.csv $FOUNDER --yes
+            3 import deposits ~/bank.csv $FOUNDER --not-bank all --yes
             - wallet send ~/cleo.wallet --to Ben=5 $FINAL
             2 member revoke Cleo --write-off $ADMIN
             3 treasury handover $FOUNDER --to Anna

@@ -10,7 +10,7 @@ import org.kindling.api.books.RequestAnswer;
 import org.kindling.api.pledge.ForeignPaymentsAnswer;
 import org.kindling.api.pledge.PartnerAnswer;
 import org.kindling.api.pledge.TabAnswer;
-import org.kindling.club.BankMatching;
+import org.kindling.club.BankEntry;
 import org.kindling.club.ClubView;
 import org.kindling.peer.boundary.KeyStatus;
 import org.kindling.peer.club.books.BooksAnswers;
@@ -58,8 +58,8 @@ final class LabBooks implements ClubView {
     }
 
     /** The deposits that an account has got as bookings, oldest first. */
-    List<BankMatching.Entry> deposits(Address account) {
-        List<BankMatching.Entry> entries = new ArrayList<>();
+    List<BankEntry> deposits(Address account) {
+        List<BankEntry> entries = new ArrayList<>();
         for (Block block : blocks) {
             Instant time = Instant.ofEpochMilli(block.header().timeMillis());
             for (Transaction transaction : block.transactions()) {
@@ -67,9 +67,9 @@ final class LabBooks implements ClubView {
                         .filter(booking -> booking.purpose().kind() == Purpose.Kind.DEPOSIT)
                         .ifPresent(booking -> booking.payments().stream()
                                 .filter(paid -> paid.to().equals(account))
-                                .forEach(paid -> entries.add(new BankMatching.Entry(
+                                .forEach(paid -> entries.add(new BankEntry(
                                         transaction.id(),
-                                        entries.size(),
+                                        BankEntry.nameOf(transaction.id()),
                                         time,
                                         account,
                                         paid.amount().units(),

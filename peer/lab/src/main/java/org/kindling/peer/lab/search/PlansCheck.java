@@ -144,20 +144,16 @@ final class PlansCheck {
                     UNITS.units(),
                     /* isReturn= */ false,
                     traces,
-                    Optional.of(account),
-                    /* isAssigned= */ false,
-                    BankMatching.Choice.NONE);
+                    new BankMatching.Party(Optional.of(account), Optional.of(account), /* isAssigned= */ false),
+                    BankMatching.Reply.NONE);
             carryOut(books -> {
-                List<ImportPlan.Row> rows = BankMatching.of(
-                                List.of(transfer),
-                                books.deposits(account),
-                                used -> books.isBooked(TREASURY, used),
-                                LocalDate.MIN)
-                        .values()
-                        .stream()
-                        .filter(match -> match.finding() == BankMatching.Finding.NEW)
-                        .map(match -> new ImportPlan.Row(match.mark(), UNITS, purpose, Optional.of(account)))
-                        .toList();
+                BankMatching.Ledger ledger = new BankMatching.Ledger(
+                        books.deposits(account), List.of(), used -> books.isBooked(TREASURY, used), LocalDate.MIN);
+                List<ImportPlan.Row> rows =
+                        BankMatching.of(List.of(transfer), ledger, List.of(), List.of()).matches().values().stream()
+                                .filter(match -> match.finding() == BankMatching.Finding.NEW)
+                                .map(match -> new ImportPlan.Row(match.mark(), UNITS, purpose, Optional.of(account)))
+                                .toList();
                 return ImportPlan.of(books, new ImportPlan.Wish(TREASURY, signer(), rows));
             });
         }

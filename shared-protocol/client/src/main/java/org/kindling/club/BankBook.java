@@ -1,0 +1,189 @@
+package org.kindling.club;
+
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.kindling.club.BankAnswer.Choice;
+import org.kindling.club.BankMatching.Share;
+import org.kindling.protocol.crypto.Hash;
+import org.kindling.protocol.ledger.Address;
+
+/** The treasury's side of one reconciliation: its bookings, and how much of each is unexplained. */
+final class BankBook {
+    final Map<String, Item> named = new LinkedHashMap<>();
+    final Map<Hash, Item> marked = new LinkedHashMap<>();
+
+    /** The latest of each subject. */
+    final Map<Hash, BankAnswer> answers = new LinkedHashMap<>();
+
+    private final Map<Hash, BankEntry> firstMade = new LinkedHashMap<>();
+    private final Map<List<Object>, List<BankEntry>> corrections = new LinkedHashMap<>();
+
+    /** A booking by hand; or with a mark, a row that is booked, which only a row of the present file explains. */
+    static final class Item {
+        final String name;
+        final LocalDate day;
+        final Optional<Hash> mark;
+        final List<Share> shares;
+        final long units;
+        long open;
+        boolean isNotBank;
+
+        Item(String name, LocalDate day, Optional<Hash> mark, List<Share> shares) {
+            this.name = name;
+            this.day = day;
+            this.mark = mark;
+            this.shares = shares;
+            this.units = Share.sum(shares);
+            this.open = units;
+            this.isNotBank =
+                    mark.isEmpty() && BankEntry.isCash(shares.get(0).entry().purpose());
+        }
+
+        BankEntry entry() {
+            return shares.get(0).entry();
+        }
+
+        boolean isByHand() {
+            return mark.isEmpty();
+        }
+
+        boolean isUnexplained() {
+            return open > 0 && !isNotBank;
+        }
+
+        boolean isFor(Optional<Address> member) {
+            return shares.stream()
+                    .anyMatch(share -> member.equals(Optional.of(share.entry().member())));
+        }
+
+        /** Its first units. */
+        List<Share> part(long wanted) {
+            List<Share> part = new ArrayList<>();
+            shares.forEach(share -> part.add(
+                    new Share(share.entry(), Math.min(share.units(), wanted - Share.sum(part)), share.isInBank())));
+            return part;
+        }
+    }
+
+    BankBook(List<BankEntry> entries, List<BankAnswer> stored) {
+        for (BankEntry entry : entries) {
+            entry.mark().filter(any -> entry.begun().isEmpty()).ifPresent(mark -> firstMade.putIfAbsent(mark, entry));
+            entry.corrects()
+                    .filter(any -> entry.units() < 0)
+                    .ifPresent(id -> corrections
+                            .computeIfAbsent(List.of(id, entry.member()), any -> new ArrayList<>())
+                            .add(entry));
+        }
+        entries.stream()
+                .filter(entry ->
+                        entry.mark().isEmpty() || !entry.purpose().reference().startsWith(BankEntry.REBOOKED))
+                .forEach(this::add);
+        for (BankAnswer answer : stored) {
+            answers.remove(answer.subject());
+            answers.put(answer.subject(), answer);
+        }
+        List.copyOf(answers.values()).forEach(this::apply);
+    }
+
+    private void add(BankEntry entry) {
+        Optional<Hash> mark = entry.mark().filter(any -> entry.isImported());
+        // The ledger pays one of the requests with a mark.
+        if (entry.begun().isPresent() && mark.filter(marked::containsKey).isPresent()) {
+            return;
+        }
+        BankEntry last = Stream.iterate(mark.map(BankBook::next), later -> later.map(BankBook::next))
+                .map(later -> later.map(firstMade::get))
+                .takeWhile(Optional::isPresent)
+                .flatMap(Optional::stream)
+                .reduce(entry, (earlier, later) -> later);
+        boolean isInBank =
+                entry.bankDate().filter(date -> date.isOpenAt(entry.time())).isPresent();
+        Item item =
+                new Item(entry.name(), entry.day(), mark, List.of(new Share(last, Math.abs(entry.units()), isInBank)));
+        named.put(item.name, item);
+        mark.ifPresent(known -> marked.put(known, item));
+    }
+
+    /** The bookings by hand that a row is become one booked row. It is void if one of its requests was declined. */
+    void apply(BankAnswer answer) {
+        if (answer.choice() == Choice.NOT_BANK) {
+            answer.parts().keySet().stream()
+                    .filter(named::containsKey)
+                    .map(this::item)
+                    .forEach(item -> item.isNotBank = item.isByHand());
+        } else if (answer.choice() == Choice.NEW
+                || !named.keySet().containsAll(answer.parts().keySet())) {
+            answers.remove(answer.subject());
+        } else {
+            answers.put(answer.subject(), answer);
+            List<Share> shares = take(answer, Item::isByHand);
+            String name = BankEntry.nameOf(answer.subject());
+            if (!shares.isEmpty()) {
+                named.put(name, new Item(name, answer.day(), Optional.of(answer.subject()), shares));
+            }
+        }
+    }
+
+    /** Explains the booked rows of an answer whose row is in the file, and returns all that the row is. */
+    List<Share> claim(BankAnswer answer) {
+        List<Share> shares = take(answer, item -> !item.isByHand());
+        Optional.ofNullable(named.get(BankEntry.nameOf(answer.subject()))).ifPresent(own -> {
+            own.open = 0;
+            shares.addAll(own.shares);
+        });
+        return shares;
+    }
+
+    private List<Share> take(BankAnswer answer, Predicate<Item> condition) {
+        List<Share> shares = new ArrayList<>();
+        answer.parts().forEach((name, units) -> {
+            if (condition.test(item(name))) {
+                item(name).open -= units;
+                shares.addAll(item(name).part(units));
+            }
+        });
+        return shares;
+    }
+
+    Item item(String name) {
+        return Objects.requireNonNull(named.get(name));
+    }
+
+    Stream<BankEntry> corrections(BankEntry deposit) {
+        return corrections.getOrDefault(List.of(deposit.id(), deposit.member()), List.of()).stream();
+    }
+
+    long rest(BankEntry deposit) {
+        return deposit.units()
+                + corrections(deposit).mapToLong(BankEntry::units).sum();
+    }
+
+    /** The open units, less the corrections that leave some: those of a typing error. */
+    long corrected(Item item) {
+        return corrections(item.entry())
+                .filter(any -> item.isByHand())
+                .mapToLong(BankEntry::units)
+                .reduce(item.open, (left, less) -> left + less > 0 ? left + less : left);
+    }
+
+    /** To the treasury, and not by the bank. */
+    boolean isPaidBack(BankEntry deposit) {
+        return rest(deposit) <= 0
+                && corrections(deposit)
+                        .allMatch(each -> each.begun().isEmpty()
+                                && each.bankDate().isEmpty()
+                                && item(each.name()).open == -each.units());
+    }
+
+    /** The mark under which the row of a deposit is booked for the next member. */
+    static Hash next(Hash mark) {
+        return Hash.sha256(mark.toArray());
+    }
+}

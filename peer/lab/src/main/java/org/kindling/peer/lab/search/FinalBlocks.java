@@ -124,10 +124,19 @@ final class FinalBlocks implements StepListener {
                     || !club.reaches(machine, other)
                     || !SmallClub.isLinked(machine, other)
                     || club.hasWrongClock(machine)
-                    || club.hasWrongClock(other)) {
+                    || club.hasWrongClock(other)
+                    || keepsFutureBlocks(other)) {
                 apart.put(List.of(machine, other), club.simulation().now());
             }
         }
+    }
+
+    /** Peers with the right time postpone these, also after the two clocks that made them final are corrected. */
+    private boolean keepsFutureBlocks(LabPeer machine) {
+        return hadTwoClocksAhead
+                && SmallClub.runs(machine)
+                && club.spec().beginOf(view(machine).finality().last().slot())
+                        > club.simulation().now().toEpochMilli() + FUTURE_MILLIS;
     }
 
     private void judge(LabPeer machine, VotingFact.Finalised finalised) {

@@ -160,9 +160,10 @@ record TreasuryCheck(SmallClub club, MemberCommands commands, BooksCheck books, 
         return id;
     }
 
-    /** Empty unless the deposit has arrived. */
+    /** Empty unless the admission and the deposit have arrived. */
     private Optional<Trial> trial(PublicKey member) {
-        return trial().filter(trial -> trial.net(member) == UNITS);
+        return trial().filter(
+                        trial -> trial.net(member) == UNITS && powers().known().contains(member));
     }
 
     /** Empty under earlier rules, and unless the treasury can sign, also months later. */

@@ -141,6 +141,23 @@ final class SmallClubsStory {
         expectNoFinding(Stream.of(ClubSearch.random(12, List.of(1, 2, 3, 4), RULES, 6_300_012)));
     }
 
+    @ParameterizedTest(name = "{0}")
+    @Tag("processes")
+    @CsvSource({
+        "an admission is refused, 6400565, 13",
+        "a consent to be the treasury ends with the key, 6400493, 44",
+        "future blocks outlast their clocks, 6400580, 33"
+    })
+    void theChecksRaiseNoFalseAlarmIf(String what, long seed, int events) {
+        ClubHistory all = ClubSearch.random(12, List.of(1, 2, 3, 4), RULES, seed);
+
+        expectNoFinding(Stream.of(new ClubHistory(
+                all.validators(),
+                all.stall(),
+                seed,
+                all.events().stream().limit(events).toList())));
+    }
+
     @Test
     void aMemberThatABranchHasRemovedGetsOnlyTheEvidenceOfAConflict() {
         expectNoFinding(Stream.of(history(3, Voting.Stall.WAIT, 1, "sleep:3 split remove:3 exclude")));

@@ -27,6 +27,7 @@ import org.kindling.protocol.ledger.Purpose;
 import org.kindling.protocol.ledger.Request;
 import org.kindling.protocol.ledger.Schedule;
 import org.kindling.protocol.ledger.Setting;
+import org.kindling.protocol.ledger.Signers;
 import org.kindling.protocol.ledger.Transaction;
 import org.kindling.protocol.membership.MemberRole;
 
@@ -44,7 +45,6 @@ final class BooksAudit {
     private final ChargesAudit charges;
     private final Map<Subject, OptionalLong> settings = new HashMap<>();
     private final Map<Subject, Ballot> ballots = new HashMap<>();
-    private final Set<Subject> consenting = new HashSet<>();
     private final Map<Request, Claim> claims = new LinkedHashMap<>();
     private final Set<Mark> marks = new HashSet<>();
     private final Consumer<String> finding;
@@ -113,7 +113,6 @@ final class BooksAudit {
     /** Begins a network, or its fork. */
     void found(NetworkSpec spec) {
         ballots.clear();
-        consenting.clear();
         votesNeeded = spec.membership().adminsNeeded();
     }
 
@@ -163,16 +162,19 @@ final class BooksAudit {
             ballots.put(subject, ballot);
         }
         ballot.voters().add(voter);
-        if (isOwner && vote.member().equals(Optional.of(voter))) {
-            consenting.add(subject);
-        }
+        Set<PublicKey> voters = ballot.voters();
+        // An earlier consent ends when the account gets other keys.
+        boolean consents = vote.member()
+                .filter(key -> isOwner && key.equals(voter)
+                        || voters.contains(key) && powers.signers(key).equals(Signers.of(key)))
+                .isPresent();
         boolean namesTreasury = vote.setting() == Setting.TREASURY;
         long usual = vote.member().isEmpty() ? 0 : chosen(DEFAULT_LIMIT).orElse(0);
         boolean lends = vote.setting() == Setting.CREDIT_LIMIT
                 && vote.value().orElse(usual) > chosen(subject).orElse(usual);
         if (ballot.voters().stream().filter(powers::isAdmin).count() >= votesNeeded
                 && (!lends || powers.mayLend(ballot.voters()))
-                && (!namesTreasury || consenting.contains(subject))) {
+                && (!namesTreasury || consents)) {
             ballots.remove(subject);
             settings.put(subject, vote.value());
             if (namesTreasury) {

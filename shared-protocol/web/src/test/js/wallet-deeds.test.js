@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import {test} from 'node:test';
-import {addressOf, decode, encode, hex} from 'kindling-client';
+import {addressOf, decode, encode, hex, payloads} from 'kindling-client';
 import {deed, details, wordsOf} from '../../main/resources/org/kindling/web/wallet/deeds.js';
 import {key} from '../support/ledger.js';
 
@@ -23,6 +23,14 @@ const walletOf = account => ({
 });
 const bodyOf = act => decode('Body', encode('Body', {network: pledge, sender: ANNA, pledging: {act}}));
 const lineOf = (account, act) => deed(walletOf(account), bodyOf(act));
+
+test('a vote on the period of reversals has the encoding of a limit, and is not shown as one', () => {
+  const vote = payloads.configure('reversal-period', 7);
+  const body = decode('Body', encode('Body', {network: pledge, sender: ANNA, ...vote}));
+
+  assert.deepEqual(vote, payloads.configure('credit-limit', 7, new Uint8Array(32)));
+  assert.equal(deed(walletOf(ANNA), body).note, 'Settings');
+});
 
 test('the payer and the payee of a tab each read their own side', () => {
   const closing = {settle: {...SETTLE, closes: 1}};

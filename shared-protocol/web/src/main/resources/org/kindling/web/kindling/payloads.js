@@ -148,7 +148,12 @@ export const collectorSeed = id => tagged('books', [255], fromHex(id));
  * @returns {Payload}
  */
 export const configure = (setting, value, member = undefined) => ({
-  configure: {setting: codeOf(SETTINGS, setting), member, value: value === undefined ? 0 : value + 1}
+  configure: {
+    // The period is encoded as the limit of a key of zeros, which every release can read.
+    setting: codeOf(SETTINGS, setting === 'reversal-period' ? 'credit-limit' : setting),
+    member: setting === 'reversal-period' ? new Uint8Array(32) : member,
+    value: value === undefined ? 0 : value + 1
+  }
 });
 
 /**

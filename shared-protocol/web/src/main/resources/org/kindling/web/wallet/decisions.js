@@ -14,6 +14,7 @@ import {
   withApprovalAsync
 } from '../kindling/index.js';
 import {asTold} from '../kindling/requests.js';
+import {loadBooks} from './books.js';
 import {readDebtor, uncertainty} from './debts.js';
 import {ROLE_WORDS} from './deeds.js';
 import {button, confirmation, facts, open, p} from './dom.js';
@@ -32,6 +33,9 @@ import {sendOrPassOn} from './signing.js';
 /** @typedef {import('./wallet.js').Wallet} Wallet */
 /** @typedef {{member: Uint8Array, role: number} & Partial<Fields<'MemberChangeContent'>>} Wanted */
 
+/** @type {(role?: string) => boolean} */
+const validates = role => role === 'validator' || role === 'validator-admin';
+
 /**
  * Approves a decision without sending it. Fails with the objection, if there is one.
  * @param {Wallet} wallet
@@ -44,7 +48,9 @@ export async function decision(wallet, wanted, earlier = []) {
     network,
     rules: {membership}
   } = wallet.client.charter;
-  demand(wallet.isAdmin, t('adminsOnly'));
+  if (validates(ROLE_NAMES[role]) && wallet.has('guarded-treasury')) await loadBooks(wallet);
+  const mayNeedSigners = validates(ROLE_NAMES[role]) && wallet.isGuarded && present(membership).needed === 1;
+  demand(wallet.isAdmin || (mayNeedSigners && earlier.length > 0 && wallet.signsForTreasury), t('adminsOnly'));
   demand(!wanted.notice && role < ROLE_NAMES.length, t('noApproval'));
   const forecast = await wallet.client.ask(peer =>
     peer.json(`/v1/members/${hex(member)}/forecast?role=${ROLE_NAMES[role]}`)
@@ -55,6 +61,12 @@ export async function decision(wallet, wanted, earlier = []) {
   demand(!refusal, t('nothingSigned', {reason: sentenceOf(String(refusal))}));
   const content = {network, member, role, sequence: forecast.sequence};
   const approvals = await withApprovalAsync(earlier, wallet.key, changeDigest(content));
+  if (mayNeedSigners && !validates(forecast.before)) {
+    const signers = approvals.filter(({operator}) => wallet.stored.books?.control?.signers.includes(hex(operator)));
+    const admin = approvals.find(each => !signers.includes(each));
+    const needed = approvals.filter(each => each === admin || signers.includes(each));
+    return {change: {content, approvals: needed}, missing: 2 - signers.length, forecast, needsSigners: true};
+  }
   const isCritical =
     role > ROLES.member ||
     ROLE_NAMES.indexOf(forecast.before) > ROLES.member ||
@@ -113,7 +125,7 @@ async function plannedWriteOff(wallet, club, member, shown) {
 /** @type {(wallet: Wallet, wanted: Wanted, earlier?: Fields<'Approval'>[]) => Promise<import('./dom.js').Screen>} */
 export async function decisionScreen(wallet, wanted, earlier = []) {
   const {member, role} = wanted;
-  const {change, missing, forecast} = await decision(wallet, wanted, earlier);
+  const {change, missing, forecast, needsSigners} = await decision(wallet, wanted, earlier);
   const isInvitation = forecast.before === 'none' && role === ROLES.none;
   const isRemoval = !role && !isInvitation;
   const hasBooks = isRemoval && wallet.has('books') && !wallet.isTreasury(member);
@@ -127,6 +139,7 @@ export async function decisionScreen(wallet, wanted, earlier = []) {
       open({
         title: t('approvalsNeeded'),
         content: [
+          needsSigners && p(t('signersAppoint')),
           p(t('passOnDecision', {count: missing})),
           shared(decisionText(change), t('decision')),
           button(t('done'), goHome)

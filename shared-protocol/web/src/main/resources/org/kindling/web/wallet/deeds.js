@@ -68,7 +68,8 @@ export function settingText(wallet, setting, value, member) {
   const name = member ? wallet.label(addressOf(member)) : t('all');
   if (setting === 'treasury') return `${t('treasury')}: ${name}`;
   if (setting === 'private-debts') return `${t('privateDebts')}: ${t(value ? 'on' : 'off')}`;
-  if (setting !== 'credit-limit') return t('settings');
+  const isPeriod = member?.every(byte => !byte);
+  if (setting !== 'credit-limit' || isPeriod) return t('settings');
   return `${t('creditLimit')} (${name}): ${member && value === undefined ? t('asAll') : wallet.amount(value ?? 0)}`;
 }
 

@@ -1,4 +1,4 @@
-// What becomes of the orders and tabs of an account when its keys change.
+// What becomes of the orders, tabs and child ledgers of an account when its keys change.
 import {addressOf, hex, listRequests, termsOf} from '../kindling/index.js';
 import {isPayable} from '../kindling/requests.js';
 import {p} from './dom.js';
@@ -25,5 +25,9 @@ export async function keyChangeNotes(wallet, account) {
       t('tabStays', {name: wallet.label(client.parseAddress(payee)), amount: wallet.amount(amount - paid)})
     );
   if (orders.length) notes.unshift(t(wallet.has('mandates') ? 'ordersWait' : 'ordersGoOn', {names: orders.join(', ')}));
+  const {listPartners} = await onDemand(import('../kindling/partners.js'));
+  for (const {relation, state, name} of await listPartners(client)) {
+    if (relation === 'child' && state !== 'ended') notes.push(t('childKeepsKeys', {name}));
+  }
   return notes.map(text => p(text, 'bad'));
 }

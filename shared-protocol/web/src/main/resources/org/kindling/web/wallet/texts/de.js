@@ -479,6 +479,8 @@ export default {
   ordersWait:
     'Diese Aufträge brauchen eine neue Zustimmung, wenn nicht genug bleibende Schlüssel unterschrieben haben: {names}.',
   ordersGoOn: 'Bis der Verein seine Regeln erneuert, laufen diese Aufträge trotzdem weiter: {names}.',
+  childKeepsKeys: 'Ein Konto in „{name}“ behält seine Schlüssel. Ändere sie auch dort.',
+  signersAppoint: 'Einem neuen Validator müssen zwei zustimmen, die für die Kasse unterschreiben.',
   tabStays: 'Der bisherige Schlüssel kann bei {name} noch bis zu {amount} anschreiben lassen.',
   withoutDues: 'Befreit oder noch nicht gefragt: {names}',
   onlyInvited: 'Eingeladen und noch nicht beigetreten: {names}',

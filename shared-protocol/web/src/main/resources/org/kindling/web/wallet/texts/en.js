@@ -458,6 +458,8 @@ export default {
     'Until this club upgrades its rules, all that falls due before a stop is final is taken, also from later deposits.',
   ordersWait: 'These orders wait for a new consent, unless enough remaining keys have signed them: {names}.',
   ordersGoOn: 'Until this club upgrades its rules, these orders go on with any keys: {names}.',
+  childKeepsKeys: 'An account in “{name}” keeps its keys. Change them there, too.',
+  signersAppoint: 'A new validator needs two signers of the treasury.',
   tabStays: 'The key that opened the tab with {name} can still pay up to {amount} there.',
   withoutDues: 'Exempt, or not asked yet: {names}',
   onlyInvited: 'Invited, and not joined yet: {names}',

@@ -466,6 +466,8 @@ export default {
     'Hasta que el club actualice sus reglas, se cobra todo lo que venza antes del cese definitivo, también más tarde.',
   ordersWait: 'Estas órdenes deben aceptarse de nuevo, salvo que las firmaran suficientes claves que siguen: {names}.',
   ordersGoOn: 'Hasta que el club actualice sus reglas, estas órdenes siguen con cualquier clave: {names}.',
+  childKeepsKeys: 'Una cuenta en «{name}» conserva sus claves. Cámbialas también allí.',
+  signersAppoint: 'Un validador nuevo necesita dos firmantes de la caja.',
   tabStays: 'La clave que abrió la cuenta con {name} aún puede pagar allí hasta {amount}.',
   withoutDues: 'Exentos, o aún sin solicitud: {names}',
   onlyInvited: 'Invitados que aún no se han unido: {names}',

@@ -475,6 +475,8 @@ export default {
     'Tant que le club garde ses anciennes règles, tout ce qui est dû avant l’arrêt définitif est prélevé, même après.',
   ordersWait: 'Ces ordres attendent un nouvel accord, sauf si assez de clés restantes les ont signés : {names}.',
   ordersGoOn: 'Tant que le club garde ses anciennes règles, ces ordres continuent malgré tout : {names}.',
+  childKeepsKeys: 'Un compte dans « {name} » garde ses clés. Changez-les aussi là-bas.',
+  signersAppoint: 'Un nouveau validateur exige deux signataires de la caisse.',
   tabStays: 'La clé qui a ouvert l’ardoise chez {name} peut encore y payer jusqu’à {amount}.',
   withoutDues: 'Exemptés, ou pas encore sollicités : {names}',
   onlyInvited: 'Invités, pas encore inscrits : {names}',

@@ -222,7 +222,11 @@ public final class MoveCommand implements Runnable {
 
     /** The same at each run, until that invitation is withdrawn or its server is removed. */
     private KeyPair invitationKey(Roster roster, PublicKey node) {
-        String secret = HexFormat.of().formatHex(admin.keys(peer).get(0).seed().toArray());
+        KeyPair first = admin.keys(peer).stream()
+                .filter(key -> member(key.publicKey()).role().includes(MemberRole.ADMIN))
+                .findFirst()
+                .orElse(admin.keys(peer).get(0));
+        String secret = HexFormat.of().formatHex(first.seed().toArray());
         for (int attempt = 0; ; attempt++) {
             String source =
                     String.join(" ", "kindling move", secret, roster.network().hex(), node.hex(), "" + attempt);
@@ -362,7 +366,7 @@ public final class MoveCommand implements Runnable {
                     && AdminOption.missingSigners(peer, change.approvals()) > 0) {
                 throw new CommandFailed(
                         ExitCode.REFUSED,
-                        "two signers of the treasury must approve the server; add their wallets with --admin-key, or send them the text of 'kindling member promote "
+                        "two signers of the treasury must approve the server; append their wallets with --admin-key, or send them the text of 'kindling member promote "
                                 + key.hex() + " --role validator" + admin.asTyped(peer) + "'");
             }
             admin.sender(price, peer).send(new Payload.ChangeMember(change));

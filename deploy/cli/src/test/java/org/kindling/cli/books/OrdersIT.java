@@ -1,6 +1,7 @@
 package org.kindling.cli.books;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.nio.file.Path;
 import java.time.Duration;
@@ -8,9 +9,14 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneId;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.kindling.cli.TestNetwork;
+import org.kindling.client.KindlingClient;
+import org.kindling.client.wallet.Wallet;
+import org.kindling.protocol.ledger.Payload;
+import org.kindling.protocol.ledger.Request;
 
 /** Dues that are declined, paid by hand or stopped, and orders whose key is replaced. */
 final class OrdersIT {
@@ -76,6 +82,14 @@ final class OrdersIT {
                 err: 10.00 EUR were paid by hand … 10.00 EUR are due already
                 """, dues.get(1), dues.get(0));
         Clubs.awaitBalance(club, "Anna", "30.00 EUR");
+        KindlingClient client = KindlingClient.connect(club.me().directory());
+        Request order = client.books().requests(Optional.empty(), false).stream()
+                .filter(each -> each.id().hex().startsWith(dues.get(0)))
+                .findFirst()
+                .orElseThrow()
+                .terms();
+        assertThatThrownBy(() -> client.send(Wallet.of(order.collector()), new Payload.Collect(order, 1, 1)))
+                .hasMessageContaining("only validators collect dues");
         club.play("""
                 me$ dues list
                 out: Cleo … late … Anna … paid … 10.00 EUR by hand … Ben … declined … Otto … exempt … invited

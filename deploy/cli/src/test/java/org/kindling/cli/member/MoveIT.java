@@ -12,6 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.kindling.cli.CommandOutput;
 import org.kindling.cli.Networks;
 import org.kindling.cli.TestNetwork;
+import org.kindling.cli.books.Clubs;
 import org.kindling.cli.option.CapsuleArgument;
 import org.kindling.peer.boundary.file.FileSettings;
 import org.kindling.tracker.FreePort;
@@ -73,6 +74,22 @@ final class MoveIT {
 
             assertThat(alone.failure().path("reason").asText()).isEqualTo("approvals-missing");
             assertThat(elsewhere.failure().path("reason").asText()).isEqualTo("not-a-validator");
+        }
+    }
+
+    @Test
+    void twoSignersOfTheTreasuryApproveTheServer() throws Exception {
+        try (TestNetwork club = Clubs.found(directory, "")) {
+            Clubs.admit(club);
+            club.play("me$ treasury signers ~/club/founder.wallet Anna Ben --needed 2 --wait final");
+            int port = FreePort.take();
+            join(club, "server", port, FileSettings.STANDARD);
+
+            assertThat(move(club, port, "").err()).contains("two signers", "member promote " + club.key("server"));
+            assertThat(move(club, port, "--admin-key ~/anna.wallet --admin-key ~/ben.wallet")
+                            .ok()
+                            .out())
+                    .contains("The club has moved");
         }
     }
 

@@ -26,6 +26,7 @@ import org.kindling.protocol.crypto.SignatureRule;
 import org.kindling.protocol.ledger.Amount;
 import org.kindling.protocol.ledger.Height;
 import org.kindling.protocol.ledger.NetworkSpec;
+import org.kindling.protocol.ledger.PartlySigned;
 import org.kindling.protocol.ledger.Payload;
 import org.kindling.protocol.ledger.PayloadV2;
 import org.kindling.protocol.ledger.Purpose;
@@ -84,6 +85,27 @@ final class FailuresTest {
         assertThat(List.of(transfer(ANNA, 30), declining(BEN)))
                 .allSatisfy(payload -> assertThat(club.send(failure(club.signed(BEN, 0, payload))))
                         .contains(Fault.WRONG_SIGNERS));
+    }
+
+    @Test
+    void aRemovedSignerUsesUpNoNonceAndThePresentOneEndsItsPaymentForGood() {
+        Signers both = new Signers(1, ClubFixture.keysOf(ANNA, CLEO));
+        club.setKeys(BEN, both, Duration.ZERO);
+        TransactionBody body = new TransactionBody(
+                club.spec().id(),
+                club.spec().rulesId(),
+                BEN.publicKey(),
+                nonce(BEN),
+                Amount.ZERO,
+                Height.of(1_000),
+                transfer(ANNA, 30),
+                Optional.of(both));
+        Transaction annas = new PartlySigned(body, List.of()).signedBy(ANNA).complete();
+        club.remove(ANNA);
+
+        assertThat(club.send(failure(annas))).contains(Fault.SIGNER_REMOVED);
+        assertThat(club.sendFor(BEN, KeyActs.NOTE, CLEO)).isEmpty();
+        assertThat(club.send(annas)).contains(Fault.NONCE_USED);
     }
 
     @Test

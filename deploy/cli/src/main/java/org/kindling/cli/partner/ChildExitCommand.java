@@ -174,7 +174,7 @@ final class ChildExitCommand implements Runnable {
             }
             Family family = new Family(parent, child, before.id());
             ExitPlan.begin(family.copy(), before, Instant.now()).ifPresent(runs -> refuse(before.name(), runs));
-            payee.ifPresent(
+            Optional<PublicKey> own = payee.flatMap(
                     address -> choose(family, keys, address.text(club.words().prefix()), club));
             if (!before.hasEnded()) {
                 end(before, keys, club);
@@ -183,6 +183,16 @@ final class ChildExitCommand implements Runnable {
             requireDecided(parent.other(before.id()), payee.isPresent() && peer.isTemporary());
             List<Unpaid> unpaid = claim(family, before, keys);
             print(before, parent.other(before.id()), unpaid, club);
+            List<String> left = unpaid.stream()
+                    .filter(each ->
+                            payee.isEmpty() || own.isPresent() && each.key().equals(own))
+                    .map(Unpaid::name)
+                    .toList();
+            if (!left.isEmpty()) {
+                throw new CommandFailed(
+                                ExitCode.FAILED, "not paid: " + String.join(", ", left) + "; the result says why")
+                        .because("balances-unpaid");
+            }
         }
     }
 
@@ -194,7 +204,8 @@ final class ChildExitCommand implements Runnable {
         throw new CommandFailed(ExitCode.REFUSED, message).because("child-runs");
     }
 
-    private void choose(Family family, List<KeyPair> keys, String payee, Club club) {
+    /** Returns the account that has chosen. */
+    private Optional<PublicKey> choose(Family family, List<KeyPair> keys, String payee, Club club) {
         List<PublicKey> given = keys.stream().map(KeyPair::publicKey).toList();
         // Its own account comes before the treasury, for which a wallet may also sign.
         Optional<PublicKey> treasury = family.child().state().treasury();
@@ -225,7 +236,7 @@ final class ChildExitCommand implements Runnable {
                         case WRONG_SIGNERS ->
                             throw wrongSigners(plan.accounts().get(0).signers());
                     });
-            return;
+            return Optional.empty();
         }
         ExitPlan.Account account = plan.accounts().get(0);
         printer.message("the " + club.text(account.balance()) + " of this wallet in the copy go to "
@@ -234,6 +245,7 @@ final class ChildExitCommand implements Runnable {
             Partners.of(client).chooseExit(account.firstKey(), keys, payee);
             return payee;
         });
+        return Optional.of(account.firstKey());
     }
 
     private static CommandFailed wrongSigners(Signers signers) {

@@ -115,7 +115,7 @@ final class ChildExitIT {
                 out: left      7.00 EUR
                 me$ child exit fair ~/host.wallet --to Cleo --first-key %s --copy ~/fair/data
                 """, fair.read("/v1/books").at("/treasury/key").asText());
-        assertThat(club.me().run("child exit fair --copy ~/fair/data").text().lines())
+        assertThat(club.me().run("child exit fair --copy ~/fair/data").out().lines())
                 .filteredOn(line -> line.startsWith("unpaid"))
                 .singleElement()
                 .asString()
@@ -165,6 +165,7 @@ final class ChildExitIT {
                 err: use the newest copy
                 me$ child exit trip --copy ~/new
                 out: paid now  17.00 EUR … unpaid … 3.00 EUR: its key is no member here
+                exit: 1
                 me$ child exit trip ~/visitor.wallet --to Emil --copy ~/new
                 out: paid now  3.00 EUR … left      0.00 EUR
                 me$ child exit trip --copy ~/new

@@ -4,7 +4,9 @@ import java.nio.charset.StandardCharsets;
 import java.time.LocalDate;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -65,7 +67,12 @@ public final class BankMatching {
     /** The marks of rows with ids end alike if the ids have one source. */
     private static final int SOURCE_BYTES = 4;
 
+    /** How many additions may go into the search for a sum. */
+    private static final int ADDITIONS_MAX = 20_000;
+
     private final Ledger ledger;
+    private final Wish wish;
+    private final Map<List<Long>, Boolean> sums = new LinkedHashMap<>();
     private final BankBook book;
     private final List<Transfer> rows;
     private final NavigableSet<LocalDate> fileDays = new TreeSet<>();
@@ -82,6 +89,15 @@ public final class BankMatching {
      */
     public record Ledger(
             List<BankEntry> entries, List<BankAnswer> answers, Predicate<Hash> isUsed, LocalDate forkDay) {}
+
+    /**
+     * @param notBank names of bookings by hand whose rest is in no row of any file
+     * @param notHere the same for this file only
+     * @param isStrict false for a script of a34d8bc, whose deposits wait only for bookings that add up to them
+     */
+    public record Wish(List<String> notBank, List<String> notHere, boolean isStrict) {
+        public static final Wish STRICT = new Wish(List.of(), List.of(), /* isStrict= */ true);
+    }
 
     /**
      * By what the ledger may know a row.
@@ -184,8 +200,9 @@ public final class BankMatching {
      */
     public record Result(Map<Integer, Match> matches, List<Share> unexplained, List<BankAnswer> answers) {}
 
-    private BankMatching(List<Transfer> transfers, Ledger ledger) {
+    private BankMatching(List<Transfer> transfers, Ledger ledger, Wish wish) {
         this.ledger = ledger;
+        this.wish = wish;
         this.rows = transfers.stream().filter(row -> row.units() != 0).toList();
         Map<Hash, BankAnswer> latest = new LinkedHashMap<>();
         ledger.answers().forEach(answer -> latest.put(answer.subject(), answer));
@@ -203,13 +220,9 @@ public final class BankMatching {
         }
     }
 
-    /**
-     * @param notBank names of bookings by hand whose rest is in no row of any file
-     * @param notHere the same for this file only
-     * @throws IllegalArgumentException if an answer does not fit the ledger
-     */
-    public static Result of(List<Transfer> transfers, Ledger ledger, List<String> notBank, List<String> notHere) {
-        return new BankMatching(transfers, ledger).result(notBank, notHere);
+    /** @throws IllegalArgumentException if an answer does not fit the ledger */
+    public static Result of(List<Transfer> transfers, Ledger ledger, Wish wish) {
+        return new BankMatching(transfers, ledger, wish).result(wish.notBank(), wish.notHere());
     }
 
     /** The imported row with its amount that a deposit most likely repeats. The next import asks about any other. */
@@ -259,7 +272,8 @@ public final class BankMatching {
                     rests));
         }
         byHand.removeIf(item -> notHere.contains(ALL) || !item.isUnexplained());
-        rows.stream().filter(row -> !row.is(Choice.NEW)).forEach(this::holdBack);
+        List<Transfer> incoming = open().filter(row -> row.units() > 0).toList();
+        rows.stream().filter(row -> !row.is(Choice.NEW)).forEach(row -> holdBack(row, incoming));
         open().filter(row -> row.member().isEmpty()).forEach(row -> match(row, Finding.NO_MEMBER, List.of()));
         open().filter(row -> row.units() > 0).forEach(row -> match(row, Finding.NEW, List.of()));
         new BankReturns(book, ledger.forkDay(), matches).match(rows);
@@ -285,12 +299,12 @@ public final class BankMatching {
         // A return may include a fee.
         boolean hasAmount = row.traces().amounts().contains(item.open) || item.open <= -row.units();
         if (row.traces().days().contains(item.day)) {
-            return hasAmount || hasPayer(item, row);
+            return hasAmount || wish.isStrict() && hasPayer(item, row);
         }
         long apart = Math.abs(row.daysAfter(item.day));
         return hasAmount
                 && (fileDays.floor(item.day) != null && fileDays.ceiling(item.day) != null
-                        ? apart <= DAYS_MISSING_MAX
+                        ? apart <= DAYS_MISSING_MAX && (wish.isStrict() || hasPayer(item, row))
                         : apart <= DAYS_SHIFTED_MAX && hasPayer(item, row));
     }
 
@@ -303,7 +317,8 @@ public final class BankMatching {
     }
 
     private boolean precedesFork(Transfer row) {
-        return row.daysAfter(ledger.forkDay()) <= (row.units() > 0 ? DAYS_EARLY_MAX : 0);
+        return row.daysAfter(ledger.forkDay())
+                <= (row.units() < 0 ? 0 : wish.isStrict() ? DAYS_EARLY_MAX : DAYS_MISSING_MAX);
     }
 
     private List<Item> doubts(Transfer row) {
@@ -327,15 +342,68 @@ public final class BankMatching {
                 .filter(item -> item.isUnexplained() && ofMembers.stream().anyMatch(row -> couldBe(item, row)));
     }
 
-    private void holdBack(Transfer row) {
+    /** A script's deposit waits for bookings by hand if some add up to it, or if one is its sum with other rows. */
+    private List<Item> obstacles(Transfer row, List<Transfer> incoming) {
+        List<Item> doubts = doubts(row);
+        List<Item> hand = doubts.stream().filter(Item::isByHand).toList();
+        if (wish.isStrict()
+                || hand.isEmpty()
+                || row.units() < 0 && (row.isReturn() || row.party().isAssigned())) {
+            return doubts;
+        }
+        boolean waits = row.units() > 0
+                && !row.is(Choice.SECOND)
+                && sums.computeIfAbsent(List.of(row.units(), (long) hand.size()), any -> {
+                    List<List<Long>> booked = hand.stream()
+                            .map(item -> List.of(item.open, book.corrected(item)))
+                            .toList();
+                    return mayAddUp(booked.stream(), row.traces().amounts())
+                            || mayAddUp(
+                                    incoming.stream()
+                                            .filter(other -> other.line() != row.line())
+                                            .map(other -> List.of(other.units())),
+                                    booked.stream()
+                                            .flatMap(List::stream)
+                                            .map(units -> units - row.units())
+                                            .toList());
+                });
+        return doubts.stream()
+                .filter(item -> waits || !item.isByHand() || item.open == -row.units() && item.isFor(row.member()))
+                .toList();
+    }
+
+    /** Whether some of the terms, each with one of its values, have one of these sums; true if that is too costly. */
+    private static boolean mayAddUp(Stream<List<Long>> terms, List<Long> wanted) {
+        long most = Collections.max(wanted);
+        Set<Long> reached = new LinkedHashSet<>(List.of(0L));
+        int additions = 0;
+        for (Iterator<List<Long>> rest =
+                        terms.filter(values -> Collections.min(values) <= most).iterator();
+                most > 0 && rest.hasNext(); ) {
+            List<Long> values = rest.next();
+            additions += reached.size();
+            if (additions > ADDITIONS_MAX) {
+                return true;
+            }
+            reached.addAll(reached.stream()
+                    .flatMap(sum -> values.stream().map(value -> sum + value))
+                    .filter(sum -> sum <= most)
+                    .toList());
+        }
+        return wanted.stream().anyMatch(sum -> sum > 0 && reached.contains(sum));
+    }
+
+    private void holdBack(Transfer row, List<Transfer> incoming) {
         Match known = matches.get(row.line());
         if (known != null) {
             if (known.finding() == Finding.TO_REBOOK || known.isBegun() && known.finding() != Finding.SAME) {
-                doubts(row).stream().findFirst().ifPresent(item -> ask(row, Finding.CONTESTED, List.of(item)));
+                obstacles(row, incoming).stream()
+                        .findFirst()
+                        .ifPresent(item -> ask(row, Finding.CONTESTED, List.of(item)));
             }
             return;
         }
-        List<Item> doubts = doubts(row);
+        List<Item> doubts = obstacles(row, incoming);
         // A row without a member books nothing, but its journal must not repeat an imported one.
         List<List<Item>> offers = offers(
                 row,
@@ -343,7 +411,12 @@ public final class BankMatching {
                         ? doubts
                         : doubts.stream().filter(item -> isTwin(item, row)).toList());
         if (!offers.isEmpty()) {
-            ask(row, Finding.MAYBE_SAME, offers.get(0));
+            // That books and stores nothing.
+            boolean isRefund = !wish.isStrict()
+                    && !row.isReturn()
+                    && !row.party().isAssigned()
+                    && offers.get(0).get(0).entry().purpose().kind() == Purpose.Kind.WITHDRAWAL;
+            ask(row, isRefund ? Finding.SAME : Finding.MAYBE_SAME, offers.get(0));
         } else if (row.member().isPresent() && precedesFork(row)) {
             ask(row, Finding.MAYBE_SAME, List.of());
         } else if (row.member().isPresent() && !doubts.isEmpty()) {

@@ -360,8 +360,7 @@ final class BankImportsTest {
                                 mark -> inherited.stream()
                                         .anyMatch(entry -> entry.mark().equals(Optional.of(mark))),
                                 forkDay),
-                        notBank,
-                        notHere);
+                        new BankMatching.Wish(notBank, notHere, /* isStrict= */ true));
             }
 
             private Transfer row(Event event) {

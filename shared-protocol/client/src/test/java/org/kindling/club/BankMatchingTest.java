@@ -100,6 +100,14 @@ final class BankMatchingTest {
         fork                          | 5:Ben:9:old 8:Ben:-9:r        | marked maybe-same
         fork                          | 5:Ben:9:a=fork 8:Ben:-9:r=fork | same same
         fork                          | 41:Ben:9:a 42:Ben:9:b         | maybe-same new
+        script 5:Anna:20:hand         | 5:Anna:50:a 5:Ben:30:b        | new new
+        script 5:Anna:40:hand         | 5:Anna:20:a 6:Anna:-7:b       | new refund
+        script 90:Anna:20:hand        | 5:Ben:20:a 5:Ben:30:b         | maybe-same new
+        script 5:Anna:9:hand          | 5:Ben:4:a 6:Ben:3:b 7:?:5:c   | waits new no-member
+        script 5:Anna:4:hand 6:Ben:1:hand 40:Cleo:5:hand | 5:Ben:9:a 5:Ben:8:b | waits new
+        script 6:Ben:90:hand 7:Ben:-81:hand | 5:Ben:9:a 8:Ben:-9:r    | maybe-same waits
+        script 5:Ben:9:a              | 5:Ben:8:b                     | new
+        5:Ben:9:a                     | 5:Ben:8:b                     | waits
         9:Ben:9:cash                  | 5:Ben:9:a                     | new
         300:Anna:1:hand               | 5:Ben:9:a                     | waits
         5:Anna:9:hand                 | 36:Ben:9:a 37:Ben:9:b         | maybe-same new
@@ -118,7 +126,7 @@ final class BankMatchingTest {
     void aBookingExplainsOneTransfer(String ledger, String file, String findings) {
         List<BankEntry> entries = new ArrayList<>();
         LocalDate forkDay = LocalDate.MIN;
-        for (String text : ledger.split(" ", -1)) {
+        for (String text : ledger.replace("script ", "").split(" ", -1)) {
             if (text.equals("fork")) {
                 forkDay = LocalDate.ofYearDay(2021, 10);
                 continue;
@@ -148,8 +156,7 @@ final class BankMatchingTest {
                         .mapToObj(line -> row(line, rows[line]))
                         .toList(),
                 books,
-                List.of(),
-                List.of());
+                new BankMatching.Wish(List.of(), List.of(), !ledger.startsWith("script")));
 
         if (findings.equals("refused")) {
             assertThatIllegalArgumentException().isThrownBy(matching::get).withMessageContaining("line");

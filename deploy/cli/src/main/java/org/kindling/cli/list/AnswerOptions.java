@@ -5,9 +5,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.ExitCode;
 import org.kindling.club.BankAnswer.Choice;
+import org.kindling.club.BankMatching;
 import org.kindling.club.BankMatching.Reply;
 import picocli.CommandLine.Option;
 
@@ -38,14 +40,27 @@ final class AnswerOptions {
             paramLabel = "ID",
             split = ",",
             description = "Bookings by hand that are cash or corrected mistakes, or 'all' that are left; remembered.")
-    List<String> notBank = new ArrayList<>();
+    private List<String> notBank = new ArrayList<>();
 
     @Option(
             names = "--not-here",
             paramLabel = "ID",
             split = ",",
             description = "Bookings by hand that are in no row of this file, or 'all' that are left.")
-    List<String> notHere = new ArrayList<>();
+    private List<String> notHere = new ArrayList<>();
+
+    @Option(
+            names = "--reconcile",
+            description =
+                    "Book no row while a booking by hand is unexplained, whatever its amount (default: on a terminal, or with an answer or --journal).")
+    private boolean isStrict;
+
+    /** @param isAttended whether anything else tells that no script of a34d8bc runs the command */
+    BankMatching.Wish wish(boolean isAttended) {
+        boolean hasAnswer =
+                !Stream.of(same, distinct, imported, ignored, notBank, notHere).allMatch(List::isEmpty);
+        return new BankMatching.Wish(notBank, notHere, isStrict || isAttended || hasAnswer);
+    }
 
     /** @param lines those that are transfers */
     Map<String, Reply> byLine(Set<String> lines) {

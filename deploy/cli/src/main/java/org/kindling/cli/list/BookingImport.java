@@ -42,11 +42,13 @@ final class BookingImport {
     private final Function<Payload, Hash> sender;
     private Plan<ImportPlan.Finding> plan = new Plan<>(List.of(), List.of());
 
+    private Optional<List<Reconciliation.Unexplained>> unexplained = Optional.empty();
+
     /** The transaction of each mark. */
     private final Map<Hash, Hash> sent = new HashMap<>();
 
     /** The output of {@code --json}. */
-    private record Output(List<Line> rows) {}
+    private record Output(Optional<List<Reconciliation.Unexplained>> unexplained, List<Line> rows) {}
 
     /** @param text the recipient or the payer, as the file has it */
     private record Line(
@@ -66,6 +68,10 @@ final class BookingImport {
         this.printer = dispatch.printer();
         this.club = club;
         this.actor = actor;
+    }
+
+    void report(List<Reconciliation.Unexplained> byHand) {
+        unexplained = Optional.of(byHand);
     }
 
     /** The rows with what the plan says of them, once the transactions of an interrupted run are in blocks. */
@@ -283,17 +289,21 @@ final class BookingImport {
 
     private void print(List<BookingRow> rows) {
         if (printer.isJson()) {
-            printer.json(new Output(rows.stream()
-                    .map(row -> new Line(
-                            row.line(),
-                            row.state(),
-                            row.subject(),
-                            address(row),
-                            row.item().map(item -> item.amount().units()),
-                            row.item().map(item -> item.purpose().reference()).filter(text -> !text.isEmpty()),
-                            Optional.of(row.note()).filter(text -> !text.isEmpty()),
-                            row.mark().map(sent::get)))
-                    .toList()));
+            printer.json(new Output(
+                    unexplained,
+                    rows.stream()
+                            .map(row -> new Line(
+                                    row.line(),
+                                    row.state(),
+                                    row.subject(),
+                                    address(row),
+                                    row.item().map(item -> item.amount().units()),
+                                    row.item()
+                                            .map(item -> item.purpose().reference())
+                                            .filter(text -> !text.isEmpty()),
+                                    Optional.of(row.note()).filter(text -> !text.isEmpty()),
+                                    row.mark().map(sent::get)))
+                            .toList()));
         }
     }
 }

@@ -11,8 +11,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.kindling.cli.key.PassphraseOption;
+import org.kindling.cli.key.Terminal;
 import org.kindling.cli.list.bank.BankFile;
 import org.kindling.cli.list.bank.BankRow;
 import org.kindling.cli.list.csv.AmountColumn;
@@ -48,8 +50,8 @@ import picocli.CommandLine.Parameters;
         mixinStandardHelpOptions = true,
         footerHeading = "%nExamples:%n",
         footer = {
-            "  kindling import deposits bank.csv club/founder.wallet --data me",
-            "  kindling import deposits bank.csv club/founder.wallet --assign 7=Anna --skip 9 --yes --data me"
+            "  kindling import deposits bank.csv club/founder.wallet --reconcile --data me",
+            "  kindling import deposits bank.csv club/founder.wallet --assign 7=Anna --ignore 9 --yes --data me"
         })
 final class ImportDepositsCommand implements Runnable {
     private static final int TURNS_MAX = 20;
@@ -133,8 +135,12 @@ final class ImportDepositsCommand implements Runnable {
                 club.words().prefix());
         assignments.forEach(text -> members.add(text, file, club, dispatch.printer()));
         TreasuryTurn turn = new TreasuryTurn(dispatch, club, actor);
-        Reconciliation ledger = new Reconciliation(dispatch, club, actor, turn, answers);
-        ledger.add(entries, members);
+        boolean isAttended = Terminal.isAttached()
+                || wallet.toString().equals("-")
+                || Stream.of("--journal", "--overwrite", "--incoming", "--outgoing")
+                        .anyMatch(dispatch.peer().command().commandLine().getParseResult()::hasMatchedOption);
+        Reconciliation ledger = new Reconciliation(dispatch, club, actor, turn, answers.wish(isAttended));
+        ledger.add(entries, members, answers);
         book(entries, ledger, new BookingImport(list, dispatch, club, actor, turn::send))
                 .ifPresent(after -> {
                     if (journal != null) {
@@ -184,6 +190,7 @@ final class ImportDepositsCommand implements Runnable {
             List<BankList.Entry> entries, Reconciliation ledger, BookingImport bookings) {
         for (int turn = 0; turn < TURNS_MAX; turn++) {
             ledger.refresh();
+            bookings.report(ledger.unexplained());
             List<BookingRow> rows = bookings.planned(
                     entries.stream().map(entry -> ledger.explained(entry.row())).toList());
             try {

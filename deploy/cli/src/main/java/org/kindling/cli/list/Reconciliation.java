@@ -59,19 +59,19 @@ final class Reconciliation {
     private final Map<Integer, Transfer> transfers = new LinkedHashMap<>();
     private final Map<Integer, String> questions = new HashMap<>();
     private final TreasuryTurn turn;
-    private final AnswerOptions answers;
+    private final BankMatching.Wish wish;
     private Map<Hash, List<BankEntry>> corrections = Map.of();
     private BankMatching.Result result = new BankMatching.Result(Map.of(), List.of(), List.of());
 
-    Reconciliation(Dispatch dispatch, Club club, Actor treasury, TreasuryTurn turn, AnswerOptions answers) {
+    Reconciliation(Dispatch dispatch, Club club, Actor treasury, TreasuryTurn turn, BankMatching.Wish wish) {
         this.dispatch = dispatch;
         this.club = club;
         this.treasury = treasury;
         this.turn = turn;
-        this.answers = answers;
+        this.wish = wish;
     }
 
-    void add(List<BankList.Entry> all, Assignments members) {
+    void add(List<BankList.Entry> all, Assignments members, AnswerOptions answers) {
         Map<String, BankList.Entry> byLine = new LinkedHashMap<>();
         all.stream()
                 .filter(entry -> !entry.marks().isEmpty())
@@ -119,7 +119,7 @@ final class Reconciliation {
                 // The bank may be in any zone.
                 isFork() ? LocalDate.ofInstant(club.network().genesisTime(), ZoneOffset.ofHours(14)) : LocalDate.MIN);
         try {
-            result = BankMatching.of(List.copyOf(transfers.values()), ledger, answers.notBank, answers.notHere);
+            result = BankMatching.of(List.copyOf(transfers.values()), ledger, wish);
         } catch (IllegalArgumentException e) {
             throw new CommandFailed(ExitCode.USAGE, e.getMessage() + "; nothing was changed", e);
         }
@@ -154,6 +154,19 @@ final class Reconciliation {
                             .toList());
                     dispatch.printer().message("the ledger has stored the answers");
                 });
+    }
+
+    /** A booking by hand in the output of {@code --json}; the amount is negative if the member has paid. */
+    record Unexplained(String id, String member, long amount, String note) {}
+
+    List<Unexplained> unexplained() {
+        return result.unexplained().stream()
+                .map(share -> new Unexplained(
+                        share.entry().name(),
+                        club.text(share.entry().member()),
+                        Long.signum(share.entry().units()) * share.units(),
+                        words(share) + "; explain it with --same, --not-here or --not-bank"))
+                .toList();
     }
 
     /** What follows the preview about unexplained bookings. */

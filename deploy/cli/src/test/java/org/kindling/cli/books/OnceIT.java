@@ -40,7 +40,7 @@ final class OnceIT {
                 admin@me$ credit set 5 --wait available:1
                 me$ wallet send ~/dora.wallet --to Anna=3 --wait available:1
                 admin@me$ member revoke Dora --wait available:1
-                me$ treasury deposit ~/club/founder.wallet --to Dora=0.50 --reference cash
+                me$ treasury deposit ~/club/founder.wallet --to Dora=0.50
                 """);
     }
 

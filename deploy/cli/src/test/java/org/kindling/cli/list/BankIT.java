@@ -239,7 +239,7 @@ final class BankIT {
         club.play("me$ treasury reverse ~/club/founder.wallet %s --amount 270 --wait available:1", mistyped);
         for (String row : List.of("Anna,Dues,20,AB1001,120", "Anna,Dues,20,AB1002,140")) {
             bank(row);
-            club.play(IMPORT + " --not-here all\nerr: 1 booked");
+            club.play(IMPORT + " --json\nout: unexplained … of Cleo … --not-bank\nerr: not explained … 1 booked");
         }
         bank(
                 "Anna,Dues,20,AB1001,120",
@@ -254,7 +254,7 @@ final class BankIT {
                 me$ treasury expense ~/club/founder.wallet --to Cleo=2.50
                 %1$s --currency CHF
                 exit: 2
-                %1$s
+                %1$s --reconcile
                 out: it waits … 270.00 EUR taken back), booked by hand? If so, add --same 6
                 err: not explained: the deposit … not explained: the correction … nothing was booked … lines 4,5,6;
                 exit: 1
@@ -297,7 +297,7 @@ final class BankIT {
         club.play("""
                 me$ treasury deposit ~/club/founder.wallet --to Anna=20
                 err: an import has booked a transfer of 20.00 EUR … for Anna
-                %1$s --assign 2=Anna
+                %1$s --assign 2=Anna --reconcile
                 out: it waits
                 exit: 1
                 %1$s --not-here all --dry-run

@@ -150,7 +150,7 @@ final class PlansCheck {
                 BankMatching.Ledger ledger = new BankMatching.Ledger(
                         books.deposits(account), List.of(), used -> books.isBooked(TREASURY, used), LocalDate.MIN);
                 List<ImportPlan.Row> rows =
-                        BankMatching.of(List.of(transfer), ledger, List.of(), List.of()).matches().values().stream()
+                        BankMatching.of(List.of(transfer), ledger, BankMatching.Wish.STRICT).matches().values().stream()
                                 .filter(match -> match.finding() == BankMatching.Finding.NEW)
                                 .map(match -> new ImportPlan.Row(match.mark(), UNITS, purpose, Optional.of(account)))
                                 .toList();

@@ -12,11 +12,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -47,7 +49,7 @@ final class TopicsIT {
             club.play("""
                     $ wallet new ~/anna.wallet
                     admin@me$ invite create --name Anna --save ~/invitation
-                    me$ wallet join ~/anna.wallet ~/invitation
+                    me$ wallet join ~/anna.wallet ~/invitation --wait final
                     admin@me$ network set --private-debts on --wait final
                     me$ topic post ~/anna.wallet Boats Swan
                     exit: 2
@@ -141,13 +143,22 @@ final class TopicsIT {
                     .containsExactly("1a", "2b", "3c", "4d", "6e");
             WalletLink link = link(club);
 
-            try (ForwardingProxy liar = new ForwardingProxy(honest.text(), path -> path)) {
+            AtomicInteger denials = new AtomicInteger();
+            // A refusal, as private debts have it for a topic without posts.
+            UnaryOperator<String> denying =
+                    path -> path.contains("topic=young") && denials.compareAndSet(0, 1) ? "/v1/statement/proof" : path;
+            try (ForwardingProxy liar = new ForwardingProxy(honest.text(), denying)) {
                 WalletLink both = new WalletLink(
                         link.fingerprint(),
                         List.of(new WalletUrl(liar.url()), honest),
                         link.slot(),
                         link.electorate(),
                         Optional.empty());
+                assertTrueRead(
+                        "denied",
+                        denials,
+                        () -> VerifiedClient.connect(both, founder).topic("young"),
+                        young);
                 for (String name : List.of("old", "young")) {
                     for (Map.Entry<String, Consumer<ObjectNode>> lie : lies().entrySet()) {
                         AtomicInteger told = new AtomicInteger();
@@ -156,14 +167,24 @@ final class TopicsIT {
                             return changed(json, lie.getValue());
                         });
 
-                        assertThat(read(VerifiedClient.connect(both, founder).topic(name), 1))
-                                .as("%s in %s", lie.getKey(), name)
-                                .isEqualTo(read(client.topic(name), 1));
-                        assertThat(told).as("lies before the client left").hasValue(1);
+                        assertTrueRead(
+                                lie.getKey(),
+                                told,
+                                () -> VerifiedClient.connect(both, founder).topic(name),
+                                client.topic(name));
                     }
                 }
             }
         }
+    }
+
+    /** A client that the liar finds too fast leaves before the lie, so it tries again. */
+    private static void assertTrueRead(String lie, AtomicInteger told, Callable<Topic> proven, Topic trusted)
+            throws Exception {
+        Patience.until("the lie is told", () -> {
+            assertThat(read(proven.call(), 1)).as(lie).isEqualTo(read(trusted, 1));
+            return told.get() > 0;
+        });
     }
 
     private static Map<String, Consumer<ObjectNode>> lies() {

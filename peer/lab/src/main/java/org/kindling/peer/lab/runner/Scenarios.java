@@ -82,6 +82,7 @@ import org.kindling.peer.lab.scenario.rules.NetworkAtRest;
 import org.kindling.peer.lab.scenario.rules.RollingUpdate;
 import org.kindling.peer.lab.scenario.rules.RulesAtRandom;
 import org.kindling.peer.lab.scenario.rules.ShortSlots;
+import org.kindling.peer.lab.scenario.rules.TopicsAgree;
 import org.kindling.peer.lab.search.TwoLedgersAtRandom;
 
 /** The catalogue of scenarios. */
@@ -178,6 +179,7 @@ public final class Scenarios {
             new AdministratorsRecover(),
             new MinersUpgrade(),
             new JoinFromSnapshot(),
+            new TopicsAgree(),
             new RulesAtRandom(),
             new ClubForAYear(),
             BooksForYears.one(),

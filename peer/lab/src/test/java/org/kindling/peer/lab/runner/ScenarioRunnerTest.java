@@ -109,6 +109,7 @@ final class ScenarioRunnerTest {
                         "administrators-recover",
                         "miners-upgrade",
                         "join-from-snapshot",
+                        "topics-agree",
                         "rules-at-random",
                         "club-for-a-year",
                         "books-for-a-year",

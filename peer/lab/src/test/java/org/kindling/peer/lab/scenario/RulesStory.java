@@ -32,6 +32,11 @@ final class RulesStory {
         passes("rules-at-random", 117);
     }
 
+    @Seeds(2)
+    void theStateAgreesWithThePosts(long seed) {
+        passes("topics-agree", seed);
+    }
+
     @Seeds(1)
     void aNewcomerWorksFromASnapshotDespiteForgedChunks(long seed) {
         passes("join-from-snapshot", seed);

@@ -5,6 +5,7 @@ import {Exit, foreignRecipient, listPartners, payPartner} from 'kindling-client/
 import {browserStore} from 'kindling-client/stores';
 import {ChequeBook, parseCheque} from 'kindling-client/tabs';
 import {Till, type TillTab} from 'kindling-client/till';
+import {Topic, type Post} from 'kindling-client/topics';
 import type {Entry, Message, ProvenFile, ProvenTransaction, Saved, Store, Unit} from 'kindling-client';
 
 /** Only compiled. */
@@ -37,6 +38,15 @@ export async function bar(client: Client, key: Key): Promise<TillTab[]> {
   if (anna) await client.send(await payPartner(client, anna, 100, {reference: 'Board'}));
   await new Exit(client, key, browserStore('exit')).flush();
   return till.sync({all: true});
+}
+
+/** Only compiled. */
+export async function boats(client: Client, signal: AbortSignal): Promise<Post | undefined> {
+  const topic = new Topic(client, 'boats');
+  (await topic.post({take: 'Swan'}, {id: 'booking-17'})) satisfies string;
+  // @ts-expect-error A post has a number, not a cursor.
+  topic.read({after: '0'});
+  for await (const post of topic.follow({after: (await topic.count()) - 1, signal})) return post;
 }
 
 async function main() {

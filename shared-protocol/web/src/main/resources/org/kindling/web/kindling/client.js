@@ -21,7 +21,7 @@ import {watchFinal} from './watching.js';
 /** @import {Fields} from './schema.js' */
 /** @import {Signable} from './messages.js' */
 /** @import {Paid} from './once.js' */
-/** @typedef {{evenIfOld?: boolean, marks?: Uint8Array[]}} ProofOptions */
+/** @typedef {{evenIfOld?: boolean, marks?: Uint8Array[], topic?: string}} ProofOptions */
 /** @typedef {import('./peers.js').Peer} Peer */
 /** @typedef {import('./proofs.js').Proven} Proven */
 /** @typedef {import('./proofs.js').ProvenTransaction} ProvenTransaction */
@@ -133,7 +133,7 @@ export class Client {
    * @param {Uint8Array[]} addresses at most `ACCOUNTS_MAX`
    * @param {string[]} [ids] at most {@link TRANSACTIONS_MAX}
    * @param {ProofOptions} [options] `evenIfOld` also takes the last state of a stopped network, which then `isOld`;
-   *     under private debts, the entries of own `marks` are proven only if these are named
+   *     under private debts, the entries of own `marks` and of a `topic` are proven only if these are named
    */
   async prove(addresses, ids = [], options = {}) {
     checkPeriod(this.charter, this.#trust.slot);
@@ -181,7 +181,7 @@ export class Client {
   }
 
   /** @type {(peer: Peer, addresses: Uint8Array[], ids: string[], options?: ProofOptions) => Promise<Proven>} */
-  async #proveAt(peer, addresses, ids, {evenIfOld, marks} = {}) {
+  async #proveAt(peer, addresses, ids, {evenIfOld, marks, topic} = {}) {
     const {charter} = this;
     const trust = this.#trust;
     const idle = entries.idleMillis();
@@ -190,6 +190,7 @@ export class Client {
       electorate: trust.electorate,
       accounts: [...addresses, idle].map(address => this.addressText(address)).join(),
       ...(ids.length && {transactions: ids.join()}),
+      ...(topic && {topic}),
       ...(marks && {marks: marks.map(hex).join()})
     });
     const proven = await verifyProof(await peer.bytes(path), this.fingerprint, {charter, trust});
@@ -290,6 +291,14 @@ export class Client {
    * @returns {Promise<string>} the id
    */
   async send(payload) {
+    return idOf(await this.signAndSend(payload));
+  }
+
+  /**
+   * As {@link Client#send}, with the transaction for {@link Client#outcome} and {@link Client#repeat} as its result.
+   * @type {(payload: Partial<Fields<'Body'>>) => Promise<Signable>}
+   */
+  async signAndSend(payload) {
     return beforeSigning(() => this.#sending().plain.send(payload));
   }
 

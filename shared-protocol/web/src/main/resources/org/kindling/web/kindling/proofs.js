@@ -13,6 +13,7 @@ import {afterCertificate, afterExclusion, blockId, checkTrue, checkTrusted, trus
  * @property {string} id
  * @property {string} cursor its position, `HEIGHT.INDEX`
  * @property {number} timeMillis of its block
+ * @property {number} [version] of the rules in its block
  * @property {Fields<'Body'>} body with `sender`, `fee`, and one payload such as `transfer` or `notarisation`
  */
 /**
@@ -90,7 +91,8 @@ function transactionBelow(charter, last, {body, index, siblings, header, history
           rootAbove((...parts) => tagged('history-node', ...parts), path)
         )
   );
-  return {id: hex(id), cursor: `${header.height}.${index}`, timeMillis: header.timeMillis, body};
+  const {height, timeMillis, version} = header;
+  return {id: hex(id), cursor: `${height}.${index}`, timeMillis, version, body};
 }
 
 /**

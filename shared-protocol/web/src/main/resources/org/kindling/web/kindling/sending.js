@@ -4,14 +4,14 @@ import {draftFor, signedAlone} from './drafts.js';
 import {KindlingError} from './errors.js';
 import {failureOf, findOutcomes, unanswered, withOutcome} from './outcomes.js';
 import {TRANSACTIONS_MAX} from './proofs.js';
-import {idOf, mustWait, offer} from './submissions.js';
+import {mustWait, offer} from './submissions.js';
 import {pause, unreachable} from './waiting.js';
 
 /** @import {Client} from './client.js' */
 /** @import {Draft} from './drafts.js' */
 /** @import {Signable} from './messages.js' */
 /** @import {Payload} from './payloads.js' */
-/** @typedef {{payload: Payload, losses: number, resolve: (id: string) => void, reject: (error: any) => void}} Call */
+/** @typedef {{payload: Payload, losses: number, resolve: (sent: Signable) => void, reject: (why: any) => void}} Call */
 
 /** Payments to one address in a request; with the longest references they fit into its body. */
 const SHARED_MAX = 64;
@@ -91,7 +91,7 @@ export class Sender {
     this.#timeoutMillis = timeoutMillis;
   }
 
-  /** @type {(payload: Payload) => Promise<string>} */
+  /** @type {(payload: Payload) => Promise<Signable>} */
   send(payload) {
     return new Promise((resolve, reject) => {
       this.#calls.push({payload: {...payload}, losses: 0, resolve, reject});
@@ -171,7 +171,7 @@ export class Sender {
       const failure = failures.get(transaction);
       if (!failure) {
         this.#acknowledged.push({transaction, millis: Date.now()});
-        call.resolve(idOf(transaction));
+        call.resolve(transaction);
       } else if (failure.outcome === 'not-made' && ++call.losses < LOSSES_MAX) again.push(call);
       else call.reject(failure);
     }

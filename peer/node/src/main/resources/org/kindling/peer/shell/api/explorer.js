@@ -3,7 +3,7 @@
     pending: 'pending: in no block yet', available: 'in a block that a heavier branch may still replace', justified: 'in a block that will soon be final',
     final: 'final: cannot be reverted', conflict: 'in conflict: a contradicting block is final elsewhere', dropped: 'dropped: in no block, and no longer valid'
   };
-  const UNAVAILABLE = 503, HISTORY_COUNT = 20, RECORD_CHARACTERS = 600, NUMBERS = ['Height', 'Transactions', 'Fee', 'Amount', 'Sent', 'Received'];
+  const UNAVAILABLE = 503, HISTORY_COUNT = 20, RECORD_CHARACTERS = 600, NUMBERS = ['Height', 'Transactions', 'Fee', 'Amount', 'Sent', 'Received', 'Number', 'Posts'];
   const full = (text, href) => [text, 'long id', href];
   const plain = text => [text, 'long'];
   const when = time => new Date(time).toLocaleString([], {hourCycle: 'h23', dateStyle: 'medium', timeStyle: 'medium'});
@@ -33,7 +33,7 @@
   }
 
   /* Never ends in half a character. */
-  const shortened = text => text.length > RECORD_CHARACTERS ? text.slice(0, RECORD_CHARACTERS).replace(/[\ud800-\udbff]$/, '') + '…' : text;
+  const shortened = (text, max = RECORD_CHARACTERS) => text.length > max ? text.slice(0, max).replace(/[\ud800-\udbff]$/, '') + '…' : text;
 
   /* The content of a record as text, or else as hexadecimal digits; always shortened. */
   function preview(hex) {
@@ -151,6 +151,7 @@
     at('items-table').hidden = !found.items.length && !found.otherwise;
     fill('items', found.items, found.otherwise || '');
     at('more').hidden = !found.more;
+    put('more', found.moreLabel || 'Older');
     if (found.more) at('more').href = found.more;
     if (!isRefresh) at('found-title').focus();
   }

@@ -16,7 +16,7 @@ import org.kindling.protocol.membership.MemberRole;
 
 /** The scripts of the status page use the routes and fields of {@code org.kindling.api}. */
 final class PageContractTest {
-    private static final String PAGE = Stream.of("status.html", "explorer.js", "charts.js", "peers.js")
+    private static final String PAGE = Stream.of("status.html", "explorer.js", "charts.js", "peers.js", "topics.js")
             .map(ApiDescription::resource)
             .collect(Collectors.joining("\n"));
 

@@ -9,7 +9,7 @@ module.exports = [
     rules: {'no-undef': 'off', 'no-unused-vars': ['error', {vars: 'local'}]}
   },
   {
-    files: ['shared-protocol/web/**/*.js'],
+    files: ['shared-protocol/web/**/*.js', 'deploy/examples/*.js'],
     languageOptions: {sourceType: 'module'},
     rules: {
       'no-unused-vars': ['error', {vars: 'all'}],

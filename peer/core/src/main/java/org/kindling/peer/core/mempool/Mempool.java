@@ -488,6 +488,11 @@ public final class Mempool {
                 boolean isRestored = !included.contains(transaction.id())
                         && readmit(transaction, Origin.UNKNOWN, state, next).isAccepted();
                 restored += isRestored ? 1 : 0;
+                if (!isRestored
+                        && state.has(Feature.FAILURES)
+                        && transaction.body().nonce() >= state.number(transaction.sender())) {
+                    index.noteLost(transaction);
+                }
             }
         }
         accounts.forEach(sender -> index.removeInvalid(sender, state));

@@ -239,6 +239,11 @@ final class MempoolIndex {
         byId.values().forEach(this::noteExpiry);
     }
 
+    /** Counts a transaction of an abandoned block, which cannot return, among those that have left. */
+    void noteLost(Transaction transaction) {
+        removed.add(transaction);
+    }
+
     /** Returns and forgets what has left for no block. */
     List<Transaction> takeRemoved() {
         List<Transaction> taken = List.copyOf(removed);

@@ -370,6 +370,19 @@ final class OwnTransactionsTest {
     }
 
     @Test
+    void aVoidPaymentOfAnAbandonedBlockHoldsUpNoLaterOne() {
+        startWithCredit();
+        grow(onCredit(0, 60));
+        submit(onCredit(1, 10));
+
+        reorganise(limit(0, 20));
+        one.pass(OwnTransactions.CURE_MILLIS);
+        grow();
+
+        assertThat(view().waitingOf(address(DEPUTY))).containsExactly(failure(onCredit(0, 60)), onCredit(1, 10));
+    }
+
+    @Test
     void onlyOwnClaimsOfDuesWait() {
         startWithCredit();
         Request dues = new Request(

@@ -6,8 +6,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.kindling.cli.TestNetwork;
 import org.kindling.tracker.Patience;
 
@@ -19,16 +20,20 @@ final class OnceIT {
     @TempDir
     private Path directory;
 
-    @Test
-    void aClubBooksEachThingOnceAndSoDoesItsFork() throws Exception {
-        try (TestNetwork club = Clubs.found(directory, "--rules 3")) {
+    @ParameterizedTest
+    @ValueSource(ints = {3, 4})
+    void aClubBooksEachThingOnceAndSoDoesItsFork(int rules) throws Exception {
+        try (TestNetwork club = Clubs.found(directory, "--rules " + rules)) {
             Clubs.admit(club);
             aMemberLeavesInDebt(club);
             duesAreReplacedAndLeaveNoGap(club);
             twoSignersPayARowAndAMistakeOnce(club);
             theForkKnowsRowsDuesAndDebts(club);
             club.peer("fork").kill();
-            aReplacedKeyOfASignerIsNamedUntilTheTreasuryHasTheNewOne(club);
+            // Under version 4 the new key has the place at once, which PresentKeysIT tests.
+            if (rules == 3) {
+                aReplacedKeyOfASignerIsNamedUntilTheTreasuryHasTheNewOne(club);
+            }
         }
     }
 

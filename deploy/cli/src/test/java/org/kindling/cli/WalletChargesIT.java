@@ -72,6 +72,53 @@ final class WalletChargesIT {
 
         otto.isFinal("declined");
         assertThat(club.me().run("wallet balance Otto").err()).doesNotContain("close");
+        objectsAfterItsRemoval(otto);
+        aChangeOfSignersNamesTheChild();
+        aSignerApprovesAValidator();
+    }
+
+    private void objectsAfterItsRemoval(Phone otto) {
+        club.play("""
+                admin@me$ network set --private-debts off
+                admin@me$ member revoke Otto --wait available:1
+                me$ treasury close ~/chess-club/founder.wallet Otto --wait final
+                me$ wallet balance Otto
+                err: wants to close
+                """);
+        otto.page.reload();
+        otto.openWaiting("Closing of the account");
+        otto.tap("Object");
+        Patience.until(
+                "the objection",
+                () -> !club.me().run("wallet balance Otto").ok().err().contains("close"));
+    }
+
+    private void aChangeOfSignersNamesTheChild() {
+        club.play("me$ child create camp ~/chess-club/founder.wallet --out ~/camp --wait final");
+        clara.page.reload();
+        clara.tap("Treasury", "Signatures");
+        clara.choose("How many must sign", "1");
+        clara.tap("Review");
+        clara.sees("An account in “camp” keeps its keys");
+    }
+
+    private void aSignerApprovesAValidator() {
+        club.play("""
+                admin@me$ member promote Clara --role member
+                me$ treasury signers ~/chess-club/founder.wallet Clara ~/chess-club/founder.wallet --needed 2 --wait final
+                """);
+        String text = club.me().admin("member promote Clara --role validator").text();
+        clara.page.reload();
+        clara.tap("More", "Co-sign");
+        clara.field("The text").fill(text);
+        clara.tap("Review", "Approve");
+        Patience.until(
+                "the appointment",
+                () -> club.me()
+                        .run("member list")
+                        .out()
+                        .lines()
+                        .anyMatch(line -> line.contains("Clara") && line.contains("validator")));
     }
 
     private void forOtto(String step) {

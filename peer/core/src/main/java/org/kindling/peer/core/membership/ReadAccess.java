@@ -6,6 +6,7 @@ import org.kindling.peer.boundary.KeyStatus;
 import org.kindling.peer.boundary.PeerView;
 import org.kindling.peer.core.chain.entry.PresentKeys;
 import org.kindling.peer.core.chain.entry.StateView;
+import org.kindling.peer.core.chain.entry.StoredCharges;
 import org.kindling.protocol.Fault;
 import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.internal.MemberEntry;
@@ -39,6 +40,14 @@ public final class ReadAccess {
             return Optional.of(Fault.WRONG_SIGNERS);
         }
         return credential.isPresent() ? view.joinFault(signer, credential.get()) : Optional.of(Fault.NOT_A_MEMBER);
+    }
+
+    /** Whether a key signs for a removed member that has a notice of closing, which it may read and decline. */
+    public static boolean hasNotice(StateView state, PublicKey account, PublicKey signer) {
+        return state.member(account).isRemoved()
+                && StoredCharges.closingDueMillis(state, Address.of(account)) > 0
+                && state.signers(account).keys().contains(signer)
+                && !PresentKeys.unable(state, account).contains(signer);
     }
 
     private static boolean signsForMember(PeerView view, PublicKey account, PublicKey signer) {

@@ -18,10 +18,13 @@ import org.kindling.peer.shell.api.answer.IndexAnswer;
 import org.kindling.peer.shell.api.request.ApiError;
 import org.kindling.peer.shell.api.request.Parameters;
 import org.kindling.peer.shell.api.request.Readers;
+import org.kindling.peer.shell.api.request.RequestRejected;
+import org.kindling.peer.shell.api.request.Requester;
 import org.kindling.peer.shell.api.request.RouteTable;
 import org.kindling.peer.shell.api.route.FinalWait;
 import org.kindling.peer.shell.disk.index.DiskIndex;
 import org.kindling.peer.shell.disk.index.FinalTopics;
+import org.kindling.protocol.Fault;
 import org.kindling.protocol.internal.PostBatch;
 import org.kindling.protocol.ledger.NetworkSpec;
 
@@ -46,9 +49,9 @@ public final class TopicService implements PeerService {
         @Override
         public void routes(RouteTable table) {
             Readers readers = Readers.wallets(Readers.FROM_DISK);
-            table.serve(PeerRoutes.TOPICS, readers, (context, any) -> list(context));
-            table.serve(PeerRoutes.TOPIC, readers, (context, any) -> topic(context));
-            table.serve(PeerRoutes.POSTS, readers, (context, any) -> posts(context));
+            table.serve(PeerRoutes.TOPICS, readers, (context, who) -> list(ofMember(context, who)));
+            table.serve(PeerRoutes.TOPIC, readers, (context, who) -> topic(ofMember(context, who)));
+            table.serve(PeerRoutes.POSTS, readers, (context, who) -> posts(ofMember(context, who)));
         }
 
         private Future<TopicsAnswer> list(RoutingContext context) {
@@ -101,5 +104,12 @@ public final class TopicService implements PeerService {
                     .compose(answer -> peer.ask(
                             view -> answer.value().orElseThrow(() -> IndexAnswer.incomplete(view, answer.height()))));
         }
+    }
+
+    private static RoutingContext ofMember(RoutingContext context, Requester who) {
+        if (who.visibility().isFormer()) {
+            throw RequestRejected.forbidden(Fault.NOT_A_MEMBER);
+        }
+        return context;
     }
 }

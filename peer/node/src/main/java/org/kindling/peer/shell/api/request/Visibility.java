@@ -22,12 +22,17 @@ import org.kindling.protocol.ledger.TransactionBody;
  *
  * @param isRestricted whether debts are private, and the reader is a plain member
  * @param own the accounts for which the key of a restricted reader signs
+ * @param isFormer whether it is a removed member with a notice of closing, which is restricted and can only decline
  */
-public record Visibility(boolean isRestricted, Set<Address> own) {
+public record Visibility(boolean isRestricted, Set<Address> own, boolean isFormer) {
     public static final Visibility ALL = new Visibility(false, Set.of());
 
     public Visibility {
         own = Set.copyOf(own);
+    }
+
+    public Visibility(boolean isRestricted, Set<Address> own) {
+        this(isRestricted, own, /* isFormer= */ false);
     }
 
     /** Ends a request that asks for the account of another member. */
@@ -69,7 +74,7 @@ public record Visibility(boolean isRestricted, Set<Address> own) {
                                 .recovery()
                                 .content()
                                 .account()));
-            case INSCRIPTION -> isSent || PostBatch.in(payload).isPresent();
+            case INSCRIPTION -> isSent || !isFormer && PostBatch.in(payload).isPresent();
             case STAKE, UNSTAKE, WITHDRAWAL, SET_KEYS, RENEW_SECRET -> isSent;
             case NOTARISATION -> isSent || transaction.failed().map(this::shows).orElse(true);
             case JOIN, RENAME, CHANGE_MEMBER, READY, EXCLUSION -> true;
@@ -79,6 +84,12 @@ public record Visibility(boolean isRestricted, Set<Address> own) {
     /** Rationale: the reason for a refusal can tell a balance, or whether a request is paid. */
     public boolean letsSubmit(Transaction transaction) {
         TransactionBody body = transaction.body();
+        if (isFormer
+                && Payloads.answer(body.payload())
+                        .filter(answer -> answer.action() == Payload.Answer.Action.DECLINE)
+                        .isEmpty()) {
+            return false;
+        }
         // A signer votes with a key that need not have an account, and spends nothing.
         boolean isVote = body.payload() instanceof Payload.Cosign vote
                 && shows(Address.of(vote.account()))

@@ -47,10 +47,19 @@ final class PrivateDebts {
     /**
      * @param accounts the first keys of those for which the session signs
      * @param isGuest whether it has only an invitation
+     * @param isFormer whether it has only a notice of closing
      */
-    private record Reader(List<PublicKey> accounts, boolean isGuest) {
+    private record Reader(List<PublicKey> accounts, boolean isGuest, boolean isFormer) {
         static Reader of(PeerView view, Requester.Session session, List<PublicKey> members) {
             StateView state = view::account;
+            if (isOfFormer(view, session)) {
+                return new Reader(
+                        Stream.of(session.account())
+                                .filter(own -> ReadAccess.hasNotice(state, own, session.key()))
+                                .toList(),
+                        /* isGuest= */ false,
+                        /* isFormer= */ true);
+            }
             List<PublicKey> signed = Stream.concat(members.stream(), Stream.of(session.account()))
                     .filter(account -> ReadAccess.signsFor(view, account, session.key()))
                     .toList();
@@ -62,11 +71,12 @@ final class PrivateDebts {
                                     || view.account(Address.of(account)).nonce() == 0)
                             .toList(),
                     signed.stream()
-                            .allMatch(account -> state.member(account).role().isEmpty()));
+                            .allMatch(account -> state.member(account).role().isEmpty()),
+                    /* isFormer= */ false);
         }
 
         Visibility visibility() {
-            return new Visibility(true, accounts.stream().map(Address::of).collect(Collectors.toSet()));
+            return new Visibility(true, accounts.stream().map(Address::of).collect(Collectors.toSet()), isFormer);
         }
     }
 
@@ -77,12 +87,19 @@ final class PrivateDebts {
     }
 
     Future<Visibility> visibility(Requester.Session session) {
-        return peer.ask(view -> isRestricted(view, session.key()))
+        return peer.ask(view -> isRestricted(view, session.key()) || isOfFormer(view, session))
                 .compose(isRestricted -> isRestricted ? restricted(session) : Future.succeededFuture(Visibility.ALL));
     }
 
     private static boolean isRestricted(PeerView view, PublicKey key) {
         return StateView.of(view::account).areDebtsPrivate() && !keepsBooks(view, key);
+    }
+
+    private static boolean isOfFormer(PeerView view, Requester.Session session) {
+        return view.spec().membership().isPrivate()
+                && StateView.of(view::account).member(session.account()).isRemoved()
+                && ReadAccess.fault(view, session.account(), session.key(), session.credential())
+                        .isPresent();
     }
 
     private static boolean keepsBooks(PeerView view, PublicKey key) {
@@ -168,7 +185,9 @@ final class PrivateDebts {
                     Set<Address> left = new HashSet<>(asked);
                     Stream.of(
                                     provable.ofNetwork(),
-                                    topics.stream().limit(1).flatMap(topic -> ProvableAddresses.ofTopic(view, topic)),
+                                    topics.stream()
+                                            .limit(reader.isFormer() ? 0 : 1)
+                                            .flatMap(topic -> ProvableAddresses.ofTopic(view, topic)),
                                     reader.accounts().stream().flatMap(provable::ofAccount),
                                     visibility.own().stream().flatMap(own -> provable.ofMarks(own, marks)),
                                     Stream.concat(Stream.of(session.key()), known.value().members().stream())

@@ -33,7 +33,8 @@ final class SignedAccounts {
                 .compose(this::membersAt)
                 .compose(keys -> peer.ask(view -> keys.stream()
                         .filter(account -> ReadAccess.fault(view, account, signer, Optional.empty())
-                                .isEmpty())
+                                        .isEmpty()
+                                || ReadAccess.hasNotice(view::account, account, signer))
                         .min(Comparator.comparing(this::isFounding)
                                 .thenComparingInt(account -> view.keys(Address.of(account))
                                         .map(status ->

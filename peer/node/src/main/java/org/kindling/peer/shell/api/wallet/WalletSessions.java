@@ -73,7 +73,8 @@ final class WalletSessions {
 
     private record Identity(PublicKey account, PublicKey signer, Optional<Credential> credential) {
         Optional<Fault> fault(PeerView view) {
-            return ReadAccess.fault(view, account, signer, credential);
+            return ReadAccess.fault(view, account, signer, credential)
+                    .filter(any -> !ReadAccess.hasNotice(view::account, account, signer));
         }
     }
 

@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.Stream;
 import org.kindling.peer.boundary.KeyStatus;
+import org.kindling.peer.core.chain.entry.Mandates;
 import org.kindling.peer.core.chain.entry.PresentKeys;
 import org.kindling.peer.core.chain.entry.Preview;
 import org.kindling.peer.core.chain.entry.StateEditor;
@@ -141,9 +142,7 @@ public record TreasuryGuard(StateView state, KeyStatus treasury) {
      * one. Rationale: one signer may also sign for the account of another.
      */
     boolean permits(Transaction change, StateView after) {
-        List<PublicKey> signing = change.body().signers().isEmpty()
-                ? List.of(change.body().sender())
-                : change.approvals().stream().map(Recovery.Approval::operator).toList();
+        List<PublicKey> signing = Mandates.signersOf(change).toList();
         List<PublicKey> earlier = seated();
         List<PublicKey> later = new TreasuryGuard(after, treasury).seated();
         return later.size() <= earlier.size()

@@ -10,7 +10,6 @@ import org.kindling.peer.core.chain.payload.StakeChanges;
 import org.kindling.protocol.Fault;
 import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.internal.Feature;
-import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Payload;
 import org.kindling.protocol.ledger.Transaction;
 import org.kindling.protocol.ledger.TransactionBody;
@@ -61,8 +60,8 @@ record FailureRule(Transaction failed) implements PayloadRule {
         TransactionBody act = transaction.failed().get().body();
         PublicKey account = act.payload() instanceof Payload.Cosign vote ? vote.account() : act.sender();
         boolean isSigner = isAdmitted(state, account)
-                && signsFor(state, act.sender(), account)
-                && signsFor(state, act.sender(), act.sender())
+                && state.signers(account).keys().contains(act.sender())
+                && state.signers(act.sender()).keys().contains(act.sender())
                 && !state.isBarred(act.sender(), account);
         return act.payload().isFree()
                 && act.signers().isEmpty()
@@ -72,12 +71,6 @@ record FailureRule(Transaction failed) implements PayloadRule {
 
     private static boolean isAdmitted(StateView state, PublicKey account) {
         return state.member(account).role().isPresent() || state.isTreasury(account);
-    }
-
-    private static boolean signsFor(StateView state, PublicKey key, PublicKey account) {
-        return state.keys(Address.of(account))
-                .map(status -> status.keys().signers().keys().contains(key))
-                .orElse(key.equals(account));
     }
 
     @Override

@@ -2,7 +2,7 @@ package org.kindling.peer.core.chain.state;
 
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
+import org.kindling.peer.core.chain.entry.Mandates;
 import org.kindling.peer.core.chain.entry.PresentKeys;
 import org.kindling.peer.core.chain.entry.StateEditor;
 import org.kindling.peer.core.chain.entry.StateView;
@@ -22,7 +22,6 @@ import org.kindling.protocol.ledger.Height;
 import org.kindling.protocol.ledger.NetworkSpec;
 import org.kindling.protocol.ledger.PayloadV2;
 import org.kindling.protocol.ledger.Payment;
-import org.kindling.protocol.ledger.Recovery;
 import org.kindling.protocol.ledger.Signers;
 import org.kindling.protocol.ledger.Transaction;
 import org.kindling.protocol.ledger.TransactionBody;
@@ -107,11 +106,7 @@ public final class PayloadRules {
                 && (!state.hasKeyChanges() || body.fee().isZero() && isAdministration(state, transaction))) {
             return true;
         }
-        Signers own = Signers.of(body.sender());
-        return state.keys(Address.of(body.sender()))
-                .map(status -> status.keys().signers())
-                .orElse(own)
-                .equals(body.signers().orElse(own));
+        return state.signers(body.sender()).equals(body.signers().orElse(Signers.of(body.sender())));
     }
 
     /**
@@ -130,10 +125,8 @@ public final class PayloadRules {
         }
         boolean isTreasury = spec.membership().isOn() && Feature.BOOKS.isIn(version) && state.isTreasury(body.sender());
         if (isTreasury || body.signers().isPresent()) {
-            Stream<PublicKey> signers = body.signers().isEmpty()
-                    ? Stream.of(body.sender())
-                    : transaction.approvals().stream().map(Recovery.Approval::operator);
-            List<PublicKey> unable = signers.filter(PresentKeys.unable(state, body.sender())::contains)
+            List<PublicKey> unable = Mandates.signersOf(transaction)
+                    .filter(PresentKeys.unable(state, body.sender())::contains)
                     .toList();
             if (unable.stream().anyMatch(state::isReplaced)) {
                 return Optional.of(Fault.KEY_REPLACED);
@@ -164,12 +157,7 @@ public final class PayloadRules {
                 .role()
                 .filter(role -> role != MemberRole.MEMBER)
                 .isPresent();
-        return state.isReplaced(key)
-                || !hasOffice
-                        && state.keys(Address.of(key))
-                                .filter(status ->
-                                        !status.keys().signers().keys().contains(key))
-                                .isPresent();
+        return state.isReplaced(key) || !hasOffice && !state.signers(key).keys().contains(key);
     }
 
     /** Whether it only ends a recovery or a closing. Rationale: no removal and no quota must prevent that. */

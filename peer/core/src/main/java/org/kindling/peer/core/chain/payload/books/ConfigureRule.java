@@ -16,7 +16,6 @@ import org.kindling.protocol.Fault;
 import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.internal.Feature;
 import org.kindling.protocol.internal.Payloads;
-import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.NetworkSpec;
 import org.kindling.protocol.ledger.Payload;
 import org.kindling.protocol.ledger.Setting;
@@ -136,8 +135,7 @@ public record ConfigureRule(Payload.Configure payload) implements PayloadRule {
 
     /** Rationale: a first key that was replaced must not give its account away. */
     private static boolean signsAlone(StateView state, PublicKey firstKey) {
-        return state.keys(Address.of(firstKey)).stream()
-                .allMatch(status -> status.keys().signers().equals(Signers.of(firstKey)));
+        return state.signers(firstKey).equals(Signers.of(firstKey));
     }
 
     private static boolean areEnough(StateView state, NetworkSpec spec, List<PublicKey> voters) {

@@ -105,3 +105,20 @@ test('a co-signed payment counts by what became of it, whoever has begun it', ()
   assert.match(warning([proven(terms, 1, 1)], {hasVoted: false}).text, /equal payment before/);
   assert.match(warning([]).text, /may have been made/);
 });
+
+test('a deposit with the amount of an imported transfer gets a warning, unless it is cash', async () => {
+  const line = {reference: 'Bank transfer of 2021-01-13', booking: {kind: 'deposit'}, sent: 500, received: 0};
+  const json = async () => ({lines: [{...line, time: new Date().toISOString()}]});
+  const wallet = {client: {addressText: hex, peers: {all: [{json}]}}};
+  for (const [amount, reference, warns] of [
+    [500, '', true],
+    [501, '', false],
+    [500, 'Cash', false],
+    [500, 'Bank transfer of 2021-01-15', true],
+    [500, 'Bank transfer of 2021-02-13', false]
+  ]) {
+    const purpose = payloads.purpose({kind: 'deposit', reference});
+    const text = await repeats.importedBefore(wallet, {payer: TREASURY, payee: addressOf(BEN), amount, purpose});
+    assert.equal(Boolean(text), warns, `${amount} ${reference}`);
+  }
+});

@@ -7,7 +7,7 @@ import {form, open, p} from './dom.js';
 import {actingFor, amountPart, memberPart, nameOf, purposePart, reviewScreen} from './fields.js';
 import {t, typedAmount} from './language.js';
 import {filePart, fileRow} from './picker.js';
-import {releasesTwin, repetition, requestsOf} from './repeats.js';
+import {importedBefore, releasesTwin, repetition, requestsOf} from './repeats.js';
 import {waitingButton} from './requests.js';
 import {sendOrPassOn} from './signing.js';
 
@@ -37,13 +37,14 @@ export function bookingScreen(wallet, kind, member) {
     const requests = wallet.signersNeeded(account) > 1 ? await requestsOf(wallet, account) : [];
     const order = {...payment, reference: purpose.reference, hasTwin: await releasesTwin(wallet, account, payment)};
     const {text, waiting} = repetition(wallet, account, order, requests) ?? {};
+    const imported = await importedBefore(wallet, {payer: account, payee: payment.to, amount: payment.amount, purpose});
     const file = await attachment.read();
     open(
       reviewScreen(wallet, {
         account,
         units: payment.amount,
         rows: [[t('to'), nameOf(wallet, who.read())], ...purposeRows(purpose), fileRow(file)],
-        notes: [text && p(text, 'bad'), waiting && waitingButton(wallet, waiting)],
+        notes: [text && p(text, 'bad'), imported && p(imported, 'bad'), waiting && waitingButton(wallet, waiting)],
         label: t('book'),
         action: () => sendOrPassOn(wallet, payload, account, {file})
       })

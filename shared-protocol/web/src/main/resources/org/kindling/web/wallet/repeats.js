@@ -45,6 +45,37 @@ export const releasesTwin = ({client}, account, {to, amount}) =>
     return heldUp.some(each => each.to === client.addressText(to) && each.amount === amount);
   }).catch(() => false);
 
+const IMPORTED = /^Bank transfer of (\d{4}-\d\d-\d\d)$/;
+const DAY_MILLIS = 86_400_000;
+/** How old an import may be, and how far two files may shift the date of one transfer. */
+const [IMPORT_DAYS, SHIFT_DAYS] = [70, 6];
+const IMPORTS_MILLIS = 3_000;
+
+/**
+ * The warning if a recent import has booked the amount of a deposit. The next import asks in any case.
+ * @param {Pick<Wallet, 'client'>} wallet
+ * @param {Pick<Fields<'Request'>, 'payer' | 'payee' | 'amount' | 'purpose'>} deposit
+ * @returns {Promise<string>}
+ */
+export async function importedBefore({client}, {payer, payee, amount, purpose: {kind, category, reference}}) {
+  const isCash = [category, reference].some(text => /^(cash|bargeld|efectivo|espèces)$/i.test(text));
+  if (payloads.KINDS[kind] !== 'deposit' || isCash) return '';
+  const own = IMPORTED.exec(reference)?.[1];
+  return within(IMPORTS_MILLIS, async () => {
+    // A deposit by hand may be for another member than the bank names.
+    for (const account of own ? [payee] : [payee, addressOf(payer)]) {
+      const path = `/v1/accounts/${client.addressText(account)}/history?kind=transaction&count=100`;
+      for (const line of (await client.peers.all[0].json(path)).lines) {
+        const date = IMPORTED.exec(line.reference ?? '')?.[1];
+        if (!date || line.booking?.kind !== 'deposit' || Math.max(line.sent, line.received) !== amount) continue;
+        const apart = own ? Date.parse(own) - Date.parse(date) : Date.now() - Date.parse(line.time);
+        if (Math.abs(apart) <= (own ? SHIFT_DAYS : IMPORT_DAYS) * DAY_MILLIS) return t('importedBefore', {date});
+      }
+    }
+    return '';
+  }).catch(() => '');
+}
+
 /**
  * All requests of an account; without a connection, the stored ones.
  * @type {(wallet: Wallet, account: Uint8Array) => Promise<ProvenRequest[]>}

@@ -24,7 +24,7 @@ import {fileLinks, filesPart} from './files.js';
 import {day, t} from './language.js';
 import {onDemand} from './modules.js';
 import {demand} from './refusals.js';
-import {requestsOf, twinOf, withUnsent} from './repeats.js';
+import {importedBefore, requestsOf, twinOf, withUnsent} from './repeats.js';
 import {message, page} from './sharing.js';
 import {sendOrPassOn} from './signing.js';
 
@@ -123,6 +123,7 @@ async function requestScreen(wallet, request, account) {
   const isNewOrder = mustAnswer && isOrder && state !== 'stopped';
   const byHand = request.told?.paidByHand ?? 0;
   const twin = isNewOrder && twinOf(terms, withUnsent(await requestsOf(wallet, account), []));
+  const imported = mustAnswer && (await importedBefore(wallet, terms));
   const parties = /** @type {[string, string][]} */ ([
     [t('from'), wallet.label(addressOf(payer))],
     [t('to'), wallet.label(payee)]
@@ -176,6 +177,7 @@ async function requestScreen(wallet, request, account) {
         [t('signedBy'), cosigned.map(key => wallet.label(addressOf(fromHex(key)))).join(', ')]
       ]),
       twin && overlapNote(twin),
+      imported && p(imported, 'bad'),
       isNewOrder && arrears > 0 && p(t('dueAtOnce', due), 'bad'),
       mustAnswer && creditNote(wallet, payer, isOrder ? arrears : amount),
       isNewOrder && oldRulesNote(wallet),

@@ -506,6 +506,7 @@ export default {
     'Diese Wallet unterschreibt nicht für die Kasse. Der Kassenwart kann sie unter „Unterschriften“ hinzufügen.',
   book: 'Buchen',
   depositHow: 'Ein Mitglied hat dem Verein Bargeld gegeben oder überwiesen. Sein Guthaben steigt.',
+  importedBefore: 'Eine Überweisung vom {date} mit diesem Betrag ist schon gebucht. Ist das anderes Geld?',
   expenseHow: 'Ein Mitglied hat etwas für den Verein bezahlt. Sein Guthaben steigt.',
   writeOffHow: 'Der Verein erlässt eine Schuld. Der Auszug zeigt das.',
   correctionHow: 'Das erhöht ein Guthaben. Um eine Einzahlung zu stornieren, öffne das Mitglied unter „Mitglieder“.',

@@ -484,6 +484,7 @@ export default {
   onlySigners: 'This wallet does not sign for the treasury. Its treasurer can add it under “Signatures”.',
   book: 'Book it',
   depositHow: 'A member has given the club cash or made a bank transfer. Their balance rises.',
+  importedBefore: 'A bank transfer of {date} with this amount is booked already. Is this other money?',
   expenseHow: 'A member has paid something for the club. Their balance rises.',
   writeOffHow: 'The club gives up a debt. The statement shows that.',
   correctionHow: 'This raises a member’s balance. To undo a deposit, open the member under “Members”.',

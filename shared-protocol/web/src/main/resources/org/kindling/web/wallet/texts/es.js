@@ -492,6 +492,7 @@ export default {
   onlySigners: 'Este monedero no firma por la caja. El tesorero puede añadirlo en «Firmas».',
   book: 'Anotar',
   depositHow: 'Un miembro ha dado efectivo o hecho una transferencia al club. Su saldo sube.',
+  importedBefore: 'Ya está registrada una transferencia del {date} por este importe. ¿Es otro dinero?',
   expenseHow: 'Un miembro ha pagado algo por el club. Su saldo sube.',
   writeOffHow: 'El club renuncia a una deuda. El extracto lo muestra.',
   correctionHow: 'Esto sube un saldo. Para anular un ingreso, abre el miembro en «Miembros».',

@@ -503,6 +503,7 @@ export default {
   onlySigners: 'Ce portefeuille ne signe pas pour la caisse. Le trésorier peut l’ajouter sous « Signatures ».',
   book: 'Enregistrer',
   depositHow: 'Un membre a remis des espèces ou fait un virement au club. Son solde augmente.',
+  importedBefore: 'Un virement du {date} de ce montant est déjà inscrit. Vérifiez que ce n’est pas le même.',
   expenseHow: 'Un membre a payé quelque chose pour le club. Son solde augmente.',
   writeOffHow: 'Le club renonce à une dette. Le relevé l’indique.',
   correctionHow: 'Ceci augmente un solde. Pour annuler un dépôt, ouvrez le membre sous « Membres ».',

@@ -8,6 +8,7 @@ import java.io.FileInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintWriter;
+import java.lang.reflect.Method;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -56,6 +57,8 @@ final class InputLimitsIT {
         wallet submit FILE; 16384; signed; wallet submit - --data me
         wallet cosign TEXT.FILE; 1024; ; wallet cosign me IN --data me
         partner add TEXT.FILE; 1024; ; partner add rowing club/founder.wallet IN --limit 5 --data me
+        partner carry --in FILE; 8192; ; partner carry camp --in IN --data me
+        network recover FILE; 1024; ; network recover IN --data me
         import members FILE; 8192; members.csv; import members IN --computers --dry-run ADMIN
         import payments FILE; 8192; payments.csv; import payments IN club/founder.wallet --dry-run --data me
         import deposits FILE; 8192; bank.csv; import deposits IN club/founder.wallet --dry-run --data me
@@ -81,9 +84,8 @@ final class InputLimitsIT {
     private static final String UNREAD =
             ".* (DIR|COPY|--store PATH|--(save|proof|journal) FILE)|(statement|capsule) --file FILE|(wallet new|wallet restore|network export) FILE|bench .*";
 
-    /** Read with {@code TextFile.bytes}, but only in a stall, with a partner, or with a certificate authority. */
-    private static final String UNREACHED =
-            "network recover FILE|partner carry --in FILE|.* --https-authority-root FILE";
+    /** A running peer reads it for each order of a certificate, so the test calls that reader. */
+    private static final String ROOTS = ".* --https-authority-root FILE";
 
     private static final String BLANK_LINE = "\n" + " ".repeat(999);
     private static final String TOO_LONG = "longer than|an inscription has";
@@ -94,7 +96,7 @@ final class InputLimitsIT {
     @Test
     void eachArgumentThatNamesAFileIsKnown() {
         String known = Stream.concat(
-                        rows(READERS + "\n" + STREAMS).stream().map(row -> row[0]), Stream.of(UNREAD, UNREACHED))
+                        rows(READERS + "\n" + STREAMS).stream().map(row -> row[0]), Stream.of(UNREAD, ROOTS))
                 .collect(Collectors.joining("|"));
 
         assertThat(fileArguments(Main.commandLine()))
@@ -156,7 +158,8 @@ final class InputLimitsIT {
         admin@me$ invite create --name Guest --save ~/invitation
         me$ wallet send ~/club/founder.wallet --to ~/me=5 --wait final
         me$ tab settle ~/club/founder.wallet
-        me$ statement --file ~/books.journal --with-proof
+        me$ statement --file ~/books.journal --with-proof --since 2020-01-01
+        me$ child create camp ~/club/founder.wallet --out ~/camp
         $ wallet sign ~/me --network ~/club --nonce 1 --notarize ~/invitation --save ~/signed
         """);
         PrivateAuthority.create().issue(directory, PrivateAuthority.Period.lasting(Duration.ofDays(9)), "localhost");
@@ -224,8 +227,20 @@ final class InputLimitsIT {
         all.assertThat(run("TRACKER --blocklist IN", list))
                 .startsWith("refused")
                 .contains("at most");
+        readRoots(all, endless);
         all.errorsCollected().forEach(error -> System.out.println(error.getMessage()));
         System.exit(all.errorsCollected().isEmpty() ? 0 : 1);
+    }
+
+    private static void readRoots(SoftAssertions all, Path endless) throws Exception {
+        Method reader = Class.forName("org.kindling.peer.shell.acme.CertificateAuthority")
+                .getDeclaredMethod("trusting", Path.class);
+        reader.setAccessible(true);
+        for (Path tooLong : List.of(endless, filled("fullchain.pem", BLANK_LINE, (1 << 20) + 1))) {
+            all.assertThatThrownBy(() -> reader.invoke(null, tooLong)).hasStackTraceContaining("is no PEM file");
+        }
+        all.assertThat(reader.invoke(null, filled("fullchain.pem", BLANK_LINE, 1 << 20)))
+                .isNotNull();
     }
 
     private static List<String[]> rows(String table) {

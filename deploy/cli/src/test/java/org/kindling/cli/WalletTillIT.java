@@ -98,6 +98,26 @@ final class WalletTillIT {
         assertThat(browser.complaints()).isEmpty();
     }
 
+    @Test
+    void overPlainHttpTheCameraAppBringsTheCodeToTheTill() throws Exception {
+        club = Networks.forWallets(directory, LoopbackProxy.HOST);
+        Phone anna = phone().join(Treasurer.invitation(club, "Anna", "member"));
+        Phone bar = phone().join(Treasurer.invitation(club, "Bar", "member"));
+        Treasurer.pay(club, "Anna=100", "start");
+        openTab(anna);
+        bar.tap("More", "Till", "Make this device the till");
+        bar.sees("Scan with the camera app");
+        assertThat(bar.page.evaluate("isSecureContext")).isEqualTo(false);
+        assertThat(bar.button("Scan a code").count()).isZero();
+
+        Phone opened = new Phone(bar.page.context().newPage());
+        opened.page.navigate(pay(anna, "2.50"));
+        opened.field("Price").fill("2.50");
+        opened.tap("Check");
+
+        isPaid(opened, "2.50 EUR");
+    }
+
     private static void openTab(Phone anna) throws Exception {
         anna.hasBalance("100.00 EUR");
         anna.tap("More", "Tabs", "New tab");

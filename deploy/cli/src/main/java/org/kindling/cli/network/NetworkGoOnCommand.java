@@ -141,9 +141,10 @@ final class NetworkGoOnCommand implements Runnable {
                     printer);
             return;
         }
+        Optional<RecoveryStatement> received = Optional.ofNullable(file).map(RecoveryStatement::read);
         StuckNetwork stuck = StuckNetwork.seenBy(dispatch.peer(), administrator.map(KeyPair::publicKey));
         RecoveryStatement recoveryStatement =
-                file == null ? new RecoveryStatement(stuck.without(lost), List.of()) : RecoveryStatement.read(file);
+                received.orElseGet(() -> new RecoveryStatement(stuck.without(lost), List.of()));
         stuck.requireObserved(recoveryStatement, lost);
         if (administrator.isPresent()) {
             sign(stuck, recoveryStatement, administrator.get(), printer);

@@ -75,7 +75,10 @@ final class PartnerCarryCommand implements Runnable {
                     ExitCode.USAGE,
                     "name the other ledger's letter with --in FILE, a file for this one's with --save FILE, or both");
         }
-        if (out != null && read(out).isEmpty()) {
+        if (out != null
+                && (!Files.isRegularFile(out)
+                        || out.toFile().length() > Letter.BYTES_MAX
+                        || read(out).isEmpty())) {
             NewFile.requireAbsent(out);
         }
         Side own = Side.of(peer);
@@ -147,13 +150,15 @@ final class PartnerCarryCommand implements Runnable {
     }
 
     private static Optional<Letter> read(Path file) {
-        if (!Files.isRegularFile(file)) {
+        if (!Files.exists(file) || Files.isDirectory(file)) {
             return Optional.empty();
         }
         try {
             return Optional.of(Letter.decode(TextFile.bytes(file, Letter.BYTES_MAX)));
-        } catch (MalformedException | TextFile.NotText noLetter) {
+        } catch (MalformedException noLetter) {
             return Optional.empty();
+        } catch (TextFile.NotText e) {
+            throw new CommandFailed(ExitCode.REFUSED, "'" + file + "' is no letter: " + FileFailure.reason(e), e);
         } catch (IOException e) {
             throw new CommandFailed(ExitCode.FAILED, "'" + file + "' cannot be read: " + FileFailure.reason(e), e);
         }

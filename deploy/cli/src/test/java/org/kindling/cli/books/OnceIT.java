@@ -104,7 +104,7 @@ final class OnceIT {
                 err: recovery by the administrators, after 14 days
                 me$ wallet pay-back ~/anna.wallet %s
                 exit: 4
-                me$ statement Cleo
+                me$ statement Cleo --since 2020-01-01
                 out: pays back %s
                 me$ treasury signers ~/anna.wallet Anna Ben --needed 2 --wait final
                 me$ network fork next --out ~/next

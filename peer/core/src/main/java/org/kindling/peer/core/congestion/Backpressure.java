@@ -51,8 +51,13 @@ public final class Backpressure {
     public void adopted(Block block, boolean isOwn, long nowMillis) {
         congestion.limitTo(chain.state().blockBytesMax());
         if (isOfFirstProposer(block)) {
+            int largest = block.transactions().stream()
+                    .mapToInt(Transaction::sizeBytes)
+                    .max()
+                    .orElse(0);
             congestion.applied(
-                    new CongestionControl.Arrival(nowMillis - block.header().timeMillis(), block.sizeBytes(), isOwn),
+                    new CongestionControl.Arrival(
+                            nowMillis - block.header().timeMillis(), block.sizeBytes(), isOwn, largest),
                     new CongestionControl.Backlog(mempool.bytes(), mempool.readyBytes()),
                     nowMillis);
         }

@@ -79,8 +79,9 @@ final class CongestionControl {
      * @param delayMillis from the beginning of the slot until the block was applied here
      * @param bytes size of its transactions
      * @param isOwn whether this peer has made it
+     * @param largestBytes size of its largest transaction
      */
-    record Arrival(long delayMillis, int bytes, boolean isOwn) {}
+    record Arrival(long delayMillis, int bytes, boolean isOwn, int largestBytes) {}
 
     /**
      * The transactions that still wait after a block.
@@ -138,7 +139,9 @@ final class CongestionControl {
         } else if (!isLate) {
             // The delay of an own block does not include the way to other peers.
             boolean isEarly = !block.isOwn() && delayMillis <= slotMillis / 4;
-            double proven = block.bytes() * (isEarly ? FAST_GROWTH : growth);
+            // Without room for one more, a few large transactions would keep the limit low for ever.
+            double proven = Math.max(
+                    block.bytes() * (isEarly ? FAST_GROWTH : growth), block.bytes() + GROWTH * block.largestBytes());
             blockBytes = Math.min(chosenBytes, Math.max(blockBytes, proven));
         }
         wasLate = isLate;

@@ -22,8 +22,23 @@ final class CongestionControlTest {
     private void full(int blocks, long delayMillis) {
         for (int i = 0; i < blocks; i++) {
             now += SLOT;
-            control.applied(new Arrival(delayMillis, control.blockBytesMax(), false), NONE, now);
+            control.applied(new Arrival(delayMillis, control.blockBytesMax(), false, 0), NONE, now);
         }
+    }
+
+    @Test
+    void largeTransactionsRaiseALoweredLimitAgain() {
+        CongestionControl lowered = new CongestionControl(500);
+        CongestionControl.Backlog backlog = new CongestionControl.Backlog(1 << 20, 1 << 20);
+        int each = 48 << 10;
+        lowered.applied(new CongestionControl.Arrival(600, 2 * each, true, each), backlog, 0);
+
+        for (int slot = 1; slot <= 20; slot++) {
+            int bytes = lowered.blockBytesMax() / each * each;
+            lowered.applied(new CongestionControl.Arrival(50, bytes, true, each), backlog, slot * 500L);
+        }
+
+        assertThat(lowered.blockBytesMax()).isEqualTo(Block.BYTES_MAX);
     }
 
     @Test
@@ -90,7 +105,7 @@ final class CongestionControlTest {
         long stuck = 100L * Block.BYTES_MAX;
         assertThat(control.hasRoom(stuck, 0)).isFalse();
 
-        control.applied(new Arrival(IN_TIME, 0, false), new Backlog(stuck, stuck), now);
+        control.applied(new Arrival(IN_TIME, 0, false, 0), new Backlog(stuck, stuck), now);
 
         assertThat(control.hasRoom(stuck, 0)).isTrue();
         assertThat(control.hasRoom(stuck + 2L * control.blockBytesMax(), 0)).isFalse();
@@ -100,7 +115,7 @@ final class CongestionControlTest {
     void transactionsBehindAMissingNonceDoNotKeepOthersOutWhileBlocksAreLarge() {
         long stuck = 100L * Block.BYTES_MAX;
 
-        control.applied(new Arrival(IN_TIME, LOADED, false), new Backlog(stuck, 0), now);
+        control.applied(new Arrival(IN_TIME, LOADED, false, 0), new Backlog(stuck, 0), now);
 
         assertThat(control.hasRoom(stuck, 0)).isTrue();
     }
@@ -110,7 +125,7 @@ final class CongestionControlTest {
         full(10, IN_TIME);
         long backlog = 2L * Block.BYTES_MAX;
 
-        control.applied(new Arrival(IN_TIME, LOADED, false), new Backlog(backlog, backlog), now);
+        control.applied(new Arrival(IN_TIME, LOADED, false, 0), new Backlog(backlog, backlog), now);
 
         assertThat(control.hasRoom(backlog, 0)).isFalse();
     }
@@ -119,7 +134,7 @@ final class CongestionControlTest {
     void anEarlyBlockOfAnotherValidatorAllowsTwiceItsSizeAfterLateOnes() {
         full(100, LATE);
 
-        control.applied(new Arrival(SLOT / 4, LOADED, false), NONE, now);
+        control.applied(new Arrival(SLOT / 4, LOADED, false, 0), NONE, now);
 
         assertThat(control.blockBytesMax()).isEqualTo(2 * LOADED);
     }
@@ -128,8 +143,8 @@ final class CongestionControlTest {
     void ownBlocksAndThoseJustInTimeAllowLittleMoreThanTheirSizeAfterLateOnes() {
         full(100, LATE);
 
-        control.applied(new Arrival(1, LOADED, true), NONE, now);
-        control.applied(new Arrival(SLOT / 2, LOADED, false), NONE, now);
+        control.applied(new Arrival(1, LOADED, true, 0), NONE, now);
+        control.applied(new Arrival(SLOT / 2, LOADED, false, 0), NONE, now);
 
         assertThat(control.blockBytesMax()).isEqualTo(LOADED * 6 / 5);
     }
@@ -139,7 +154,7 @@ final class CongestionControlTest {
         full(10, IN_TIME);
 
         for (int i = 0; i < 100; i++) {
-            control.applied(new Arrival(1, 0, false), NONE, now);
+            control.applied(new Arrival(1, 0, false, 0), NONE, now);
         }
 
         assertThat(control.fallbackWaitMillis(1, LOADED, 0)).isGreaterThanOrEqualTo(IN_TIME);
@@ -151,7 +166,7 @@ final class CongestionControlTest {
         assertThat(control.fallbackWaitMillis(1, LOADED, 0)).isEqualTo(WAIT_WITHOUT_LOAD);
 
         for (int i = 0; i < 20; i++) {
-            control.applied(new Arrival(i % 2 == 0 ? 100 : 140, LOADED, false), NONE, now);
+            control.applied(new Arrival(i % 2 == 0 ? 100 : 140, LOADED, false, 0), NONE, now);
         }
         assertThat(control.fallbackWaitMillis(1, LOADED, 0)).isBetween(140L, 250L);
 
@@ -208,7 +223,7 @@ final class CongestionControlTest {
 
         for (int i = 0; i < 50; i++) {
             now += SLOT;
-            control.applied(new Arrival(LATE, 500, false), NONE, now);
+            control.applied(new Arrival(LATE, 500, false, 0), NONE, now);
         }
 
         assertThat(control.blockBytesMax()).isEqualTo(before);

@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -109,8 +110,9 @@ final class BrowserPage implements AutoCloseable {
     }
 
     Page phone(Browser.NewContextOptions options) {
-        BrowserContext context =
-                browser.newContext(options.setViewportSize(390, 780).setHasTouch(true));
+        BrowserContext context = browser.newContext(options.setViewportSize(390, 780)
+                .setHasTouch(true)
+                .setTimezoneId(ZoneId.systemDefault().getId()));
         context.setDefaultTimeout(Chromium.PATIENCE_MILLIS);
         screens.add(context);
         Page page = context.newPage();

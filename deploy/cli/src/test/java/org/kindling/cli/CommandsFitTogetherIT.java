@@ -18,6 +18,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.kindling.cli.option.AccountArgument;
 import org.kindling.cli.support.ExitCode;
@@ -30,6 +31,7 @@ import picocli.CommandLine.Model.OptionSpec;
  * Walks the command tree in a private network. A new command that reaches a peer, or that names an account, fails here
  * until it has a line below and takes all forms. The lines are those of {@link TestNetwork}.
  */
+@ExtendWith(Noon.class)
 final class CommandsFitTogetherIT {
     private static final String ADMIN = " --admin-key ~/club/founder.wallet";
     private static final String TREASURY = "~/club/founder.wallet";

@@ -15,6 +15,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.kindling.cli.support.NetworkFiles;
 import org.kindling.localnet.spec.StakeNetwork;
@@ -25,6 +26,7 @@ import org.kindling.protocol.ledger.RuleSet;
 import org.kindling.tracker.Patience;
 
 /** The only validator of a club starts 40 days after the club was created. */
+@ExtendWith(Noon.class)
 final class LongBreakIT {
     @TempDir
     private Path directory;
@@ -112,11 +114,8 @@ final class LongBreakIT {
         }
     }
 
-    /** Once more if midnight has come between. */
     private CommandOutput confirmToday() {
-        LocalDate today = LocalDate.now(ZoneId.systemDefault());
-        CommandOutput output = command("confirm", "date", today.toString());
-        return output.exitCode() == 0 || today.equals(LocalDate.now(ZoneId.systemDefault())) ? output : confirmToday();
+        return command("confirm", "date", LocalDate.now(ZoneId.systemDefault()).toString());
     }
 
     private CommandOutput command(String... words) {

@@ -8,17 +8,19 @@ import com.microsoft.playwright.options.WaitForSelectorState;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.LocalDate;
-import java.time.ZoneOffset;
+import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.kindling.tracker.Patience;
 
 /** A club that has upgraded keeps its books on phones. {@link YearTutorialIT} has dues, bills and the handover. */
 @Tag("ui")
+@ExtendWith(Noon.class)
 final class WalletBooksIT {
     private static final Locator.WaitForOptions GONE =
             new Locator.WaitForOptions().setState(WaitForSelectorState.DETACHED);
@@ -180,7 +182,7 @@ final class WalletBooksIT {
         anna.field("Amount").fill("8");
         anna.field("Reference").fill("Locker");
         anna.field("First payment")
-                .fill(LocalDate.now(ZoneOffset.UTC).minusDays(3).toString());
+                .fill(LocalDate.now(ZoneId.systemDefault()).minusDays(3).toString());
         anna.tap("Review");
         anna.sees("8.00 EUR are due at once");
         anna.tap("Agree");
@@ -203,7 +205,7 @@ final class WalletBooksIT {
     }
 
     private void duesAreNotAskedTwice() {
-        int year = LocalDate.now(ZoneOffset.UTC).getYear() + 2;
+        int year = LocalDate.now(ZoneId.systemDefault()).getYear() + 2;
         prepareDues(year, "-06-30");
         clara.tap("Send the request");
         anna.waiting("Dues").waitFor();

@@ -24,10 +24,12 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Members attach receipts and share documents on phones. The page has plain HTTP, and so no WebCrypto. */
 @Tag("ui")
+@ExtendWith(Noon.class)
 final class WalletFilesIT {
     private static final Locator.WaitForOptions GONE =
             new Locator.WaitForOptions().setState(WaitForSelectorState.DETACHED);

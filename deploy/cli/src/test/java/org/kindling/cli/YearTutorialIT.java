@@ -24,6 +24,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.kindling.api.books.RequestAnswer;
 import org.kindling.client.KindlingClient;
@@ -36,6 +37,7 @@ import org.kindling.tracker.FreePort;
 
 /** The tutorial docs/year.md. Anna, Ben and Clara have phones; the other members use the Java client. */
 @Tag("ui")
+@ExtendWith(Noon.class)
 final class YearTutorialIT {
     private static final String MARKUP = "<script>alert(1)</script>";
     private static final List<String> NAMES = List.of(("Anna,Ben,Clara,Dora,Emil,Finn,Greta,Hugo,Ines,Jonas,Kira,Luis,"

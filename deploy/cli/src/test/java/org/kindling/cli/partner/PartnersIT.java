@@ -114,7 +114,7 @@ class PartnersIT {
                     err: was paid 43.00 EUR
                     """,
                     rowing.me()
-                            .run("statement Ben --json")
+                            .run("statement Ben --since 2020-01-01 --json")
                             .json()
                             .at("/rows/1/id")
                             .asText());

@@ -65,7 +65,8 @@ final class HolePunchingInteropIT {
             Home shared = homes.home(Router.SILENT, 2);
             Member founder = new Member("founder", shared.machine(0), 7001);
             Member housemate = new Member("housemate", shared.machine(1), 7002);
-            Member remote = new Member("remote", homes.home(Router.RESETTING).machine(), 7003);
+            Home distant = homes.home(Router.RESETTING);
+            Member remote = new Member("remote", distant.machine(), 7003);
             homes.delay(Duration.ofMillis(20));
             Kindling tracker = host.start("tracker", "--listen", "0.0.0.0:" + TRACKER_PORT, "--json");
             String url = "http://" + host.address() + ":" + TRACKER_PORT;
@@ -95,7 +96,10 @@ final class HolePunchingInteropIT {
             peers.addAll(List.of(founder.start(founding), housemate.start(), remote.start()));
             peers.get(peers.size() - 1).ready();
 
-            remote.awaitLinks(2);
+            Patience.until("remote has 2 links again", () -> {
+                distant.expireHalfOpenPunches();
+                return remote.links().size() >= 2;
+            });
             housemate.awaitLinks(2);
             assertThat(remote.links()).contains("punched-by-clock");
         });

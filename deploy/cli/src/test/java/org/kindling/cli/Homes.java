@@ -351,6 +351,17 @@ public final class Homes implements AutoCloseable {
             return Namespaces.runIn(router, "/usr/sbin/conntrack", "-L", "-p", "tcp");
         }
 
+        /**
+         * Ends the router's entries of simultaneous opens that were not completed. Linux keeps one for two minutes,
+         * which no setting shortens, and meanwhile takes new requests between its two ports for invalid.
+         */
+        public void expireHalfOpenPunches() throws IOException, InterruptedException {
+            // An entry of the last ten seconds may still succeed. The command fails if the entry has just expired.
+            if (connections().matches("(?s).* (10|\\d)?\\d SYN_SENT2 .*")) {
+                Namespaces.runIn(router, "sh", "-c", "/usr/sbin/conntrack -D -p tcp --state SYN_SENT2 || true");
+            }
+        }
+
         /** Makes the routers forget all connections, as a restart does. Outbound packets create them anew. */
         public void flushConnections() throws IOException, InterruptedException {
             for (String name : List.of(router, edge)) {

@@ -41,6 +41,9 @@ final class DocsTest {
             "KindlingError");
 
     private static final List<SourceFile> TREE = SourceTree.read();
+    private static final List<SourceFile> PAGES = TREE.stream()
+            .filter(file -> file.path().matches("README\\.md|docs/.*\\.md"))
+            .toList();
 
     @Test
     void theCommandsOfTheReadmeAreThoseOfTestedTutorials() throws IOException {
@@ -66,7 +69,8 @@ final class DocsTest {
     @Test
     void everyPageThatTheSourcesNameExists() {
         assertThat(TREE.stream()
-                        .filter(file -> !file.path().endsWith(".md"))
+                        .filter(file ->
+                                !file.path().endsWith(".md") && file.text().contains("docs/"))
                         .flatMap(file -> PAGE_IN_SOURCE
                                 .matcher(file.text())
                                 .results()
@@ -119,7 +123,7 @@ final class DocsTest {
     }
 
     private static Stream<SourceFile> pages() {
-        return TREE.stream().filter(file -> file.path().matches("README\\.md|docs/.*\\.md"));
+        return PAGES.stream();
     }
 
     private static List<String> inPages(Function<SourceFile, List<String>> rule) {

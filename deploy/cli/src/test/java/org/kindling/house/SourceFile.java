@@ -39,11 +39,13 @@ record SourceFile(String path, String text) {
     /** A text block, string or character, which may contain what looks like a comment, or a comment as group 1. */
     private static final Pattern COMMENT =
             Pattern.compile("\"\"\"(?s:.*?)\"\"\"|\"[^\"\\\\\n]*(?:\\\\.[^\"\\\\\n]*)*\"|'(?:\\\\.|[^'\\\\\n])+'"
-                    + "|([ ]*(?:/\\*(?s:.*?)\\*/|//[^\n]*))");
+                    + "|([ ]*+(?:/\\*(?s:.*?)\\*/|//[^\n]*))");
 
     private static final JavaCompiler COMPILER = ToolProvider.getSystemJavaCompiler();
     /** Parsed files, because several rules check the same file. */
     private static final Map<SourceFile, Outline> OUTLINES = new ConcurrentHashMap<>();
+
+    private static final Map<SourceFile, List<String>> COMMENTS = new ConcurrentHashMap<>();
 
     /** Lines of a type or method, from its first modifier to its closing brace. */
     record Span(String name, long lines) {}
@@ -57,11 +59,13 @@ record SourceFile(String path, String text) {
 
     /** All comments of a Java file, with the indentation of their first line. */
     List<String> comments() {
-        return COMMENT.matcher(text)
-                .results()
-                .map(found -> found.group(1))
-                .filter(Objects::nonNull)
-                .toList();
+        return COMMENTS.computeIfAbsent(
+                this,
+                file -> COMMENT.matcher(text)
+                        .results()
+                        .map(found -> found.group(1))
+                        .filter(Objects::nonNull)
+                        .toList());
     }
 
     boolean isJava() {

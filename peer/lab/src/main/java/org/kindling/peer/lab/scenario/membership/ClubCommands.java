@@ -137,6 +137,12 @@ final class ClubCommands {
             return admins.subList(0, club.spec().membership().needed(isCritical));
         }
 
+        private List<KeyPair> approvers(MemberRole role, boolean isCritical) {
+            return role.includes(MemberRole.VALIDATOR)
+                    ? books.appointing(view, approvers(isCritical))
+                    : approvers(isCritical);
+        }
+
         private List<KeyPair> admins() {
             return club.allKeys().stream()
                     .filter(key -> role(key)
@@ -146,8 +152,8 @@ final class ClubCommands {
         }
 
         private Optional<Invitation> invite(MemberRole role, int uses) {
-            Invitation invitation =
-                    LabClub.invitation(club.spec(), club.newKey(), role, uses, approvers(role != MemberRole.MEMBER));
+            Invitation invitation = LabClub.invitation(
+                    club.spec(), club.newKey(), role, uses, approvers(role, role != MemberRole.MEMBER));
             invitations.add(invitation);
             return Optional.of(invitation);
         }
@@ -209,7 +215,7 @@ final class ClubCommands {
             boolean isCritical = Stream.of(forecast.before(), decision.role())
                     .flatMap(Optional::stream)
                     .anyMatch(role -> role != MemberRole.MEMBER);
-            List<KeyPair> approvers = approvers(isCritical);
+            List<KeyPair> approvers = approvers(decision.role().orElse(MemberRole.MEMBER), isCritical);
             boolean isNotice = forecast.needsNotice()
                     && approvers.stream().noneMatch(admin -> admin.publicKey().equals(decision.key()));
             MemberChange.Content content = new MemberChange.Content(

@@ -7,12 +7,15 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.function.BiConsumer;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.kindling.peer.boundary.PeerView;
 import org.kindling.peer.core.chain.entry.StateView;
+import org.kindling.peer.core.chain.payload.TreasuryGuard;
 import org.kindling.peer.lab.engine.LabClaims;
 import org.kindling.peer.lab.engine.LabPeer;
 import org.kindling.peer.lab.scenario.ScenarioRun;
 import org.kindling.protocol.crypto.KeyPair;
+import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.internal.Feature;
 import org.kindling.protocol.internal.MemberEntry;
 import org.kindling.protocol.ledger.Address;
@@ -82,6 +85,13 @@ public final class SideBooks {
             }
         }
         office.any();
+    }
+
+    /** These administrators, and the signers of the treasury that a new validator needs. */
+    public List<KeyPair> appointing(PeerView view, List<KeyPair> approvers) {
+        Stream<PublicKey> signers = TreasuryGuard.overValidators(view::account, approvers.size()).stream()
+                .flatMap(guard -> guard.able().stream().limit(2));
+        return Stream.concat(approvers.stream(), signers.map(staff::keyOf)).toList();
     }
 
     private Payload toggled(PeerView view, KeyPair key) {

@@ -41,7 +41,7 @@ import picocli.CommandLine.Parameters;
         footerHeading = "%nExamples:%n",
         footer = {
             "  kindling topic post anna.wallet boats Swan --id booking-17 --data me",
-            "  kindling topic post anna.wallet boats --json --data me < posts.jsonl"
+            "  kindling topic post anna.wallet boats --json --data me  < posts.jsonl"
         })
 final class TopicPostCommand implements Runnable {
     private static final int UNPRINTED_MAX = 16_384;
@@ -108,8 +108,8 @@ final class TopicPostCommand implements Runnable {
                     wallet);
         } else {
             Sender sender = dispatch.price().sender(actor.wallet().file(), wallet, fee, peer);
-            Hash sent =
-                    sender.send(new PostBatch(name, List.of(post)).payload()).id();
+            Payload batch = dispatch.continuation().plan(Payload.class, new PostBatch(name, List.of(post))::payload);
+            Hash sent = sender.send(batch).id();
             dispatch.finish(sent, new Posted(1, sent));
         }
     }

@@ -108,6 +108,11 @@ final class CurrentPeerView implements PeerView {
         this.files = handlers.files;
     }
 
+    void censor(Censorship censorship) {
+        components.templates.omit(censorship.omitted());
+        ownVotes.withhold(censorship.withholdsVotes());
+    }
+
     @Override
     public Optional<FileStatus> files() {
         return Optional.of(files.status());

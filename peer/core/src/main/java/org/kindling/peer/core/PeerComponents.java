@@ -11,7 +11,6 @@ import org.kindling.peer.core.chain.Chain;
 import org.kindling.peer.core.congestion.Backpressure;
 import org.kindling.peer.core.congestion.SlotLoadMonitor;
 import org.kindling.peer.core.consensus.Producer;
-import org.kindling.peer.core.consensus.Templates;
 import org.kindling.peer.core.consensus.pow.Miner;
 import org.kindling.peer.core.consensus.stake.Proposer;
 import org.kindling.peer.core.discovery.Discovery;
@@ -78,6 +77,7 @@ final class PeerComponents {
     final Rest rest;
     final LongStall stall;
     final TimeWitness witness;
+    final BlockTemplates templates;
     final Producer producer;
     final SlotLoadMonitor slotLoad;
     final Backpressure backpressure;
@@ -117,6 +117,7 @@ final class PeerComponents {
         this.witness = new TimeWitness(chain, rest, sessions, mempool, storedState.signatures());
         this.sync = new Sync(limits.sync(), chain, setup.random(), quietMillis(setup.spec()), nowMillis);
         this.backpressure = new Backpressure(setup, chain, mempool, gossip);
+        this.templates = templates();
         this.producer = producer(nowMillis);
         this.slotLoad =
                 new SlotLoadMonitor(setup.spec(), chain, setup.validator().publicKey(), nowMillis);
@@ -145,8 +146,8 @@ final class PeerComponents {
                         && chain.votesInBlocks().mayPropose(setup.validator().publicKey());
     }
 
-    private Producer producer(long nowMillis) {
-        Templates templates = new BlockTemplates(
+    private BlockTemplates templates() {
+        return new BlockTemplates(
                 setup.spec(),
                 chain,
                 mempool,
@@ -155,6 +156,9 @@ final class PeerComponents {
                 () -> finality.guilt(),
                 rules::due,
                 rules::minedVersion);
+    }
+
+    private Producer producer(long nowMillis) {
         return switch (ConsensusKind.of(setup.spec())) {
             case PROOF_OF_WORK ->
                 new Miner(

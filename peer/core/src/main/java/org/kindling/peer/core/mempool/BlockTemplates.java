@@ -44,6 +44,7 @@ public final class BlockTemplates implements Templates {
     private final Supplier<Optional<RuleChange>> ruleChange;
     private final IntSupplier minedVersion;
     private final LedgerTransition transition;
+    private Optional<Address> omitted = Optional.empty();
 
     /** Templates that never change the rules. */
     public BlockTemplates(
@@ -83,6 +84,11 @@ public final class BlockTemplates implements Templates {
         this.transition = new LedgerTransition(spec);
     }
 
+    /** Leaves the transactions of this account out of further templates; for demonstrations. */
+    public void omit(Optional<Address> sender) {
+        omitted = sender;
+    }
+
     @Override
     public Hash head() {
         return chain.headHeader().id();
@@ -114,7 +120,8 @@ public final class BlockTemplates implements Templates {
                 active.opened(spec, active.storedIn(chain.state()), time),
                 height,
                 Math.min(room, bytesMax.getAsInt()),
-                changesLeft));
+                changesLeft,
+                omitted));
         LedgerState after = transition
                 .apply(
                         chain.ledgerState(),

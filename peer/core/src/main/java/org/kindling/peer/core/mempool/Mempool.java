@@ -731,9 +731,14 @@ public final class Mempool {
      * @param stakesMax number of validators whose stake the block may change
      */
     public List<Transaction> select(StateTrie state, Height height, int bytesMax, int stakesMax) {
+        return select(state, height, bytesMax, stakesMax, Optional.empty());
+    }
+
+    List<Transaction> select(StateTrie state, Height height, int bytesMax, int stakesMax, Optional<Address> omitted) {
         StakesInBlock stakes = new StakesInBlock(payloads, state, height, stakesMax);
         int room = Math.min(bytesMax, state.blockBytesMax());
         Selection selection = new Selection(state, height, stakes, room);
+        omitted.ifPresent(selection::omit);
         selection.prefer(urgent(state, height), Transaction.BYTES_MAX);
         if (index.free().size() == 0 || readyBytes() <= room && index.byId().size() <= Block.TRANSACTIONS_MAX) {
             return selection.of(index.byFee().values());

@@ -53,6 +53,11 @@ final class Selection {
         this.bytesLeft = bytesMax;
     }
 
+    /** No nonce of this sender is ever next. */
+    void omit(Address sender) {
+        cursors.put(sender, new Cursor(-1));
+    }
+
     /** Selects these before all others, even if that exceeds the size of the block up to {@code bytesMax}. */
     void prefer(List<WaitingTransaction> urgent, int bytesMax) {
         int extra = Math.max(0, bytesMax - bytesLeft);

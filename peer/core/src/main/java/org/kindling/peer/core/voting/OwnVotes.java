@@ -58,6 +58,7 @@ public final class OwnVotes {
     private final long silentAfterStartMillis;
     private boolean isSilenceReported;
     private boolean isHistoryReported;
+    private boolean isWithholding;
     private Slot next;
     /** What the disk knows as signed. */
     private LastSigned written;
@@ -165,6 +166,11 @@ public final class OwnVotes {
 
     public boolean isClockComparedWithVoter() {
         return clock.isComparedWithVoter();
+    }
+
+    /** Whether to sign no votes; for demonstrations. */
+    public void withhold(boolean isNowWithholding) {
+        isWithholding = isNowWithholding;
     }
 
     public void confirmFirstStart() {
@@ -320,7 +326,7 @@ public final class OwnVotes {
     }
 
     private void persistRecord(Vote.Content content) {
-        if (guard.silence(content).isEmpty()) {
+        if (!isWithholding && guard.silence(content).isEmpty()) {
             guard.signs(content);
             List<StoredEntry> entries = new ArrayList<>(finality.entriesFor(content.source()));
             entries.add(new StoredEntry.ValidatorSigned(guard.signed()));

@@ -25,8 +25,9 @@ final class CompareIT {
                 directory.resolve("plan.yaml"),
                 "title: <b>Mine</b> & yours\nseconds: 10\nevents: [{at: 5, kill: servers}]\n");
 
-        JsonNode result = compare("one");
-        compare("other");
+        // Each JVM iterates over sets in another order.
+        JsonNode result = Kindling.ask(directory, comparing("one"));
+        InJvm.ask(directory, comparing("other"));
 
         assertThat(result.at("/designs/client-server/outageSeconds").asDouble()).isPositive();
         assertThat(result.at("/designs/hybrid/outageSeconds").asDouble()).isZero();
@@ -103,9 +104,32 @@ final class CompareIT {
                 .contains("it must be 4 to 50");
     }
 
-    /** As a process, because each JVM iterates over sets in another order. */
-    private JsonNode compare(String out) throws Exception {
-        return Kindling.ask(
-                directory, "compare", "plan.yaml", "--peers", "4", "--seeds", "1..2", "--out", out, "--json");
+    @Test
+    void searchesAreReportedForEachDesignAndPhase() throws Exception {
+        JsonNode result = InJvm.ask(directory, "compare", "search", "--peers", "20", "--seeds", "1..1", "--json");
+
+        assertThat(result.at("/designs/client-server/rareHitPercentWith20ServerLost")
+                        .asDouble(-1))
+                .isZero();
+        assertThat(result.at("/designs/structured/rareHitPercentWith20ServerLost")
+                        .asDouble())
+                .isEqualTo(100);
+        assertThat(result.at("/designs/pure/rareMessagesWith20").asDouble()).isGreaterThan(300);
+        assertThat(result.at("/best/client-server").toString()).contains("upkeepMessagesWith20");
+        assertThat(directory.resolve("comparison/report.html"))
+                .content()
+                .contains("<dt>Flooding</dt>", "only exact keys", "80 % lost too</text>");
+    }
+
+    @Test
+    void searchAndCensorsAreOnlySimulated() {
+        for (String plan : List.of("search", "one-censor", "votes-withheld")) {
+            assertThat(CommandOutput.by("compare", plan, "--calibrate").err()).contains("leave out --calibrate");
+        }
+        assertThat(CommandOutput.by("compare", "search", "--peers", "19").err()).contains("it must be 20 to");
+    }
+
+    private static String[] comparing(String out) {
+        return new String[] {"compare", "plan.yaml", "--peers", "4", "--seeds", "1..2", "--out", out, "--json"};
     }
 }

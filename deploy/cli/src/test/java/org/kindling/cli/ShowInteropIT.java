@@ -56,6 +56,7 @@ final class ShowInteropIT {
                             "/v1/head",
                             head -> head.path("height").asLong() >= 3);
                 }
+                assertThat(show.interrupt().exitCode()).isZero();
             }
         }
     }

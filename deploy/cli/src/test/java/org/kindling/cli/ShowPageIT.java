@@ -33,6 +33,12 @@ final class ShowPageIT {
                                     new GetByRoleOptions().setName(name).setExact(true)))));
         }
 
+        void followAdvice(String cause, String button) {
+            shows(cause);
+            panel.getByRole(AriaRole.BUTTON, new Locator.GetByRoleOptions().setName(button))
+                    .click();
+        }
+
         void shows(String text) {
             assertThat(panel).containsText(text);
         }
@@ -41,7 +47,7 @@ final class ShowPageIT {
     @Test
     void everyNetworkShowsWhatAFailureDoesToIt() throws Exception {
         PlaywrightAssertions.setDefaultAssertionTimeout(120_000);
-        try (Kindling show = Kindling.start(directory, "show", "--peers", "5", "--json");
+        try (Kindling show = InJvm.start(directory, "show", "--peers", "5", "--json");
                 BrowserPage browser = new BrowserPage()) {
             Page page = browser.open(show.ready().path("page").asText(), BrowserPage.Screen.DESKTOP, ColorScheme.DARK);
             Network server = Network.of(page, "Client-server");
@@ -50,7 +56,9 @@ final class ShowPageIT {
             Locator headline = page.getByRole(AriaRole.STATUS);
             assertThat(headline).containsText("The same payments in three networks");
 
-            press(page, "Newcomers");
+            press(page, "Take the tour");
+            assertThat(headline).containsText("Hybrid is ahead");
+            pure.shows("They know no member, and there is no tracker to ask");
             server.shows("joined: 3 of 3 who asked");
             hybrid.shows("joined: 3 of 3 who asked");
             pure.shows("joined: 0 of 3 who asked");
@@ -72,7 +80,7 @@ final class ShowPageIT {
             server.shows("Accepts no payment");
             picture(page, "show-killed");
 
-            press(page, "Restore");
+            server.followAdvice("The server is down", "Restore");
             server.shows("joined: 3 of 3 who asked, 3 of 3 invited");
             server.shows("100%accepted");
             hybrid.shows("longest time without finality");
@@ -99,7 +107,7 @@ final class ShowPageIT {
 
             press(page, "Split");
             assertThat(headline).containsText("2 of 4 members are cut off");
-            assertThat(headline).containsText("2 of 4 validators are together");
+            hybrid.shows("2 of 4 validators are together");
             hybrid.shows("100%accepted0%final");
             server.shows("Better at finality");
 
@@ -108,7 +116,7 @@ final class ShowPageIT {
             pure.shows("Accepted both payments");
             hybrid.shows("Accepted both payments");
 
-            press(page, "Restore");
+            pure.followAdvice("Each side of the split has seen only one", "Restore");
             pure.shows("Accepted both, undid one");
             hybrid.shows("Accepted both, undid one");
             server.shows("Accepted only one payment");
@@ -117,6 +125,16 @@ final class ShowPageIT {
             pure.shows("✓ 3 of 3 joined");
             assertThat(headline).containsText("got false addresses");
             hybrid.shows("✕ 0 of 3 joined");
+            hybrid.shows("They know only the tracker, which names false peers");
+
+            press(page, "Kill servers");
+            server.shows("The server is down, and has the only ledger");
+            press(page, "Newcomers");
+            server.shows("The server is down, and is the only way in");
+            hybrid.followAdvice("They know only the tracker, which is down", "Invite");
+            assertThat(headline).containsText("3 newcomers join by invitation");
+            pure.shows("✓ 3 of 3 joined");
+            hybrid.shows("✓ 3 of 3 joined");
             assertThat(browser.complaints()).isEmpty();
             assertThat(show.interrupt().exitCode()).isZero();
         }
@@ -140,6 +158,7 @@ final class ShowPageIT {
             pure.shows("The homes cannot meet");
             pure.shows("nothing final for");
             pure.shows("0 links");
+            pure.shows("Start with --homes --reachable 1");
 
             assertThat(browser.complaints()).isEmpty();
             assertThat(show.interrupt().exitCode()).isZero();
@@ -217,11 +236,43 @@ final class ShowPageIT {
         }
     }
 
+    @Test
+    void aCensoredPayerNeedsOneHonestValidatorAndAllNeedTheVotes() throws Exception {
+        PlaywrightAssertions.setDefaultAssertionTimeout(120_000);
+        try (Kindling show = InJvm.start(directory, "show", "--peers", "4", "--json");
+                BrowserPage browser = new BrowserPage()) {
+            Page page = browser.open(show.ready().path("page").asText(), BrowserPage.Screen.DESKTOP, ColorScheme.DARK);
+            Network server = Network.of(page, "Client-server");
+            Network hybrid = Network.of(page, "Hybrid");
+            Locator headline = page.getByRole(AriaRole.STATUS);
+            assertThat(headline).containsText("The same payments in three networks");
+
+            press(page, "Censor");
+            hybrid.shows("✓ The payer gets through");
+            server.shows("✕ The payer is shut out");
+            hybrid.followAdvice("the turn of an honest validator", "Censor");
+            assertThat(headline).containsText("The server and 3 of 4 validators leave out one payer");
+            press(page, "Censor");
+            assertThat(hybrid.panel())
+                    .containsText(Pattern.compile("shut out.*\\D0of its payments final([5-9]|\\d\\d+)waiting"));
+            hybrid.followAdvice("No honest validator is left", "Restore");
+            hybrid.shows("✓ The payer has caught up");
+            server.shows("✓ The payer has caught up");
+
+            press(page, "Withhold votes");
+            hybrid.shows("nothing final for");
+            hybrid.followAdvice("2 of 4 validators do not vote", "Restore");
+            hybrid.shows("longest time without finality");
+            assertThat(browser.complaints()).isEmpty();
+            assertThat(show.interrupt().exitCode()).isZero();
+        }
+    }
+
     /** The page of {@code kindling up} shows what people do, and its buttons act on the real network. */
     @Test
     void theNetworkOfUpHasThePageToo() throws Exception {
         PlaywrightAssertions.setDefaultAssertionTimeout(120_000);
-        try (Kindling up = Kindling.start(directory, "up", "--peers", "4", "--data", "net", "--json");
+        try (Kindling up = InJvm.start(directory, "up", "--peers", "4", "--data", "net", "--json");
                 BrowserPage browser = new BrowserPage()) {
             Page page = browser.open(up.ready().path("page").asText(), BrowserPage.Screen.DESKTOP, ColorScheme.LIGHT);
             Network network = Network.of(page, "Hybrid");
@@ -258,7 +309,9 @@ final class ShowPageIT {
     }
 
     private static void press(Page page, String name) {
-        page.getByRole(AriaRole.BUTTON, new GetByRoleOptions().setName(name)).click();
+        page.locator("#controls")
+                .getByRole(AriaRole.BUTTON, new Locator.GetByRoleOptions().setName(name))
+                .click();
     }
 
     private static void picture(Page page, String name) {

@@ -198,7 +198,9 @@ public final class LocalNetwork implements AutoCloseable {
         Collections.shuffle(hosts);
         hosts.sort(Comparator.comparing(LocalPeer::isAtHome));
         hosts.sort(Comparator.comparing(host -> cutOff.contains(host.number())));
-        return Stream.concat(hosts.stream().filter(LocalPeer::isLinked), hosts.stream())
+        // A newcomer without links may never have reached the network.
+        Stream<LocalPeer> foundersFirst = hosts.stream().sorted(Comparator.comparing(host -> !host.isFounder()));
+        return Stream.concat(hosts.stream().filter(LocalPeer::isLinked), foundersFirst)
                 .flatMap(host -> host.invitation().stream())
                 .findFirst();
     }

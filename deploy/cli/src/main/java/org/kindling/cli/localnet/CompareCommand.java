@@ -34,6 +34,7 @@ import org.kindling.localnet.compare.PlanFile;
 import org.kindling.localnet.compare.PngDrawing;
 import org.kindling.localnet.compare.RealRun;
 import org.kindling.localnet.compare.ReportFiles;
+import org.kindling.localnet.compare.SearchSummary;
 import org.kindling.localnet.compare.Summary;
 import org.kindling.localnet.process.Directories;
 import org.kindling.localnet.process.StartFailed;
@@ -45,6 +46,7 @@ import org.kindling.peer.lab.compare.FailurePlan.Kind;
 import org.kindling.peer.lab.compare.FileComparison;
 import org.kindling.peer.lab.compare.FileResult;
 import org.kindling.peer.lab.compare.RunResult;
+import org.kindling.peer.lab.compare.SearchComparison;
 import org.kindling.protocol.Printable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.IVersionProvider;
@@ -70,11 +72,14 @@ import picocli.CommandLine.Spec;
             "  kindling compare double-spend",
             "  kindling compare homes            members behind routers",
             "  kindling compare one-file --seeds 1..1    a file for all members, and its origin killed",
+            "  kindling compare censorship       validators leave out one payer",
+            "  kindling compare search           central index, flooding and hash table",
             "  kindling compare plan.yaml        with events of your own, see docs/show.md",
             "  kindling compare newcomers-without-servers --calibrate"
         })
 public final class CompareCommand implements Runnable {
     private static final int PEERS = 20;
+    private static final int SEARCHING_PEERS = 1_000;
     private static final int PEERS_MAX = 2_000;
     private static final int PROCESSES = 25;
     private static final int PROCESSES_MAX = 50;
@@ -99,7 +104,8 @@ public final class CompareCommand implements Runnable {
             names = "--peers",
             paramLabel = "N",
             description =
-                    "Members of each network at the start, 4 to 2000; for one-file at most 50 (default: 20; 25 with --calibrate).")
+                    "Members of each network at the start, 4 to 2000; for one-file at most 50, for search at least 20"
+                            + " (default: 20; 25 with --calibrate; 1000 for search).")
     private @Nullable Integer members;
 
     private int peers;
@@ -152,6 +158,10 @@ public final class CompareCommand implements Runnable {
 
     @Override
     public void run() {
+        if (plan.equals(SearchSummary.PLAN)) {
+            search();
+            return;
+        }
         boolean isFile = plan.equals(FileSummary.PLAN);
         if (isFile && isCalibrating) {
             throw new CommandFailed(
@@ -177,6 +187,17 @@ public final class CompareCommand implements Runnable {
         List<RunResult> results =
                 simulate(new Comparison(failures, List.of(Design.values()), peers, range.from(), range.to())::run);
         report(failures.name(), new Summary(failures, peers, results), range, PlanFile.warnings(failures, peers));
+    }
+
+    private void search() {
+        if (isCalibrating) {
+            throw new CommandFailed(ExitCode.USAGE, "search is only simulated; leave out --calibrate");
+        }
+        peers = Objects.requireNonNullElse(members, SEARCHING_PEERS);
+        Count.require("--peers", peers, SearchComparison.PEERS_MIN, PEERS_MAX);
+        SeedRange range = SeedRange.parse(seeds);
+        SearchComparison comparison = new SearchComparison(peers, range.from(), range.to());
+        report(plan, new SearchSummary(comparison, simulate(comparison::run)), range, List.of());
     }
 
     private <R> List<R> simulate(BiFunction<Comparison.ProgressListener, BooleanSupplier, List<R>> comparison) {
@@ -248,6 +269,12 @@ public final class CompareCommand implements Runnable {
                     ExitCode.USAGE,
                     "the plan has homes, and --calibrate starts processes without routers; leave out --calibrate,"
                             + " or watch real peers behind simulated routers with: kindling show --homes");
+        }
+        if (failures.hasCensors()) {
+            throw new CommandFailed(
+                    ExitCode.USAGE,
+                    "the plan has censors, and a peer's process cannot be made one; leave out --calibrate,"
+                            + " or watch real peers censor with: kindling show");
         }
         int processes = peers
                 + failures.effects(peers).stream()
@@ -326,7 +353,7 @@ public final class CompareCommand implements Runnable {
             for (Design design : summary.designs()) {
                 designs.put(design.slug(), summary.medians(design));
                 best.put(design.slug(), summary.bestFigures(design));
-                definitions.put(design.slug(), design.definition());
+                definitions.put(design.slug(), summary.definition(design));
             }
             printer.json(new Compared(
                     name, peers, summary.seeds(), designs, best, definitions, summary.notes(), warnings, files));

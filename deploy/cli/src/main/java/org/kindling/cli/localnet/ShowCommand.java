@@ -36,8 +36,8 @@ import picocli.CommandLine.Spec;
             "Compare client-server, pure P2P and hybrid networks under the same failures, on a live page.",
             "Starts the three networks on this machine. Members pay each other all the time; buttons on the page add"
                     + " members, kill servers and peers, split the networks, pay the same money twice,"
-                    + " make the tracker lie, send a file to all members, pay by tab while all are killed, and restore"
-                    + " everything."
+                    + " make the tracker lie, censor a payer, withhold votes, send a file to all members, pay by tab"
+                    + " while all are killed, and restore everything. The page explains each failure."
         },
         mixinStandardHelpOptions = true,
         footerHeading = "%nExamples:%n",

@@ -72,7 +72,27 @@ public enum Figure {
             "membersTogether",
             "Members connected at the end",
             0,
-            run -> run.together().orElse(0));
+            run -> run.together().orElse(0)),
+    CENSORED(
+            "censoredPayments",
+            "Censored payer: payments accepted",
+            0,
+            run -> run.censored().waitSeconds().size()),
+    CENSORED_UNFINISHED(
+            "censoredNeverFinal",
+            "Censored payer: not final at the end",
+            0,
+            run -> run.censored().unfinished()),
+    CENSORED_PROMPT(
+            "censoredWithinFourSlotsPercent",
+            "Censored payer: final within four slots, %",
+            1,
+            run -> run.censored().percentWithinFourSlots()),
+    CENSORED_WAIT(
+            "censoredUntilFinalSeconds",
+            "Censored payer: median wait, s",
+            1,
+            run -> RunResult.median(run.censored().waitSeconds()));
 
     private final String slug;
     private final String title;
@@ -111,6 +131,7 @@ public enum Figure {
         return switch (this) {
             case JOIN -> run.newcomersJoined() + run.invitedJoined() > 0;
             case MEDIAN_WAIT, LONGEST_WAIT -> run.payments() > run.payments(Outcome.FAILED);
+            case CENSORED_UNFINISHED, CENSORED_PROMPT, CENSORED_WAIT -> CENSORED.of(run) > 0;
             case TOGETHER -> run.together().isPresent();
             default -> true;
         };

@@ -128,11 +128,15 @@ public final class FileSummary extends Findings {
         return (int) results.stream().mapToLong(FileResult::seed).distinct().count();
     }
 
-    List<Line> lines(Measure measure) {
-        return lines.stream().filter(line -> line.measure() == measure).toList();
+    private BarChart.Column column(Measure measure, String title, String unit, int colour) {
+        List<BarChart.Bar> bars = lines.stream()
+                .filter(line -> line.measure() == measure)
+                .map(line -> new BarChart.Bar(line.condition(), samples(line)))
+                .toList();
+        return new BarChart.Column(title, unit, colour, measure::format, bars);
     }
 
-    Samples samples(Line line) {
+    private Samples samples(Line line) {
         return new Samples(
                 designs(),
                 design -> results.stream()
@@ -241,7 +245,13 @@ public final class FileSummary extends Findings {
 
     @Override
     Picture picture() {
-        return new FileChart(this);
+        return new BarChart(
+                this,
+                /* enoughPercent= */ 100,
+                List.of(List.of(
+                        column(Measure.SECONDS, "Time until all have the file", " s", BarChart.VIOLET),
+                        column(Measure.COPIES, "Copies sent by the origin", "", BarChart.YELLOW),
+                        column(Measure.RECEIVED, "Received if the origin is killed", " %", BarChart.GREEN))));
     }
 
     @Override

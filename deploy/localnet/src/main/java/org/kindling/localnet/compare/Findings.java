@@ -20,6 +20,14 @@ public abstract class Findings {
 
     public abstract String title();
 
+    String title(Design design) {
+        return design.title();
+    }
+
+    public String definition(Design design) {
+        return design.definition();
+    }
+
     /** Those with a finished run. */
     public abstract List<Design> designs();
 
@@ -50,7 +58,7 @@ public abstract class Findings {
     /** Titles of the designs, after an empty cell. */
     public final List<String> heads() {
         List<String> heads = new ArrayList<>(List.of(""));
-        designs().forEach(design -> heads.add(design.title()));
+        designs().forEach(design -> heads.add(title(design)));
         return heads;
     }
 

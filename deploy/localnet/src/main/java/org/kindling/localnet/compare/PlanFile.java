@@ -56,13 +56,18 @@ public final class PlanFile {
             "many-newcomers",
             "double-spend",
             "lying-tracker",
+            "censorship",
+            "one-censor",
+            "most-censor",
+            "votes-withheld",
             "homes",
             "homes-one-reachable",
             "homes-mixed");
 
-    /** With the comparison of a file, which has no events. */
-    public static final List<String> NAMES =
-            Stream.concat(INCLUDED.stream(), Stream.of(FileSummary.PLAN)).toList();
+    /** With the comparisons of a file and of searches, which have no events. */
+    public static final List<String> NAMES = Stream.concat(
+                    INCLUDED.stream(), Stream.of(FileSummary.PLAN, SearchSummary.PLAN))
+            .toList();
 
     private static final Pattern WHOLE = Pattern.compile("[0-9]{1,4}");
     private static final Pattern PERCENT = Pattern.compile("([0-9]{1,3}) ?%");
@@ -71,7 +76,8 @@ public final class PlanFile {
     private static final int BYTES_MAX = 256 << 10;
 
     private static final String EVENT_FORM =
-            "write an event like '{at: 30, kill: servers}', with one of newcomers, invited, kill, split, spend, lie, restore";
+            "write an event like '{at: 30, kill: servers}', with one of newcomers, invited, kill, split, spend, lie,"
+                    + " censor, withhold, restore";
 
     private final String file;
 
@@ -265,7 +271,7 @@ public final class PlanFile {
         String missing = switch (kind) {
             case KILL_SERVERS, LYING_TRACKER -> areServersDead ? "the servers" : "";
             case INVITED, KILL_MEMBERS, DOUBLE_SPEND -> areMembersDead ? "all members" : "";
-            case NEWCOMERS, SPLIT, RESTORE -> "";
+            case NEWCOMERS, SPLIT, CENSOR, WITHHOLD_VOTES, RESTORE -> "";
         };
         return missing.isEmpty()
                 ? Optional.empty()
@@ -304,6 +310,9 @@ public final class PlanFile {
             case "split" -> new Incident(0, Kind.SPLIT, share(value, key, "the share that is cut off, such as 50%"));
             case "spend" -> only("twice", key, value, Kind.DOUBLE_SPEND);
             case "lie" -> only("tracker", key, value, Kind.LYING_TRACKER);
+            case "censor" -> new Incident(0, Kind.CENSOR, share(value, key, "a share of the validators, such as 75%"));
+            case "withhold" ->
+                new Incident(0, Kind.WITHHOLD_VOTES, share(value, key, "a share of the validators, such as 33%"));
             case "restore" -> only("all", key, value, Kind.RESTORE);
             default -> throw wrong(value, "unknown event '" + key + "'; " + EVENT_FORM);
         };

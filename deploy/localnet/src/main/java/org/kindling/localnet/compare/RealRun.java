@@ -141,7 +141,8 @@ public final class RealRun {
                 payments.finality(plan.seconds(), second(), longestGapSeconds),
                 doubleSpends.counts(),
                 new RunResult.Lies(tracker.misled().size(), /* suspecting= */ 0),
-                /* together= */ OptionalInt.empty());
+                /* together= */ OptionalInt.empty(),
+                RunResult.Censored.NONE);
     }
 
     /** Number of processes in which events waited for more than a quarter of a slot at some time. */
@@ -202,6 +203,7 @@ public final class RealRun {
             }
             case DOUBLE_SPEND -> spendTwice();
             case LYING_TRACKER -> tracker.lie();
+            case CENSOR, WITHHOLD_VOTES -> throw new IllegalArgumentException("a process cannot be made a censor");
             case RESTORE -> network.restore();
         }
     }

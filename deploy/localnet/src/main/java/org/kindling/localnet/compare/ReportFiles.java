@@ -112,7 +112,7 @@ public final class ReportFiles {
 
     private String definition(Design design) {
         String wins = String.join(", ", summary.merits(design));
-        return element("dt", design.title()) + element("dd", design.definition())
+        return element("dt", summary.title(design)) + element("dd", summary.definition(design))
                 + (wins.isEmpty() ? "" : element("dd", "In this plan, alone or with others: " + wins + ".")) + "\n";
     }
 

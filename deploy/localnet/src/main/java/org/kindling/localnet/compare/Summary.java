@@ -33,6 +33,10 @@ public final class Summary extends Findings {
     private record Line(Figure figure, int better, double noise, String merit) {}
 
     private static final List<Line> LINES = List.of(
+            new Line(Figure.CENSORED, NEITHER, 0, ""),
+            new Line(Figure.CENSORED_UNFINISHED, LOWER, 0, "fewest payments kept out by censors"),
+            new Line(Figure.CENSORED_PROMPT, HIGHER, 25, "most censored payments final within four slots"),
+            new Line(Figure.CENSORED_WAIT, LOWER, 10, "shortest wait of the censored payer"),
             new Line(Figure.ACCEPTED, HIGHER, 2, "most payments accepted"),
             new Line(Figure.FINAL, HIGHER, 2, "most payments final within 10 s"),
             new Line(Figure.BUSY, LOWER, 0, "least overload"),
@@ -141,6 +145,7 @@ public final class Summary extends Findings {
             case JOIN -> any.newcomers() + any.invited() > 0;
             case ACCEPTED_TWICE, UNDONE -> plan.has(Kind.DOUBLE_SPEND);
             case MISLED, SUSPECTING -> plan.has(Kind.LYING_TRACKER);
+            case CENSORED, CENSORED_UNFINISHED, CENSORED_PROMPT, CENSORED_WAIT -> plan.has(Kind.CENSOR);
             case TOGETHER -> !plan.homes().isEmpty();
             case BUSY, UNFINISHED -> hasHappened(figure);
             default -> true;
@@ -245,6 +250,15 @@ public final class Summary extends Findings {
         }
         if (plan.has(Kind.LYING_TRACKER)) {
             notes.add("Only the tracker lies. The server and the hash table stay honest.");
+        }
+        if (plan.has(Kind.CENSOR)) {
+            notes.add(
+                    "Censors leave one payer, who makes every fourth payment, out of their own blocks. They still"
+                            + " relay its payments and vote for the blocks of others. Peer designs differ here only by chance.");
+        }
+        if (plan.hasCensors()) {
+            notes.add("P2P does not help against a single validator, which the server is here; against a third of the"
+                    + " validators that withholds its votes; or against administrators who remove a member.");
         }
         if (!plan.homes().isEmpty()) {
             notes.add(homes());

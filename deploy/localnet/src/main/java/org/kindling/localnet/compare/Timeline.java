@@ -161,6 +161,8 @@ final class Timeline implements Picture {
             case SPLIT -> effect.members() + " of " + effect.among() + " cut off";
             case DOUBLE_SPEND -> "double spend";
             case LYING_TRACKER -> "tracker lies";
+            case CENSOR -> "censors: " + effect.members() + " of " + effect.among();
+            case WITHHOLD_VOTES -> "no votes: " + effect.members() + " of " + effect.among();
             case RESTORE -> "all restored";
         };
     }

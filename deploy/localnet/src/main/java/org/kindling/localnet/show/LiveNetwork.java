@@ -3,6 +3,7 @@ package org.kindling.localnet.show;
 import io.vertx.core.Future;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -34,6 +35,7 @@ import org.kindling.peer.boundary.VotingFact;
 import org.kindling.peer.boundary.file.FileRefusal;
 import org.kindling.peer.boundary.file.FileReply;
 import org.kindling.peer.boundary.file.FileRequest;
+import org.kindling.peer.lab.compare.Censors;
 import org.kindling.peer.lab.compare.ChainWatch;
 import org.kindling.peer.lab.compare.Design;
 import org.kindling.peer.lab.compare.DoubleSpends;
@@ -58,8 +60,10 @@ abstract class LiveNetwork implements AutoCloseable {
     /** In each network, killed ones included. */
     static final int MEMBERS_MAX = 100;
 
-    /** One for each member, then one that adds files and has a tab, and the last one for double spends. */
-    static final int ACCOUNTS = MEMBERS_MAX + 2;
+    /** One for each member, then one that adds files and has a tab, the censored one, and one for double spends. */
+    static final int ACCOUNTS = MEMBERS_MAX + 3;
+
+    private static final int CENSORED = MEMBERS_MAX + 1;
 
     private static final int PROMPT_BLOCKS = 5;
 
@@ -78,6 +82,7 @@ abstract class LiveNetwork implements AutoCloseable {
     private final Set<Integer> suspecting = new ConcurrentSkipListSet<>();
     private final Transfers transfers = new Transfers();
     private final ClubBar bar;
+    private final CensoredPayer censored;
 
     /** Empty in a network of another command, whose payments are those that others submit to its peers. */
     private final Optional<PaymentLoad> load;
@@ -103,8 +108,10 @@ abstract class LiveNetwork implements AutoCloseable {
         this.doubleSpends =
                 new DoubleSpends(network.spec(), network.wallet(ACCOUNTS - 1).key());
         this.bar = new ClubBar(network, network.wallet(MEMBERS_MAX));
+        this.censored = new CensoredPayer(network, network.wallet(CENSORED).address());
         this.load = isOwn
-                ? Optional.of(new PaymentLoad(network, MEMBERS_MAX, Optional.of(new SplittableRandom()), new Counter()))
+                ? Optional.of(
+                        new PaymentLoad(network, CENSORED + 1, Optional.of(new SplittableRandom()), new Counter()))
                 : Optional.empty();
     }
 
@@ -169,8 +176,10 @@ abstract class LiveNetwork implements AutoCloseable {
         cutOff = Set.copyOf(side);
     }
 
-    /** @param chosen the members that the action adds, kills or cuts off */
+    /** @param chosen the members that the action adds, kills, cuts off or makes censors */
     final void perform(FailurePlan.Kind action, List<Integer> chosen) {
+        int validators = Math.min(chosen.size(), network.founders());
+        Censors censors = censored.censors();
         switch (action) {
             case NEWCOMERS -> add(chosen, false);
             case INVITED -> add(chosen, true);
@@ -186,7 +195,10 @@ abstract class LiveNetwork implements AutoCloseable {
                 network.tracker().ifPresent(LocalTracker::lie);
                 add(chosen, design == Design.PURE);
             }
+            case CENSOR -> censored.setCensors(new Censors(validators, censors.withholding()));
+            case WITHHOLD_VOTES -> censored.setCensors(new Censors(censors.omitting(), validators));
             case RESTORE -> {
+                censored.setCensors(Censors.NONE);
                 bar.setSelling(false);
                 network.restore();
                 members().forEach(member -> member.setAlive(true));
@@ -204,10 +216,14 @@ abstract class LiveNetwork implements AutoCloseable {
 
     // ------------------------------------------------------------------ payments
 
-    /** Lets one member pay that runs and has joined before, or buy at the bar. */
+    /** Lets one member pay that runs and has joined before, or buy at the bar. The censored payer uses any peer. */
     final void payOnce() {
         bar.sell();
-        load.ifPresent(own -> own.payOnce(payers().toList(), this::peerOf));
+        List<Integer> payers = new ArrayList<>(payers().toList());
+        for (int turn = 1; censored.censors().omitting() > 0 && turn <= payers.size(); turn += Censors.TURN) {
+            payers.add(turn, CENSORED);
+        }
+        load.ifPresent(own -> own.payOnce(payers, payer -> peerOf(payer == CENSORED ? payers.get(0) : payer)));
     }
 
     private Stream<Integer> payers() {
@@ -231,13 +247,15 @@ abstract class LiveNetwork implements AutoCloseable {
         @Override
         public void sending(Transaction payment) {
             payments.submitted(payment.id(), clock.getAsDouble());
+            censored.submitted(payment, clock.getAsDouble());
         }
 
         @Override
         public void answered(PaymentLoad.Attempt attempt) {
             if (!attempt.answer().isAccepted()) {
+                censored.failed(attempt.payment().id());
                 payments.failed(attempt.payment().id());
-            } else if (design == Design.CLIENT_SERVER) {
+            } else if (design == Design.CLIENT_SERVER && attempt.account() != CENSORED) {
                 transfers.add(Transfers.Kind.PAYMENT, attempt.account(), CENTRE);
             }
             if (attempt.answer().kind() == Acceptance.Kind.BUSY) {
@@ -421,7 +439,8 @@ abstract class LiveNetwork implements AutoCloseable {
                 peers(),
                 hasServer(),
                 fileState(),
-                bar.state());
+                bar.state(),
+                censored.update(progress.newlyFinal(), now));
     }
 
     /** Closes the network only if it is the page's own. */

@@ -34,7 +34,7 @@ record PageFrame(
     /**
      * An action of a viewer.
      *
-     * @param members how many it adds, kills or cuts off
+     * @param members how many it adds, kills, cuts off or makes censors
      * @param running members before it
      */
     record Event(String action, int members, int running, double seconds) {}
@@ -61,7 +61,8 @@ record PageFrame(
             @JsonInline Optional<Peers> peers,
             Optional<Boolean> server,
             Optional<Delivery.State> file,
-            ClubBar.State bar) {}
+            ClubBar.State bar,
+            CensoredPayer.State censorship) {}
 
     /** @param branch 0 for that of most members; empty if the member knows no tip */
     record MemberState(int number, Member.State state, boolean hasJoined, Optional<Integer> branch) {}

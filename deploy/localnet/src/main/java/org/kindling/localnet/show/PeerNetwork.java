@@ -100,11 +100,19 @@ final class PeerNetwork extends LiveNetwork {
                             .onSuccess(report -> {
                                 if (peer.inJvm().filter(running::equals).isPresent()) {
                                     reports.put(peer.number(), report);
-                                    member(peer.number())
-                                            .setConnected(!report.links().isEmpty());
+                                    member(peer.number()).setConnected(isConnected(peer, report));
                                 }
                             }));
         }
+    }
+
+    /** Newcomers that have found only each other have not joined. */
+    private boolean isConnected(LocalPeer peer, Report report) {
+        boolean hasLedger = peer.isFounder() || member(peer.number()).hasJoined();
+        return report.links().stream()
+                .map(link -> number(link.node()))
+                .anyMatch(other ->
+                        hasLedger || other < GUESTS_FROM && member(other).hasJoined());
     }
 
     @Override

@@ -1,6 +1,7 @@
 package org.kindling.localnet.show;
 
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -96,7 +97,9 @@ final class Show implements AutoCloseable {
     }
 
     boolean offers(Kind action) {
-        return isRepeatable() || action != Kind.DOUBLE_SPEND && action != Kind.LYING_TRACKER;
+        return isRepeatable()
+                || !Set.of(Kind.DOUBLE_SPEND, Kind.LYING_TRACKER, Kind.CENSOR, Kind.WITHHOLD_VOTES)
+                        .contains(action);
     }
 
     /** Queues an action; false while the networks start. */

@@ -57,6 +57,7 @@ final class ShowRun implements AutoCloseable {
     private int members;
     private String notice = "";
     private int files;
+    private int censors;
     private boolean isBlackout;
 
     /** The file whose origin is still to be killed. */
@@ -157,6 +158,7 @@ final class ShowRun implements AutoCloseable {
     /**
      * Does the same to all networks at the same time; returns when it is done. Three members come at a time, four of
      * five are killed, and a split cuts off half of them. A double spend first splits networks that are not split.
+     * One validator censors, the next time three quarters, and then all; a third withholds its votes.
      */
     void perform(Kind action) {
         if (isBlackout && action != Kind.RESTORE) {
@@ -264,6 +266,7 @@ final class ShowRun implements AutoCloseable {
     /** The numbers of the members concerned, the same in all networks. */
     private List<Integer> chosen(Kind action) {
         List<Integer> all = new ArrayList<>();
+        int validators = Math.min(founders, StakeNetwork.VALIDATORS_MAX);
         switch (action) {
             case NEWCOMERS, INVITED, LYING_TRACKER -> {
                 IntStream.range(members, members + NEWCOMERS).forEach(all::add);
@@ -281,7 +284,13 @@ final class ShowRun implements AutoCloseable {
                 List<Integer> living = living();
                 IntStream.range(0, living.size() / 2).forEach(pair -> all.add(living.get(2 * pair + 1)));
             }
-            case KILL_SERVERS, DOUBLE_SPEND, RESTORE -> {}
+            case CENSOR -> {
+                censors = censors == 0 ? 1 : censors == 1 ? 3 * validators / 4 : validators;
+                IntStream.range(0, censors).forEach(all::add);
+            }
+            case WITHHOLD_VOTES -> IntStream.range(0, (validators + 2) / 3).forEach(all::add);
+            case RESTORE -> censors = 0;
+            case KILL_SERVERS, DOUBLE_SPEND -> {}
         }
         return all;
     }

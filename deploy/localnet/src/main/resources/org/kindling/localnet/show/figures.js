@@ -45,6 +45,7 @@
    * @property {boolean} [hasQuorum] whether that group can make blocks final
    * @property {Delivery} [file] the last one that was sent to all members
    * @property {Bar} bar
+   * @property {Censorship} censorship
    */
   /** @typedef {{action: string, seconds: number, members: number, running: number}} ShowEvent */
   /** @typedef {{text: string, tone: 'good'|'accepting'|'bad'|''}} Verdict */
@@ -158,7 +159,7 @@
     const way = event.action === 'lying-tracker' && network.kind === 'pure' ? ' by invitation' : '';
     return {
       text: joined + ' of ' + event.members + ' joined' + way + (isLiedTo ? ', ' + misled + ' misled' : ''),
-      tone: joined === event.members && !isLiedTo ? 'good' : 'bad'
+      tone: joined === event.members && !isLiedTo ? 'good' : joinObstacle(network, event) ? 'bad' : ''
     };
   }
 
@@ -189,6 +190,7 @@
     const past = pastEvents(), last = past.at(-1), cause = past.findLast(event => event.action !== 'restore');
     if (isFileShown()) return shown.map(fileVerdict);
     if (isBarShown()) return shown.map(barVerdict);
+    if (isCensorShown()) return shown.map(censorVerdict);
     if (cause?.action === 'double-spend') return shown.map(doubleSpendVerdict);
     if (last && ADDING.includes(last.action)) return shown.map(network => joinVerdict(network, last));
     const all = shown.map(shares);
@@ -218,30 +220,6 @@
   }
 
   /**
-   * Why a network fails payments or makes them late.
-   * @param {Network} network
-   * @param {Shares} recent
-   * @returns {string} the end of a sentence; empty if there is nothing to explain
-   */
-  function trouble(network, recent) {
-    const isLate = recent.final !== null && recent.final < NEARLY_ALL * (recent.accepted ?? 0);
-    const isFailing = recent.accepted !== null && recent.accepted < NEARLY_ALL;
-    const alive = network.members.filter(member => member.state !== KILLED);
-    const cutOff = alive.filter(member => network.cutOff.includes(member.number)).length;
-    if (network.kind === 'server' && !network.server) return 'the server is down';
-    if (network.kind === 'server' && cutOff) {
-      return cutOff + ' of ' + counted(alive.length, 'member') + ' cannot reach the server';
-    }
-    if (isStranded(network)) return 'no home can be dialled, and nothing introduces them';
-    if (network.hasQuorum === false && network.validators && 'withoutFinality' in network) {
-      return network.linkedValidators + ' of ' + counted(network.validators, 'validator')
-        + (network.linkedValidators === 1 ? ' is' : ' are') + ' together; finality needs more than two thirds';
-    }
-    if (network.overloaded && (isLate || isFailing || isFinalityStalled(network))) return 'this machine is overloaded';
-    return isFinalityStalled(network) ? 'no block has become final for ' + network.withoutFinality + ' s' : '';
-  }
-
-  /**
    * @param {Network[]} shown
    * @param {function(Network, number): string} causeOf a network with its index; empty if it has no trouble
    * @returns {string[]} a sentence for each cause of trouble, with the networks that have it
@@ -257,18 +235,14 @@
 
   /**
    * @param {Network[]} shown
-   * @returns {string[]} sentences about failed and late payments, and about a lying tracker
+   * @returns {string[]} sentences about a lying tracker
    */
   function explanations(shown) {
-    const sentences = byCause(shown, (network, index) => trouble(network, shares(network, index)));
+    const sentences = [];
     for (const network of shown) {
       if (!network.lying || !network.misled?.length) continue;
       sentences.push(label(network) + ': ' + counted(network.misled.length, 'member') + ' got false addresses, '
         + network.suspecting + ' noticed the lie.');
-    }
-    const isAnyReachable = (/** @type {Network} */ network) => !network.members.every(isAtHome);
-    for (const network of shown.filter(one => one.lying && isAnyReachable(one))) {
-      sentences.push('Newcomers with an invitation do not need the ' + KINDS[network.kind].centre + '.');
     }
     return sentences;
   }

@@ -31,7 +31,7 @@ final class PlanFileTest {
 
     @Test
     void everyIncludedPlanCanBeRead() {
-        assertThat(PlanFile.INCLUDED).hasSize(17).allSatisfy(name -> {
+        assertThat(PlanFile.INCLUDED).hasSize(21).allSatisfy(name -> {
             FailurePlan plan = PlanFile.read(name);
             assertThat(plan.name()).isEqualTo(name);
             assertThat(plan.title()).isNotEqualTo(name);
@@ -77,6 +77,8 @@ final class PlanFileTest {
             seconds: 60 NL events: [{at: 1, spend: once}]      | only 'twice' is possible
             seconds: 60 NL events: [{at: 1, kill: servers}, {at: 2, lie: tracker}] | at 2 s cannot happen, because the servers are killed
             seconds: 60 NL events: [{at: 1, kill: 100%}, {at: 2, invited: 1}]      | at 2 s cannot happen, because all members are killed
+            seconds: 60 NL events: [{at: 1, censor: 3}]        | 'censor' is '3'; write a share of the validators
+            seconds: 60 NL events: [{at: 1, withhold: 101%}]   | 'withhold' is '101%'; write a share of the validators
             seconds: 60 NL homes: 50%                          | line 2: 'homes' names no routers
             seconds: 60 NL homes: {cone: 5%}                   | line 2: unknown kind of router 'cone'; known are usual,
             seconds: 60 NL homes: {usual: 5}                   | line 2: 'usual' is '5'; write a share
@@ -145,6 +147,16 @@ final class PlanFileTest {
         assertThat(plan.homes().among(4)).containsExactly(HomeKind.USUAL, HomeKind.USUAL, HomeKind.RANDOM_PORTS);
         assertThat(PlanFile.read("homes").homes().among(7)).hasSize(7);
         assertThat(PlanFile.read("homes-one-reachable").homes().among(100)).hasSize(99);
+    }
+
+    @Test
+    void censorsAreRoundedUpAmongTheValidators() {
+        for (int members = 4; members <= 25; members++) {
+            assertThat(PlanFile.read("one-censor").effects(members).get(0).members())
+                    .isOne();
+            assertThat(PlanFile.read("votes-withheld").effects(members).get(0).members())
+                    .isEqualTo((Math.min(members, 20) + 2) / 3);
+        }
     }
 
     @Test

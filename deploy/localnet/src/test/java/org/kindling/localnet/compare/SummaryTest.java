@@ -34,7 +34,8 @@ final class SummaryTest {
                 new RunResult.Finality(2, 4, List.of(4.0), 0),
                 new DoubleSpends.Counts(0, 0, 0),
                 new RunResult.Lies(0, 0),
-                OptionalInt.of(4));
+                OptionalInt.of(4),
+                RunResult.Censored.NONE);
     }
 
     private static Summary summary(RunResult... runs) {

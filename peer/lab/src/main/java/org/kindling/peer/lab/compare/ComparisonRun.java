@@ -46,6 +46,11 @@ final class ComparisonRun {
     /** This member makes no other payments in a plan with a double spend. */
     private static final int DOUBLE_SPENDER = 0;
 
+    private static final int CENSORED = 1;
+
+    /** After the tail, at most. Rationale: proposers are drawn, so the wait for an honest one has no bound. */
+    private static final Duration CENSORED_TAIL = Duration.ofMinutes(2);
+
     private static final Duration START_TIME = Duration.ofSeconds(30);
     /** After the end of the plan, so that the last payments can become final. */
     private static final Duration TAIL = Duration.ofSeconds(15);
@@ -87,6 +92,8 @@ final class ComparisonRun {
     private final Map<Hash, Integer> unanswered = new LinkedHashMap<>();
 
     private int cutOffFrom = Integer.MAX_VALUE;
+    private Censors censors = Censors.NONE;
+    private int turn;
     private int nextMember;
     private long serverRequests;
 
@@ -137,6 +144,7 @@ final class ComparisonRun {
         double longestGapSeconds = gaps.longestSeconds(second());
         int together = together();
         simulation.run(TAIL);
+        simulation.runUntil(() -> payments.censored(second()).unfinished() == 0, POLL, CENSORED_TAIL);
         List<int[]> seconds = payments.bySecond(plan.seconds());
         double memberSeconds = (double) members * calmSeconds;
         return new RunResult(
@@ -158,7 +166,8 @@ final class ComparisonRun {
                 payments.finality(plan.seconds(), second(), longestGapSeconds),
                 doubleSpends.counts(),
                 new RunResult.Lies(misled.size(), suspecting.size()),
-                OptionalInt.of(together));
+                OptionalInt.of(together),
+                payments.censored(second()));
     }
 
     private int together() {
@@ -225,6 +234,7 @@ final class ComparisonRun {
     // ------------------------------------------------------------------ incidents
 
     private void happen(FailurePlan.Incident incident) {
+        int validators = incident.ofValidators(setup.validators(members));
         switch (incident.kind()) {
             case NEWCOMERS -> add((int) incident.amount(), false);
             case INVITED -> add((int) incident.amount(), true);
@@ -233,8 +243,16 @@ final class ComparisonRun {
             case SPLIT -> split(incident.amount());
             case DOUBLE_SPEND -> spendTwice();
             case LYING_TRACKER -> tracker.setBehaviour(LabTracker.Behaviour.FORGING);
+            case CENSOR -> censor(new Censors(validators, censors.withholding()));
+            case WITHHOLD_VOTES -> censor(new Censors(censors.omitting(), validators));
             case RESTORE -> restore();
         }
+    }
+
+    private void censor(Censors next) {
+        censors = next;
+        Address payer = Address.of(participants.owners().get(CENSORED).publicKey());
+        simulation.peers().forEach(peer -> peer.view().ifPresent(next.of(peer.index(), payer)::applyTo));
     }
 
     private void add(int count, boolean areInvited) {
@@ -296,6 +314,7 @@ final class ComparisonRun {
     }
 
     private void restore() {
+        censor(Censors.NONE);
         cutOffFrom = Integer.MAX_VALUE;
         simulation.network().heal();
         tracker.setBehaviour(LabTracker.Behaviour.HONEST);
@@ -314,6 +333,10 @@ final class ComparisonRun {
         ready.removeIf(member -> member >= members || unanswered.containsValue(member));
         if (plan.has(FailurePlan.Kind.DOUBLE_SPEND)) {
             ready.removeIf(member -> member == DOUBLE_SPENDER);
+        }
+        if (censors.omitting() > 0 && ready.contains(CENSORED)) {
+            boolean isItsTurn = turn++ % Censors.TURN == 0;
+            ready.removeIf(member -> (member == CENSORED) != isItsTurn);
         }
         if (ready.isEmpty()) {
             return;
@@ -337,6 +360,9 @@ final class ComparisonRun {
                                 Address.of(participants.owners().get(payee).publicKey()), Amount.of(1)))
                 .sign(key);
         payments.submitted(payment.id(), second());
+        if (payer == CENSORED && censors.omitting() > 0) {
+            payments.markCensored(payment.id());
+        }
         unanswered.put(payment.id(), payer);
         submit(payer, payment);
     }

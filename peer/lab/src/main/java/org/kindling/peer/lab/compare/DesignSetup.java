@@ -22,12 +22,15 @@ record DesignSetup(Design design) {
     private static final int VALIDATORS_MAX = 20;
     private static final int DOORS = 4;
 
+    int validators(int members) {
+        return design == Design.CLIENT_SERVER ? 1 : Math.min(members, VALIDATORS_MAX);
+    }
+
     Participants participants(Simulation simulation, int members) {
-        int validators = design == Design.CLIENT_SERVER ? 1 : Math.min(members, VALIDATORS_MAX);
         return new Participants(
                 simulation.random(),
                 members,
-                new ConsensusSetup(validators, Comparison.SLOT_MILLIS, Voting.Stall.WAIT));
+                new ConsensusSetup(validators(members), Comparison.SLOT_MILLIS, Voting.Stall.WAIT));
     }
 
     /** Starts the first peers of a network. */

@@ -33,7 +33,11 @@ public record FailurePlan(String name, String title, int seconds, List<Incident>
         DOUBLE_SPEND,
         /** From now on the tracker names only peers that do not exist. */
         LYING_TRACKER,
-        /** Everything that was stopped starts again from its own disk, a split ends, and the tracker is honest. */
+        /** From now on this share of the validators leaves one payer out of its blocks. A server is one validator. */
+        CENSOR,
+        /** From now on this share of the validators signs no votes. */
+        WITHHOLD_VOTES,
+        /** Everything that was stopped starts again from its own disk, a split ends, and all are honest. */
         RESTORE
     }
 
@@ -41,13 +45,18 @@ public record FailurePlan(String name, String title, int seconds, List<Incident>
      * @param atSecond since the network runs
      * @param amount number of new members, or a share from 0 to 1; 0 if the kind has none
      */
-    public record Incident(int atSecond, Kind kind, double amount) {}
+    public record Incident(int atSecond, Kind kind, double amount) {
+        /** Its share of so many validators, rounded up. */
+        int ofValidators(int validators) {
+            return (int) Math.ceil(Math.round(100 * amount) * validators / 100.0);
+        }
+    }
 
     /**
      * An incident in a network of a known size.
      *
-     * @param members how many it adds, kills or cuts off
-     * @param among the running members before a kill; otherwise all members before the incident
+     * @param members how many it adds, kills, cuts off or makes censors
+     * @param among the running members before a kill, the validators for censors; otherwise all members before the incident
      */
     public record Effect(Incident incident, int members, int among) {}
 
@@ -66,6 +75,10 @@ public record FailurePlan(String name, String title, int seconds, List<Incident>
         return incidents.stream().anyMatch(incident -> incident.kind() == kind);
     }
 
+    public boolean hasCensors() {
+        return has(Kind.CENSOR) || has(Kind.WITHHOLD_VOTES);
+    }
+
     /** Seconds until the first incident, or all of them. */
     public int calmSeconds() {
         return incidents.stream().mapToInt(Incident::atSecond).min().orElse(seconds);
@@ -76,11 +89,13 @@ public record FailurePlan(String name, String title, int seconds, List<Incident>
         List<Effect> effects = new ArrayList<>();
         int all = founders;
         int running = founders;
+        int validators = new DesignSetup(Design.HYBRID).validators(founders);
         for (Incident incident : incidents) {
             Effect effect = switch (incident.kind()) {
                 case NEWCOMERS, INVITED -> new Effect(incident, (int) incident.amount(), all);
                 case KILL_MEMBERS -> new Effect(incident, (int) Math.round(incident.amount() * running), running);
                 case SPLIT -> new Effect(incident, all - (int) Math.round((1 - incident.amount()) * all), all);
+                case CENSOR, WITHHOLD_VOTES -> new Effect(incident, incident.ofValidators(validators), validators);
                 case KILL_SERVERS, DOUBLE_SPEND, LYING_TRACKER, RESTORE -> new Effect(incident, 0, all);
             };
             effects.add(effect);
@@ -91,7 +106,7 @@ public record FailurePlan(String name, String title, int seconds, List<Incident>
                 }
                 case KILL_MEMBERS -> running -= effect.members();
                 case RESTORE -> running = all;
-                case KILL_SERVERS, SPLIT, DOUBLE_SPEND, LYING_TRACKER -> {}
+                case KILL_SERVERS, SPLIT, DOUBLE_SPEND, LYING_TRACKER, CENSOR, WITHHOLD_VOTES -> {}
             }
         }
         return effects;

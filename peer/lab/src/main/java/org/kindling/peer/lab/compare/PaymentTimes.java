@@ -28,6 +28,10 @@ public final class PaymentTimes {
             this.submitted = submitted;
         }
 
+        double waitSeconds(double now) {
+            return Objects.requireNonNullElse(finalised, now) - submitted;
+        }
+
         RunResult.Outcome outcome() {
             if (finalised != null && finalised - submitted <= PROMPT_SECONDS) {
                 return RunResult.Outcome.FINAL;
@@ -41,6 +45,7 @@ public final class PaymentTimes {
 
     private final Map<Hash, Payment> payments = new LinkedHashMap<>();
     private final List<Payment> unsent = new ArrayList<>();
+    private final List<Payment> censored = new ArrayList<>();
 
     /** If a payment is submitted again, the earlier attempt keeps its outcome. */
     public void submitted(Hash id, double second) {
@@ -53,6 +58,21 @@ public final class PaymentTimes {
     /** A payment that could not be created, because there was no peer or server to ask for the account. */
     public void failed(double second) {
         unsent.add(new Payment(second));
+    }
+
+    /** Censors leave out this submitted payment. */
+    void markCensored(Hash id) {
+        censored.add(Objects.requireNonNull(payments.get(id)));
+    }
+
+    /** @param now until then a payment that is not final has waited */
+    RunResult.Censored censored(double now) {
+        List<Payment> accepted =
+                censored.stream().filter(payment -> payment.isAccepted).toList();
+        return new RunResult.Censored(
+                accepted.stream().map(payment -> payment.waitSeconds(now)).toList(), (int) accepted.stream()
+                        .filter(payment -> payment.finalised == null)
+                        .count());
     }
 
     public void accepted(Hash id) {
@@ -90,7 +110,7 @@ public final class PaymentTimes {
         int unfinished = 0;
         for (Payment payment : payments.values()) {
             if (payment.isAccepted && payment.submitted >= 0 && payment.submitted < seconds) {
-                double wait = Objects.requireNonNullElse(payment.finalised, now) - payment.submitted;
+                double wait = payment.waitSeconds(now);
                 int second = (int) payment.submitted;
                 waits.add(wait);
                 longest.set(second, Math.max(longest.get(second), wait));

@@ -44,7 +44,26 @@ public record RunResult(
         Finality finality,
         DoubleSpends.Counts doubleSpends,
         Lies lies,
-        OptionalInt together) {
+        OptionalInt together,
+        Censored censored) {
+    /**
+     * The accepted payments that a payer made while censors left it out.
+     *
+     * @param waitSeconds of each, until it was final or the run ended
+     * @param unfinished those that were not final at the end
+     */
+    public record Censored(List<Double> waitSeconds, int unfinished) {
+        public static final Censored NONE = new Censored(List.of(), 0);
+
+        public double percentWithinFourSlots() {
+            return 100.0
+                    * waitSeconds.stream()
+                            .filter(wait -> 1_000 * wait <= 4 * Comparison.SLOT_MILLIS)
+                            .count()
+                    / Math.max(1, waitSeconds.size());
+        }
+    }
+
     /**
      * How long finality took. A payment that is not final at the end counts with the time that it has waited.
      *

@@ -148,6 +148,38 @@ final class ComparisonTest {
     }
 
     @Test
+    void oneHonestValidatorLetsACensoredPayerThroughAndAServerHasNone() {
+        FailurePlan plan = plan(new Incident(1, Kind.CENSOR, 0.8));
+
+        RunResult peers = run(Design.HYBRID, plan);
+        RunResult server = run(Design.CLIENT_SERVER, plan);
+
+        assertThat(peers.censored().waitSeconds()).hasSizeGreaterThan(25);
+        assertThat(peers.censored().unfinished()).isZero();
+        assertThat(peers.censored().percentWithinFourSlots()).isLessThan(100);
+        assertThat(server.censored().waitSeconds())
+                .hasSizeGreaterThan(25)
+                .hasSize(server.censored().unfinished());
+        assertThat(server.payments(Outcome.FINAL)).isGreaterThan(85);
+    }
+
+    @Test
+    void allValidatorsShutAPayerOutAndAThirdStopsFinalityUntilTheyAreRestored() {
+        RunResult result = run(
+                Design.HYBRID,
+                plan(
+                        new Incident(1, Kind.CENSOR, 1),
+                        new Incident(14, Kind.WITHHOLD_VOTES, 0.33),
+                        new Incident(30, Kind.RESTORE, 0)));
+
+        assertThat(result.seconds().get(3))
+                .as("final, included, waiting, failed")
+                .containsExactly(3, 0, 1, 0);
+        assertThat(result.seconds().get(16)).containsExactly(0, 3, 1, 0);
+        assertThat(result.finality().unfinished()).isZero();
+    }
+
+    @Test
     void trafficDoesNotDependOnHowManyNewMembersADesignAdmits() {
         RunResult one = run(Design.HYBRID, LYING_TRACKER);
         RunResult four = run(Design.HYBRID, SERVERS_KILLED);

@@ -253,8 +253,7 @@ final class ShowPageIT {
             hybrid.followAdvice("the turn of an honest validator", "Censor");
             assertThat(headline).containsText("The server and 3 of 4 validators leave out one payer");
             press(page, "Censor");
-            assertThat(hybrid.panel())
-                    .containsText(Pattern.compile("shut out.*\\D0of its payments final([5-9]|\\d\\d+)waiting"));
+            assertThat(hybrid.panel()).containsText(Pattern.compile("shut out.*\\D0final([5-9]|\\d\\d+)waiting"));
             hybrid.followAdvice("No honest validator is left", "Restore");
             hybrid.shows("✓ The payer has caught up");
             server.shows("✓ The payer has caught up");

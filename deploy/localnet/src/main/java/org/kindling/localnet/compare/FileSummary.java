@@ -1,10 +1,8 @@
 package org.kindling.localnet.compare;
 
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Stream;
 import org.kindling.peer.lab.compare.Design;
@@ -162,34 +160,16 @@ public final class FileSummary extends Findings {
         return samples.best(line.measure().better, noise);
     }
 
-    private Stream<Line> wins(Design design) {
-        return lines.stream().filter(line -> best(line).contains(design));
-    }
-
     @Override
-    public Map<String, Double> medians(Design design) {
-        Map<String, Double> medians = new LinkedHashMap<>();
-        lines.stream()
-                .filter(line -> samples(line).isMeasured(design))
-                .forEach(line -> medians.put(line.slug(), samples(line).median(design)));
-        return medians;
-    }
-
-    @Override
-    public List<String> bestFigures(Design design) {
-        return wins(design).map(Line::slug).toList();
-    }
-
-    @Override
-    List<String> merits(Design design) {
-        return wins(design).map(line -> line.measure().merit).distinct().toList();
-    }
-
-    @Override
-    List<Row> rows() {
+    Stream<Score> scores() {
         return lines.stream()
-                .map(line -> samples(line).row(line.title(), line.measure()::format, best(line)))
-                .toList();
+                .map(line -> new Score(
+                        line.slug(),
+                        line.title(),
+                        samples(line),
+                        line.measure()::format,
+                        best(line),
+                        line.measure().merit));
     }
 
     @Override

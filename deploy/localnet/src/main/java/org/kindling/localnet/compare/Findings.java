@@ -1,8 +1,11 @@
 package org.kindling.localnet.compare;
 
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.DoubleFunction;
+import java.util.stream.Stream;
 import org.kindling.peer.lab.compare.Design;
 
 /** What a comparison of designs has found, as the terminal, the JSON output and the report need it. */
@@ -16,7 +19,28 @@ public abstract class Findings {
     /** @param cells one for each design */
     record Row(String title, List<Cell> cells) {}
 
+    /**
+     * A figure of all designs.
+     *
+     * @param slug its name in JSON
+     * @param merit what the best designs have
+     */
+    record Score(
+            String slug,
+            String title,
+            Samples samples,
+            DoubleFunction<String> format,
+            List<Design> best,
+            String merit) {}
+
     Findings() {}
+
+    abstract Stream<Score> scores();
+
+    /** Those of the table. */
+    Stream<Score> shown() {
+        return scores();
+    }
 
     public abstract String title();
 
@@ -34,18 +58,35 @@ public abstract class Findings {
     public abstract int seeds();
 
     /** By the names of the figures in JSON. */
-    public abstract Map<String, Double> medians(Design design);
+    public Map<String, Double> medians(Design design) {
+        Map<String, Double> medians = new LinkedHashMap<>();
+        scores().filter(score -> score.samples().isMeasured(design))
+                .forEach(score -> medians.put(score.slug(), score.samples().median(design)));
+        return medians;
+    }
 
     /** The names of the figures in which this design is the best, alone or with others. */
-    public abstract List<String> bestFigures(Design design);
+    public final List<String> bestFigures(Design design) {
+        return scores().filter(score -> score.best().contains(design))
+                .map(Score::slug)
+                .toList();
+    }
 
     /** The same in words. */
-    abstract List<String> merits(Design design);
+    final List<String> merits(Design design) {
+        return shown().filter(score -> score.best().contains(design))
+                .map(Score::merit)
+                .distinct()
+                .toList();
+    }
 
     /** Sentences that are needed to read the table rightly. */
     public abstract List<String> notes();
 
-    abstract List<Row> rows();
+    final List<Row> rows() {
+        return shown().map(score -> score.samples().row(score.title(), score.format(), score.best()))
+                .toList();
+    }
 
     /** Heads, then one row for each run, for spreadsheets. */
     abstract List<List<String>> runRows();

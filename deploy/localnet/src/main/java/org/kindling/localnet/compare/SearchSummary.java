@@ -1,10 +1,8 @@
 package org.kindling.localnet.compare;
 
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.OptionalDouble;
 import java.util.function.Function;
 import java.util.stream.DoubleStream;
@@ -74,14 +72,13 @@ public final class SearchSummary extends Findings {
             };
         }
 
-        String title() {
-            return measure.title() + (measure.isShare() ? ", %: " : ": ") + peers + " peers, " + state();
-        }
-
         /** Few messages are no merit where searches fail. */
-        List<Design> best() {
-            int better = phase == Phase.INTACT ? Samples.LOWER : Samples.NEITHER;
-            return samples.best(measure.isShare() ? Samples.HIGHER : better, /* noise= */ 5);
+        Score score() {
+            String title = measure.title() + (measure.isShare() ? ", %: " : ": ") + peers + " peers, " + state();
+            int better = measure.isShare() ? Samples.HIGHER : phase == Phase.INTACT ? Samples.LOWER : Samples.NEITHER;
+            String merit = measure.isShare() ? "most hits (" + state() + ")" : "fewest messages";
+            return new Score(
+                    slug(), title, samples, SearchSummary::format, samples.best(better, /* noise= */ 5), merit);
         }
     }
 
@@ -150,36 +147,15 @@ public final class SearchSummary extends Findings {
     }
 
     @Override
-    public Map<String, Double> medians(Design design) {
-        Map<String, Double> medians = new LinkedHashMap<>();
-        lines.forEach(line -> medians.put(line.slug(), line.samples().median(design)));
-        return medians;
-    }
-
-    private Stream<Line> wins(Design design) {
-        return lines.stream().filter(line -> line.best().contains(design));
+    Stream<Score> scores() {
+        return lines.stream().map(Line::score);
     }
 
     @Override
-    public List<String> bestFigures(Design design) {
-        return wins(design).map(Line::slug).toList();
-    }
-
-    @Override
-    List<String> merits(Design design) {
-        return wins(design)
-                .filter(line -> line.peers() == peers)
-                .map(line -> line.measure().isShare() ? "most hits (" + line.state() + ")" : "fewest messages")
-                .distinct()
-                .toList();
-    }
-
-    @Override
-    List<Row> rows() {
+    Stream<Score> shown() {
         return lines.stream()
                 .filter(line -> line.peers() == peers || line.phase() == Phase.INTACT)
-                .map(line -> line.samples().row(line.title(), SearchSummary::format, line.best()))
-                .toList();
+                .map(Line::score);
     }
 
     @Override

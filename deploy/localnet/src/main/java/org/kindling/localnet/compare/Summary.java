@@ -13,6 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.kindling.peer.lab.compare.Comparison;
 import org.kindling.peer.lab.compare.Design;
 import org.kindling.peer.lab.compare.FailurePlan;
@@ -157,10 +158,13 @@ public final class Summary extends Findings {
     }
 
     @Override
-    List<Row> rows() {
-        return figures().stream()
-                .map(figure -> samples(figure).row(figure.title() + total(figure), figure::format, best(figure)))
-                .toList();
+    Stream<Score> scores() {
+        return LINES.stream().filter(line -> isRelevant(line.figure())).map(line -> {
+            Figure figure = line.figure();
+            List<Design> best = samples(figure).best(line.better(), line.noise());
+            return new Score(
+                    figure.slug(), figure.title() + total(figure), samples(figure), figure::format, best, line.merit());
+        });
     }
 
     /** What a count is a part of. */
@@ -197,33 +201,6 @@ public final class Summary extends Findings {
         return medians;
     }
 
-    private List<Design> best(Figure figure) {
-        Line line =
-                LINES.stream().filter(one -> one.figure() == figure).findFirst().orElseThrow();
-        return samples(figure).best(line.better(), line.noise());
-    }
-
-    @Override
-    public List<String> bestFigures(Design design) {
-        return wins(design).stream().map(Figure::slug).toList();
-    }
-
-    /** The figures in which this design is the best, alone or with others. */
-    public List<Figure> wins(Design design) {
-        return figures().stream()
-                .filter(figure -> best(figure).contains(design))
-                .toList();
-    }
-
-    @Override
-    List<String> merits(Design design) {
-        List<Figure> wins = wins(design);
-        return LINES.stream()
-                .filter(line -> wins.contains(line.figure()))
-                .map(Line::merit)
-                .toList();
-    }
-
     @Override
     public List<String> notes() {
         List<String> notes = new ArrayList<>();
@@ -257,8 +234,8 @@ public final class Summary extends Findings {
                             + " relay its payments and vote for the blocks of others. Peer designs differ here only by chance.");
         }
         if (plan.hasCensors()) {
-            notes.add("P2P does not help against a single validator, which the server is here; against a third of the"
-                    + " validators that withholds its votes; or against administrators who remove a member.");
+            notes.add("P2P does not help if there is only one validator, as with the server; if a third of the"
+                    + " validators withholds votes; or if administrators remove the member.");
         }
         if (!plan.homes().isEmpty()) {
             notes.add(homes());

@@ -119,15 +119,11 @@
    * @returns {Advice|undefined} for payments that are late or fail although all runs
    */
   function delayAdvice(network, recent) {
-    if (Math.min(recent.final ?? 1, recent.accepted ?? 1) >= NEARLY_ALL && !isFinalityStalled(network)) return undefined;
-    const last = pastEvents().findLast(event => event.action === 'restore');
-    if (last && shownSeconds() - last.seconds < 4 * network.promptSeconds) {
-      return {cause: 'The network is catching up.', remedy: 'Wait for a few blocks.'};
-    }
+    if ((recent.final ?? recent.accepted ?? 1) >= NEARLY_ALL && !isFinalityStalled(network)) return undefined;
     if (network.overloaded) return OVERLOADED;
-    return isFinalityStalled(network)
-      ? {cause: 'The validators are linked, but no block has enough votes yet.', remedy: 'Wait for a few blocks.'}
-      : undefined;
+    const cause = isFinalityStalled(network) ? 'No block has enough votes yet.'
+      : 'Some recent payments were late or failed.';
+    return {cause, remedy: 'Wait for a few blocks.'};
   }
 
   /**
@@ -136,7 +132,7 @@
    */
   function topicAdvice(network) {
     const last = pastEvents().at(-1), {file} = network, two = network.doubleSpends.at(-1) ?? [];
-    if (last && ADDING.includes(last.action) && addedBy(network, last).some(member => !member.hasJoined)) {
+    if (last && ADDING.includes(last.action) && joinVerdict(network, last).tone !== 'good') {
       return joinObstacle(network, last) ?? joinDelay(network);
     }
     if (isFileShown() && file?.failure) {

@@ -9,8 +9,8 @@
    * @property {number} longestWait in seconds
    */
 
-  const CENSOR_LIMITS = 'P2P is no help against a single validator, a third that withholds votes,'
-    + ' or administrators who remove a member.';
+  const CENSOR_LIMITS = 'P2P does not help if there is only one validator,'
+    + ' if a third withholds votes, or if administrators remove the member.';
 
   /** @returns {boolean} whether the payer is the topic: until another action, or the second restore */
   function isCensorShown() {

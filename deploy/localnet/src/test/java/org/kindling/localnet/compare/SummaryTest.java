@@ -54,9 +54,9 @@ final class SummaryTest {
     void aDesignWinsOnlyWhereAnotherIsClearlyWorse() {
         Summary summary = summary(run(Design.CLIENT_SERVER, 30, 0), run(Design.PURE, 1, 0), run(Design.HYBRID, 0, 0));
 
-        assertThat(summary.wins(Design.CLIENT_SERVER)).isEmpty();
-        assertThat(summary.wins(Design.PURE)).containsExactly(Figure.OUTAGE);
-        assertThat(summary.wins(Design.HYBRID)).containsExactly(Figure.OUTAGE);
+        assertThat(summary.bestFigures(Design.CLIENT_SERVER)).isEmpty();
+        assertThat(summary.bestFigures(Design.PURE)).containsExactly(Figure.OUTAGE.slug());
+        assertThat(summary.bestFigures(Design.HYBRID)).containsExactly(Figure.OUTAGE.slug());
     }
 
     @Test

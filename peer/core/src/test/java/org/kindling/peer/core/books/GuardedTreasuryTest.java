@@ -81,6 +81,19 @@ final class GuardedTreasuryTest {
     }
 
     @Test
+    void aKeyThatIsAdmittedWhileItIsReplacedGetsNoCreditByItsReturn() {
+        club.must(EVE, limit(50));
+        club.must(FOUNDER, keys(2, ANNA, BEN));
+        club.must(EVE, keys(1, PHONE));
+        assertThat(club.sendFor(EVE, keys(1, EVE), PHONE)).isEmpty();
+
+        club.must(PHONE, join(club, PHONE, EVE));
+        club.must(EVE, keys(1, PHONE));
+
+        assertThat(creditOf(PHONE)).isZero();
+    }
+
+    @Test
     void votesForTheDefaultDoNotCoverLaterMembers() {
         club.must(FOUNDER, keys(2, ANNA, BEN));
         List.of(ANNA, BEN).forEach(signer -> club.must(signer, limit(50)));

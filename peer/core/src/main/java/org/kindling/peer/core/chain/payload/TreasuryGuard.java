@@ -86,6 +86,8 @@ public record TreasuryGuard(StateView state, KeyStatus treasury) {
     public static void admit(StateEditor state, NetworkSpec spec, PublicKey key, List<Recovery.Approval> approvals) {
         if (against(state, spec, approvals).isPresent()
                 && (state.creditLimit(key) > 0
+                        // It has no credit only until its holder names it again.
+                        || PresentKeys.isDiscarded(state, key)
                         || state.proposal(Setting.CREDIT_LIMIT, Optional.empty())
                                 .isPresent())) {
             state.choose(Setting.CREDIT_LIMIT, Optional.of(key), OptionalLong.of(0));

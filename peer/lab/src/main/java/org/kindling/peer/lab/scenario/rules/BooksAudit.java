@@ -124,7 +124,11 @@ final class BooksAudit {
         boolean isOnlyRole =
                 powers.assign(key, role, isNamed) && role.includes(MemberRole.ADMIN) && powers.areBounded();
         if (isOnlyRole
-                || isNew && !powers.mayLend(approving) && (limitOf(key) > 0 || ballots.containsKey(DEFAULT_LIMIT))) {
+                || isNew
+                        && !powers.mayLend(approving)
+                        && (limitOf(key) > 0
+                                || !powers.mayBorrow(key) && !powers.isTreasury(key)
+                                || ballots.containsKey(DEFAULT_LIMIT))) {
             Subject own = new Subject(Setting.CREDIT_LIMIT, Optional.of(key));
             settings.put(own, OptionalLong.of(0));
             ballots.remove(own);

@@ -394,8 +394,8 @@ public final class OwnTransactions {
     }
 
     /**
-     * A rival from another peer may be lost with that peer, and then neither would be made. An earlier one that was void
-     * for a while is no wish to replace this one.
+     * A rival from another peer may be lost with that peer, and then neither would be made. An earlier one that was
+     * void for a while is no wish to replace this one.
      */
     private boolean isReplacedHere(Transaction transaction, Mempool mempool) {
         return mempool.isReplaced(transaction)

@@ -138,7 +138,7 @@ final class Reconciliation {
         return notes;
     }
 
-    /** Writes the new answers, and withdraws their requests with those of an interrupted run; empty if there are none. */
+    /** Writes the new answers, and withdraws all their requests that are open; empty if there are none. */
     Optional<Runnable> storing() {
         List<Payload.Ask> asks = result.answers().stream()
                 .flatMap(answer -> answer.asks(Books.newSerial()).stream())

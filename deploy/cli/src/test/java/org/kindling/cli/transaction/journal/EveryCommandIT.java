@@ -20,10 +20,12 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.kindling.cli.CommandOutput;
 import org.kindling.cli.Main;
 import org.kindling.cli.Networks;
+import org.kindling.cli.Noon;
 import org.kindling.cli.TestNetwork;
 import org.kindling.cli.books.Clubs;
 import org.kindling.cli.option.CapsuleArgument;
@@ -42,6 +44,7 @@ import picocli.CommandLine;
  * -} one that only prepares, or with {@code ?} one that is repeated until it succeeds. {@code $NAME} is the request, or
  * else the id or text, that a line has printed.
  */
+@ExtendWith(Noon.class)
 final class EveryCommandIT {
     private static final Pattern LINE = Pattern.compile("(?:(\\w+)=)?([-?]|\\d+) (.+)");
 
@@ -73,7 +76,7 @@ final class EveryCommandIT {
             2 dues set $FOUNDER 4 Anna Ben --every month --last $LATER
             2 dues end $FOUNDER --everyone
             2 import payments ~/payments.csv $FOUNDER --yes
-            3 import deposits ~/bank.csv $FOUNDER --not-bank all --yes
+            5 import deposits ~/bank.csv $FOUNDER --not-bank all --yes
             - wallet send ~/cleo.wallet --to Ben=5 $FINAL
             2 member revoke Cleo --write-off $ADMIN
             3 treasury handover $FOUNDER --to Anna

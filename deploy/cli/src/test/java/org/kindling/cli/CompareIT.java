@@ -3,6 +3,8 @@ package org.kindling.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -33,9 +35,7 @@ final class CompareIT {
         assertThat(result.at("/designs/hybrid/outageSeconds").asDouble()).isZero();
         assertThat(result.at("/best/hybrid").toString()).contains("acceptedPercent");
         for (String name : FILES) {
-            assertThat(directory.resolve("other").resolve(name))
-                    .as(name)
-                    .hasSameBinaryContentAs(directory.resolve("one").resolve(name));
+            assertThat(withoutVersion("other", name)).as(name).isEqualTo(withoutVersion("one", name));
         }
         assertThat(directory.resolve("one/report.html"))
                 .content()
@@ -129,7 +129,14 @@ final class CompareIT {
         assertThat(CommandOutput.by("compare", "search", "--peers", "19").err()).contains("it must be 20 to");
     }
 
-    private static String[] comparing(String out) {
-        return new String[] {"compare", "plan.yaml", "--peers", "4", "--seeds", "1..2", "--out", out, "--json"};
+    /** One character for each byte. Only a packaged command knows its version. */
+    private String withoutVersion(String out, String name) throws IOException {
+        return Files.readString(directory.resolve(out).resolve(name), StandardCharsets.ISO_8859_1)
+                .replaceFirst(", kindling [^<]*\\. Bars are", "");
+    }
+
+    private String[] comparing(String out) {
+        String plan = directory.resolve("plan.yaml").toString();
+        return new String[] {"compare", plan, "--peers", "4", "--seeds", "1..2", "--out", out, "--json"};
     }
 }

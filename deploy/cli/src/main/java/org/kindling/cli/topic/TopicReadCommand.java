@@ -42,7 +42,7 @@ final class TopicReadCommand implements Runnable {
 
     @Option(
             names = "--after",
-            paramLabel = "N",
+            paramLabel = "CURSOR",
             converter = Count.FromZero.class,
             description = "Begin after the post with this number (default: 0).")
     private long after;

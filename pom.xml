@@ -96,6 +96,7 @@
     <kindling.seeds.all>false</kindling.seeds.all>
     <coverageArgLine/>
     <kindling.newer.jvm/>
+    <kindling.linux.jvm/>
     <!-- Test classes of one module that run at a time, each in its own JVM. Integration tests mostly wait. -->
     <kindling.forks>1</kindling.forks>
     <kindling.it.forks>3</kindling.it.forks>
@@ -107,7 +108,7 @@
     <!-- The serial collector saves a tenth of the time on two cores. Saved fuzzing inputs run as ordinary tests, without
          instrumentation; a fuzzing run (JAZZER_FUZZ=1) sets -Djazzer.hooks=true. -->
     <jazzer.hooks>false</jazzer.hooks>
-    <kindling.test.jvm>${kindling.newer.jvm} ${kindling.test.jit} -Djazzer.hooks=${jazzer.hooks} -Djunit.jupiter.extensions.autodetection.enabled=true -Xshare:auto -XX:+UseSerialGC -XX:MetaspaceSize=256m -XX:+EnableDynamicAgentLoading --add-opens=java.base/java.nio=ALL-UNNAMED --add-opens=java.base/sun.nio.ch=ALL-UNNAMED</kindling.test.jvm>
+    <kindling.test.jvm>${kindling.newer.jvm} ${kindling.linux.jvm} ${kindling.test.jit} -Djazzer.hooks=${jazzer.hooks} -Djunit.jupiter.extensions.autodetection.enabled=true -Xshare:auto -XX:+UseSerialGC -XX:MetaspaceSize=256m -XX:+EnableDynamicAgentLoading --add-opens=java.base/java.nio=ALL-UNNAMED --add-opens=java.base/sun.nio.ch=ALL-UNNAMED</kindling.test.jvm>
 
     <kindling.filled.by.picocli>picocli.CommandLine.Spec,picocli.CommandLine.Option,picocli.CommandLine.Parameters,picocli.CommandLine.Mixin,picocli.CommandLine.ParentCommand,picocli.CommandLine.ArgGroup</kindling.filled.by.picocli>
     <kindling.root>${maven.multiModuleProjectDirectory}</kindling.root>

@@ -14,6 +14,11 @@
   <name>Kindling peer node</name>
   <description>A running peer: the core with sockets, files and the HTTP API.</description>
 
+  <properties>
+    <!-- No other module is built meanwhile. -->
+    <kindling.forks>2</kindling.forks>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>org.kindling</groupId>

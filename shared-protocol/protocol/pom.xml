@@ -14,6 +14,11 @@
   <name>Kindling shared protocol</name>
   <description>Types, encodings and signatures of messages and the ledger.</description>
 
+  <properties>
+    <!-- No other module is built meanwhile. -->
+    <kindling.forks>2</kindling.forks>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>org.bouncycastle</groupId>

@@ -27,7 +27,7 @@ import org.kindling.cli.transaction.Charging;
 import org.kindling.cli.transaction.Club;
 import org.kindling.cli.transaction.Dispatch;
 import org.kindling.cli.transaction.PurposeOption;
-import org.kindling.client.Books;
+import org.kindling.club.Acts;
 import org.kindling.club.BankAnswer;
 import org.kindling.club.BankDate;
 import org.kindling.club.BankEntry;
@@ -140,9 +140,16 @@ final class Reconciliation {
 
     /** Writes the new answers, and withdraws all their requests that are open; empty if there are none. */
     Optional<Runnable> storing() {
-        List<Payload.Ask> asks = result.answers().stream()
-                .flatMap(answer -> answer.asks(Books.newSerial()).stream())
-                .toList();
+        List<Request> written = notes(/* isOnlyAlive= */ false);
+        int number = BankAnswer.in(written).size();
+        List<Payload.Ask> asks = new ArrayList<>();
+        for (BankAnswer answer : result.answers()) {
+            // An interrupted answer gets its serial again, and only its missing pieces are sent.
+            Hash place =
+                    new Marks().next(club.network().id().toString(), Integer.toString(number++), answer.toString());
+            asks.addAll(answer.asks(Acts.serial(place)));
+        }
+        asks.removeIf(ask -> written.containsAll(ask.requests(Address.of(treasury.account()))));
         List<Request> open = notes(/* isOnlyAlive= */ true);
         asks.forEach(ask -> open.addAll(ask.requests(Address.of(treasury.account()))));
         return open.isEmpty()

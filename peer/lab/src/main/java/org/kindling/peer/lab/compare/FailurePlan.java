@@ -56,7 +56,7 @@ public record FailurePlan(String name, String title, int seconds, List<Incident>
      * An incident in a network of a known size.
      *
      * @param members how many it adds, kills, cuts off or makes censors
-     * @param among the running members before a kill, the validators for censors; otherwise all members before the incident
+     * @param among the running members before a kill, or the validators; otherwise all members before the incident
      */
     public record Effect(Incident incident, int members, int among) {}
 

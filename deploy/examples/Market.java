@@ -9,6 +9,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.NullMarked;
 import org.kindling.api.topic.FinalPost;
 import org.kindling.client.light.VerifiedClient;
 import org.kindling.client.payment.Paid;
@@ -33,6 +34,7 @@ import org.kindling.protocol.proof.WalletLink;
  * <p>It does not hold the price until delivery, check that goods exist, or free an offer whose taker never pays. The
  * validator that makes a block decides which of its takers is first.
  */
+@NullMarked
 public final class Market {
     private static final Pattern OFFER = Pattern.compile("offer ([a-z]{1,40}) for ([1-9][0-9]{0,8})");
     private static final Pattern TAKE = Pattern.compile("take ([0-9]{1,15})");

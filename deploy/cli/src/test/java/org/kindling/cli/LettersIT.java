@@ -180,6 +180,8 @@ final class LettersIT {
             chess.await(PartnerAnswer.State.ENDED);
             rowing.await(PartnerAnswer.State.ENDED);
             assertThat(chess.client.balance(chess.treasury)).isEqualTo(before - 200);
+            chess.send(chess.treasury, chess.partners().bankTransfer("rowing", /* isReceived= */ false, 500));
+            assertThat(chess.other().owed()).isZero();
         }
     }
 

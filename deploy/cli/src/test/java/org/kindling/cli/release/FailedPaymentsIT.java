@@ -28,9 +28,11 @@ import org.kindling.client.payment.Outcome;
 import org.kindling.client.wallet.Wallet;
 import org.kindling.peer.club.books.statement.AuditReader;
 import org.kindling.peer.shell.api.request.Visibility;
+import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.ledger.Amount;
 import org.kindling.protocol.ledger.Height;
 import org.kindling.protocol.ledger.Payload;
+import org.kindling.protocol.ledger.Purpose;
 import org.kindling.protocol.ledger.Transaction;
 import org.kindling.protocol.ledger.TransactionBody;
 import org.kindling.protocol.proof.WalletLink;
@@ -122,6 +124,15 @@ final class FailedPaymentsIT {
         assertThat(new Visibility(true, Set.of()).shows(recorded))
                 .as("shown to others under private debts")
                 .isFalse();
+
+        Payload.Booking next =
+                Payload.Booking.to(Wallet.generate().address(), Amount.of(1), Purpose.of(Purpose.Kind.PAYMENT, ""));
+        Hash paid = verifying
+                .sendOnceAsync("after-the-failure", next)
+                .join()
+                .transaction()
+                .orElseThrow();
+        assertThat(verifying.sendOnce("after-the-failure", next).transaction()).contains(paid);
     }
 
     /** Its frames in hex. */

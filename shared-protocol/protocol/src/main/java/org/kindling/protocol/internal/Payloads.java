@@ -3,7 +3,6 @@ package org.kindling.protocol.internal;
 import java.util.List;
 import java.util.Optional;
 import org.kindling.protocol.crypto.Hash;
-import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Payload;
 import org.kindling.protocol.ledger.PayloadV2;
@@ -12,7 +11,6 @@ import org.kindling.protocol.ledger.PledgeAct;
 import org.kindling.protocol.ledger.Purpose;
 import org.kindling.protocol.ledger.Recovery;
 import org.kindling.protocol.ledger.Request;
-import org.kindling.protocol.ledger.Setting;
 import org.kindling.protocol.ledger.Transaction;
 import org.kindling.protocol.ledger.TransactionBody;
 import org.kindling.protocol.membership.Credential;
@@ -20,26 +18,8 @@ import org.kindling.protocol.membership.MemberChange;
 
 /** Finds one kind of payload, for callers that no other kind concerns; the others use {@link PayloadKind}. */
 public final class Payloads {
-    /** A vote on the period of reversals is encoded as one on the limit of this key, which every release can read. */
-    private static final Optional<PublicKey> OF_PERIOD = Optional.of(new PublicKey(Hash.ZERO.bytes()));
 
     private Payloads() {}
-
-    /** A vote as it is encoded, and as version 3 of the rules reads it. */
-    public static Payload.Configure asEncoded(Payload.Configure vote) {
-        return vote.setting() == Setting.REVERSAL_PERIOD
-                ? new Payload.Configure(Setting.CREDIT_LIMIT, OF_PERIOD, vote.value())
-                : vote;
-    }
-
-    /** The inverse of {@link #asEncoded}. */
-    public static Payload.Configure asMeant(Payload.Configure vote) {
-        return vote.setting() == Setting.CREDIT_LIMIT
-                        && vote.member().equals(OF_PERIOD)
-                        && vote.value().orElse(0) <= Setting.REVERSAL_PERIOD.most()
-                ? new Payload.Configure(Setting.REVERSAL_PERIOD, Optional.empty(), vote.value())
-                : vote;
-    }
 
     /** Whether it collects dues. The state does not know those paid by hand, so a peer trusts only its own claims. */
     public static boolean collectsDues(Transaction transaction) {

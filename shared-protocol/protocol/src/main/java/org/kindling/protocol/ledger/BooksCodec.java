@@ -11,7 +11,6 @@ import org.kindling.protocol.CanonicalForm;
 import org.kindling.protocol.Check;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.PublicKey;
-import org.kindling.protocol.internal.Payloads;
 import org.kindling.protocol.schema.AnswerRequestMessage;
 import org.kindling.protocol.schema.AskMessage;
 import org.kindling.protocol.schema.BookingMessage;
@@ -107,7 +106,7 @@ final class BooksCodec {
     }
 
     static ConfigureMessage toSchema(Payload.Configure vote) {
-        Payload.Configure configure = Payloads.asEncoded(vote);
+        Payload.Configure configure = vote.asEncoded();
         ConfigureMessage.Builder out = ConfigureMessage.newBuilder()
                 .setSetting(configure.setting().code())
                 .setValue(configure.value().orElse(-1) + 1);
@@ -116,10 +115,11 @@ final class BooksCodec {
     }
 
     static Payload.Configure configure(ConfigureMessage in) {
-        return Payloads.asMeant(new Payload.Configure(
-                Setting.of(in.getSetting()),
-                in.getMember().isEmpty() ? Optional.empty() : Optional.of(new PublicKey(bytes(in.getMember()))),
-                in.getValue() == 0 ? OptionalLong.empty() : OptionalLong.of(in.getValue() - 1)));
+        return new Payload.Configure(
+                        Setting.of(in.getSetting()),
+                        in.getMember().isEmpty() ? Optional.empty() : Optional.of(new PublicKey(bytes(in.getMember()))),
+                        in.getValue() == 0 ? OptionalLong.empty() : OptionalLong.of(in.getValue() - 1))
+                .asMeant();
     }
 
     static CosignMessage toSchema(Payload.Cosign cosign) {

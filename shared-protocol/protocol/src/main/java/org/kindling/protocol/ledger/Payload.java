@@ -438,6 +438,10 @@ public sealed interface Payload
      */
     @SuppressWarnings("OptionalUsedAsFieldOrParameterType")
     record Configure(Setting setting, Optional<PublicKey> member, OptionalLong value) implements Payload {
+
+        /** A vote on the period of reversals is encoded as one on this key's limit, which every release can read. */
+        private static final Optional<PublicKey> OF_PERIOD = Optional.of(new PublicKey(Hash.ZERO.bytes()));
+
         public Configure {
             Check.argument(
                     setting == Setting.TREASURY
@@ -480,6 +484,19 @@ public sealed interface Payload
         @Override
         public <R> R fold(Cases<R> cases) {
             return cases.configure(this);
+        }
+
+        /** The vote as it is encoded, and as version 3 of the rules reads it. */
+        public Configure asEncoded() {
+            return setting == Setting.REVERSAL_PERIOD ? new Configure(Setting.CREDIT_LIMIT, OF_PERIOD, value) : this;
+        }
+
+        Configure asMeant() {
+            return setting == Setting.CREDIT_LIMIT
+                            && member.equals(OF_PERIOD)
+                            && value.orElse(0) <= Setting.REVERSAL_PERIOD.most()
+                    ? new Configure(Setting.REVERSAL_PERIOD, Optional.empty(), value)
+                    : this;
         }
     }
 

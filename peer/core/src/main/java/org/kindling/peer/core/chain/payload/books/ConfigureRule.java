@@ -15,7 +15,6 @@ import org.kindling.peer.core.chain.payload.TreasuryGuard;
 import org.kindling.protocol.Fault;
 import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.internal.Feature;
-import org.kindling.protocol.internal.Payloads;
 import org.kindling.protocol.ledger.NetworkSpec;
 import org.kindling.protocol.ledger.Payload;
 import org.kindling.protocol.ledger.Setting;
@@ -60,9 +59,7 @@ public record ConfigureRule(Payload.Configure payload) implements PayloadRule {
     @Override
     public Optional<Fault> fault(StateView state, RuleContext context) {
         if (isReadAsLimit(state)) {
-            return new ConfigureRule(Payloads.asEncoded(payload))
-                    .fault(state, context)
-                    .map(any -> Fault.RULES_TOO_OLD);
+            return new ConfigureRule(payload.asEncoded()).fault(state, context).map(any -> Fault.RULES_TOO_OLD);
         }
         if (isOfBooks() && !context.spec().membership().isOn()) {
             return Optional.of(Fault.MEMBERSHIP_UNKNOWN);
@@ -153,7 +150,7 @@ public record ConfigureRule(Payload.Configure payload) implements PayloadRule {
     @Override
     public void apply(StateEditor state, StakeChanges stakes, RuleContext context) {
         if (isReadAsLimit(state)) {
-            new ConfigureRule(Payloads.asEncoded(payload)).apply(state, stakes, context);
+            new ConfigureRule(payload.asEncoded()).apply(state, stakes, context);
             return;
         }
         NetworkSpec spec = context.spec();

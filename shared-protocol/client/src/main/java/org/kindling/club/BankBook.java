@@ -2,6 +2,7 @@ package org.kindling.club;
 
 import java.time.LocalDate;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -65,9 +66,17 @@ final class BankBook {
 
         /** Its first units. */
         List<Share> part(long wanted) {
+            return part(wanted, Optional.empty());
+        }
+
+        private List<Share> part(long wanted, Optional<Address> first) {
             List<Share> part = new ArrayList<>();
-            shares.forEach(share -> part.add(
-                    new Share(share.entry(), Math.min(share.units(), wanted - Share.sum(part)), share.isInBank())));
+            shares.stream()
+                    .sorted(Comparator.comparing(
+                            share -> !first.equals(Optional.of(share.entry().member()))))
+                    .forEachOrdered(share -> part.add(new Share(
+                            share.entry(), Math.min(share.units(), wanted - Share.sum(part)), share.isInBank())));
+            part.removeIf(share -> share.units() <= 0);
             return part;
         }
     }
@@ -123,7 +132,7 @@ final class BankBook {
             answers.remove(answer.subject());
         } else {
             answers.put(answer.subject(), answer);
-            List<Share> shares = take(answer, Item::isByHand);
+            List<Share> shares = take(answer, Item::isByHand, Optional.empty());
             String name = BankEntry.nameOf(answer.subject());
             if (!shares.isEmpty()) {
                 named.put(name, new Item(name, answer.day(), Optional.of(answer.subject()), shares));
@@ -132,8 +141,8 @@ final class BankBook {
     }
 
     /** Explains the booked rows of an answer whose row is in the file, and returns all that the row is. */
-    List<Share> claim(BankAnswer answer) {
-        List<Share> shares = take(answer, item -> !item.isByHand());
+    List<Share> claim(BankAnswer answer, Optional<Address> member) {
+        List<Share> shares = take(answer, item -> !item.isByHand(), member);
         Optional.ofNullable(named.get(BankEntry.nameOf(answer.subject()))).ifPresent(own -> {
             own.open = 0;
             shares.addAll(own.shares);
@@ -141,12 +150,12 @@ final class BankBook {
         return shares;
     }
 
-    private List<Share> take(BankAnswer answer, Predicate<Item> condition) {
+    private List<Share> take(BankAnswer answer, Predicate<Item> condition, Optional<Address> first) {
         List<Share> shares = new ArrayList<>();
         answer.parts().forEach((name, units) -> {
             if (condition.test(item(name))) {
                 item(name).open -= units;
-                shares.addAll(item(name).part(units));
+                shares.addAll(item(name).part(units, first));
             }
         });
         return shares;

@@ -22,6 +22,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
 import java.util.function.ToLongFunction;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.kindling.api.books.StatementAnswer;
@@ -77,6 +78,8 @@ public final class BankMatching {
     private final List<Transfer> rows;
     private final NavigableSet<LocalDate> fileDays = new TreeSet<>();
     private final NavigableMap<LocalDate, List<Item>> bookedRows = new TreeMap<>();
+    private final Map<LocalDate, Long> bookedSums = new TreeMap<>();
+    private final Map<LocalDate, Long> rowSums = new TreeMap<>();
     private final List<Item> byHand = new ArrayList<>();
     private final Set<Item> offered = new LinkedHashSet<>();
     private final Map<Integer, Match> matches = new LinkedHashMap<>();
@@ -153,6 +156,8 @@ public final class BankMatching {
         /** An import has booked it before the fork, in other words. */
         IMPORTED,
         IGNORED,
+        /** Its answer names a deposit that was corrected since; the names are those of the corrections. */
+        TAKEN_BACK,
         /** Unexplained bookings add up to it; without any, it may be from before the fork. */
         MAYBE_SAME,
         /** An unexplained booking could be it, or a part of it. */
@@ -196,9 +201,11 @@ public final class BankMatching {
     /**
      * @param matches by line
      * @param unexplained the bookings by hand that could be a row of the file
+     * @param notBank those that this run declares to be no rows
      * @param answers that the ledger lacks
      */
-    public record Result(Map<Integer, Match> matches, List<Share> unexplained, List<BankAnswer> answers) {}
+    public record Result(
+            Map<Integer, Match> matches, List<Share> unexplained, List<Share> notBank, List<BankAnswer> answers) {}
 
     private BankMatching(List<Transfer> transfers, Ledger ledger, Wish wish) {
         this.ledger = ledger;
@@ -246,9 +253,10 @@ public final class BankMatching {
                 .max(Comparator.comparing(isOwn::test).thenComparing(BankEntry::day));
     }
 
-    /** The mark of a row with an id, whose end tells where such ids come from. */
-    public static Hash markWithSource(Hash ofRow, Hash ofSource) {
+    /** The mark of a row with an id, whose end tells that id and where such ids come from. */
+    public static Hash markWithSource(Hash ofRow, Hash ofId, Hash ofSource) {
         byte[] mark = ofRow.toArray();
+        System.arraycopy(ofId.toArray(), 0, mark, Hash.SIZE - Long.BYTES, Long.BYTES - SOURCE_BYTES);
         System.arraycopy(ofSource.toArray(), 0, mark, Hash.SIZE - SOURCE_BYTES, SOURCE_BYTES);
         return new Hash(Bytes.wrap(mark));
     }
@@ -257,20 +265,16 @@ public final class BankMatching {
         rows.forEach(this::byMark);
         open().forEach(row -> find(row, book.answers::get).ifPresent(answer -> claim(row, answer)));
         bookedRows.values().forEach(items -> items.removeIf(item -> !item.isUnexplained()));
+        bookedRows.forEach((day, items) ->
+                bookedSums.put(day, sum(items, item -> item.entry().units() > 0 ? item.open : 0)));
+        open().filter(row -> row.units() > 0).forEach(row -> rowSums.merge(row.date(), row.units(), Long::sum));
+        List<Transfer> unbooked = open().filter(row -> row.member().isPresent() || row.is(Choice.SAME))
+                .toList();
         open().filter(row -> !row.reply().bookings().isEmpty()).forEach(this::byReply);
         open().forEach(this::byReply);
         byHand.removeAll(chosen(notHere));
-        Map<String, Long> rests = new TreeMap<>();
-        (notBank.contains(ALL) ? asked() : chosen(notBank).stream())
-                .filter(Item::isUnexplained)
-                .forEach(item -> rests.put(item.name, item.open));
-        if (!rests.isEmpty()) {
-            remember(new BankAnswer(
-                    Choice.NOT_BANK,
-                    Hash.sha256(rests.toString().getBytes(StandardCharsets.UTF_8)),
-                    LocalDate.EPOCH,
-                    rests));
-        }
+        List<Share> settled = settle(notBank, unbooked);
+        rows.stream().filter(row -> row.units() > 0).forEach(this::checkCredit);
         byHand.removeIf(item -> notHere.contains(ALL) || !item.isUnexplained());
         List<Transfer> incoming = open().filter(row -> row.units() > 0).toList();
         rows.stream().filter(row -> !row.is(Choice.NEW)).forEach(row -> holdBack(row, incoming));
@@ -279,12 +283,68 @@ public final class BankMatching {
         new BankReturns(book, ledger.forkDay(), matches).match(rows);
         rows.forEach(this::rememberPayer);
         return new Result(
-                matches, asked().flatMap(item -> item.part(item.open).stream()).toList(), answers);
+                matches, asked().flatMap(item -> item.part(item.open).stream()).toList(), settled, answers);
+    }
+
+    /** {@link #ALL} counts once for a file, and for unbooked rows, so that a repetition takes no later booking. */
+    private List<Share> settle(List<String> names, List<Transfer> unbooked) {
+        Hash file = Hash.sha256(rows.stream()
+                .map(row -> row.mark().hex())
+                .sorted()
+                .collect(Collectors.joining())
+                .getBytes(StandardCharsets.UTF_8));
+        boolean takesAll = names.contains(ALL) && !book.answers.containsKey(file);
+        List<Item> items = Stream.concat(
+                        chosen(names).stream(),
+                        byHand.stream()
+                                .filter(item -> takesAll && unbooked.stream().anyMatch(row -> couldBe(item, row))))
+                .filter(Item::isUnexplained)
+                .distinct()
+                .toList();
+        Map<String, Long> rests = new TreeMap<>();
+        items.forEach(item -> rests.put(item.name, item.open));
+        if (!items.isEmpty()) {
+            Hash subject = takesAll ? file : Hash.sha256(rests.toString().getBytes(StandardCharsets.UTF_8));
+            remember(new BankAnswer(Choice.NOT_BANK, subject, LocalDate.EPOCH, rests));
+        }
+        return items.stream().flatMap(item -> item.part(item.open).stream()).toList();
+    }
+
+    /** An answered row stays open unless its member has what the bank got, or the bank has taken that back. */
+    private void checkCredit(Transfer row) {
+        Match match = matches.get(row.line());
+        if (match == null || match.finding() != Finding.SAME || match.shares().isEmpty()) {
+            return;
+        }
+        for (Share share : match.shares()) {
+            List<Item> back = book.corrections(share.entry())
+                    .filter(each -> each.bankDate().isEmpty() && !wish.notHere().contains(each.name()))
+                    .map(each -> book.item(each.name()))
+                    .toList();
+            Item own = book.named.get(share.entry().name());
+            if (!back.isEmpty() && sum(back, item -> item.open) > (own != null && own.isByHand() ? own.open : 0)) {
+                matches.put(
+                        row.line(),
+                        new Match(
+                                Finding.TAKEN_BACK,
+                                row.mark(),
+                                match.shares(),
+                                match.units(),
+                                back.stream().map(item -> item.name).toList()));
+                return;
+            }
+        }
+        if (row.party().isAssigned()
+                && match.shares().stream()
+                        .noneMatch(share ->
+                                row.member().equals(Optional.of(share.entry().member())))) {
+            match(row, Finding.WITH_OTHER_MEMBER, match.shares());
+        }
     }
 
     /**
-     * A booking by hand may have any member and amount, and be any time late. A booked row has what the bank has said,
-     * so it shares two of date, amount and payer with the same transfer in other words.
+     * A booking by hand may have any member and amount, and be any time late. So may, near its day, a booked row that
+     * the file lacks although it covers that day. One outside the file shares two of date, amount and payer.
      */
     private boolean couldBe(Item item, Transfer row) {
         if (!item.isUnexplained() || item.entry().units() > 0 != row.units() > 0) {
@@ -293,19 +353,45 @@ public final class BankMatching {
         if (item.isByHand()) {
             return row.daysAfter(item.day) <= DAYS_EARLY_MAX;
         }
-        if (row.is(Choice.SECOND) || source(item.mark.orElseThrow()) == source(row.mark())) {
+        boolean hasId = tail(item.mark.orElseThrow()) == tail(row.mark());
+        if (row.is(Choice.SECOND) || !hasId && (int) tail(item.mark.orElseThrow()) == (int) tail(row.mark())) {
             return false;
         }
         // A return may include a fee.
-        boolean hasAmount = row.traces().amounts().contains(item.open) || item.open <= -row.units();
-        if (row.traces().days().contains(item.day)) {
-            return hasAmount || wish.isStrict() && hasPayer(item, row);
+        boolean hasAmount =
+                row.traces().amounts().contains(item.open) || item.open <= -row.units() || hasShare(item, row);
+        boolean hasDay = row.traces().days().contains(item.day);
+        if (isScripted(row)) {
+            return hasAmount && (hasId || hasDay && hasPayer(item, row));
         }
-        long apart = Math.abs(row.daysAfter(item.day));
-        return hasAmount
-                && (fileDays.floor(item.day) != null && fileDays.ceiling(item.day) != null
-                        ? apart <= DAYS_MISSING_MAX && (wish.isStrict() || hasPayer(item, row))
-                        : apart <= DAYS_SHIFTED_MAX && hasPayer(item, row));
+        if (hasId || fileDays.floor(item.day) != null && fileDays.ceiling(item.day) != null) {
+            return true;
+        }
+        boolean isBatch = bookedSums.getOrDefault(item.day, 0L) == row.units() && item.open < row.units();
+        boolean isPart = rowSums.getOrDefault(row.date(), 0L) == item.open;
+        return hasDay
+                ? hasAmount || isBatch || hasPayer(item, row)
+                : Math.abs(row.daysAfter(item.day)) <= DAYS_SHIFTED_MAX
+                        && (row.member().isEmpty() ? isBatch : (hasAmount || isBatch || isPart) && hasPayer(item, row));
+    }
+
+    /** Whether the row is treated as a34d8bc did, which reversed nothing. */
+    private boolean isScripted(Transfer row) {
+        return !wish.isStrict()
+                && (row.units() > 0 || !row.isReturn() && !row.party().isAssigned());
+    }
+
+    private static boolean hasShare(Item item, Transfer row) {
+        return item.shares.size() > 1
+                        && row.units()
+                                == Share.sum(item.shares.stream()
+                                        .filter(share -> row.member()
+                                                .equals(Optional.of(
+                                                        share.entry().member())))
+                                        .toList())
+                || item.shares.size() > 1
+                        && item.isFor(row.member())
+                        && item.shares.stream().anyMatch(share -> share.units() == row.units());
     }
 
     private boolean hasPayer(Item item, Transfer row) {
@@ -346,9 +432,7 @@ public final class BankMatching {
     private List<Item> obstacles(Transfer row, List<Transfer> incoming) {
         List<Item> doubts = doubts(row);
         List<Item> hand = doubts.stream().filter(Item::isByHand).toList();
-        if (wish.isStrict()
-                || hand.isEmpty()
-                || row.units() < 0 && (row.isReturn() || row.party().isAssigned())) {
+        if (!isScripted(row) || hand.isEmpty()) {
             return doubts;
         }
         boolean waits = row.units() > 0
@@ -362,8 +446,10 @@ public final class BankMatching {
                                     incoming.stream()
                                             .filter(other -> other.line() != row.line())
                                             .map(other -> List.of(other.units())),
-                                    booked.stream()
-                                            .flatMap(List::stream)
+                                    hand.stream()
+                                            .filter(item ->
+                                                    incoming.stream().anyMatch(other -> item.isFor(other.member())))
+                                            .flatMap(item -> Stream.of(item.open, book.corrected(item)))
                                             .map(units -> units - row.units())
                                             .toList());
                 });
@@ -374,7 +460,7 @@ public final class BankMatching {
 
     /** Whether some of the terms, each with one of its values, have one of these sums; true if that is too costly. */
     private static boolean mayAddUp(Stream<List<Long>> terms, List<Long> wanted) {
-        long most = Collections.max(wanted);
+        long most = wanted.stream().reduce(0L, Math::max);
         Set<Long> reached = new LinkedHashSet<>(List.of(0L));
         int additions = 0;
         for (Iterator<List<Long>> rest =
@@ -396,20 +482,20 @@ public final class BankMatching {
     private void holdBack(Transfer row, List<Transfer> incoming) {
         Match known = matches.get(row.line());
         if (known != null) {
-            if (known.finding() == Finding.TO_REBOOK || known.isBegun() && known.finding() != Finding.SAME) {
+            if (known.finding() == Finding.TO_REBOOK
+                    || known.isBegun()
+                            && List.of(Finding.MARKED, Finding.TO_REVERSE).contains(known.finding())) {
                 obstacles(row, incoming).stream()
                         .findFirst()
                         .ifPresent(item -> ask(row, Finding.CONTESTED, List.of(item)));
             }
             return;
         }
-        List<Item> doubts = obstacles(row, incoming);
-        // A row without a member books nothing, but its journal must not repeat an imported one.
-        List<List<Item>> offers = offers(
-                row,
-                row.member().isPresent()
-                        ? doubts
-                        : doubts.stream().filter(item -> isTwin(item, row)).toList());
+        // A row without a member books nothing, but its journal must not repeat booked ones.
+        List<Item> doubts = obstacles(row, incoming).stream()
+                .filter(item -> row.member().isPresent() || isTwin(item, row) || row.units() > 0 && !item.isByHand())
+                .toList();
+        List<List<Item>> offers = offers(row, doubts);
         if (!offers.isEmpty()) {
             // That books and stores nothing.
             boolean isRefund = !wish.isStrict()
@@ -419,7 +505,7 @@ public final class BankMatching {
             ask(row, isRefund ? Finding.SAME : Finding.MAYBE_SAME, offers.get(0));
         } else if (row.member().isPresent() && precedesFork(row)) {
             ask(row, Finding.MAYBE_SAME, List.of());
-        } else if (row.member().isPresent() && !doubts.isEmpty()) {
+        } else if (!doubts.isEmpty()) {
             ask(row, Finding.WAITS, doubts.subList(0, 1));
         }
     }
@@ -438,20 +524,24 @@ public final class BankMatching {
                         items.stream().map(item -> item.name).toList()));
     }
 
-    /** The single bookings, and those by hand of one transaction or day, that add up to a row; the likeliest first. */
+    /** The single bookings, and those of one transaction or day, that add up to a row; the likeliest first. */
     private List<List<Item>> offers(Transfer row, List<Item> doubts) {
         Map<Object, List<Item>> groups = new LinkedHashMap<>();
         for (Item item : doubts) {
             Stream.<Object>of(
-                            item.name, item.entry().id(), item.day, item.entry().bankDate())
-                    .limit(item.isByHand() ? 4 : 1)
+                            item.name,
+                            List.of(item.day, item.isByHand()),
+                            item.entry().id(),
+                            item.entry().bankDate())
+                    .limit(item.isByHand() ? 4 : row.units() > 0 ? 2 : 1)
                     .forEach(key -> groups.computeIfAbsent(key, any -> new ArrayList<>())
                             .add(item));
         }
         List<List<Item>> fitting = groups.values().stream()
                 .distinct()
                 .filter(items -> addsUp(row, items, sum(items, item -> item.open))
-                        || addsUp(row, items, sum(items, book::corrected)))
+                        || addsUp(row, items, sum(items, book::corrected))
+                        || items.size() == 1 && hasShare(items.get(0), row))
                 .toList();
         ToIntFunction<List<Item>> rank = items -> (items.stream().anyMatch(item -> item.isFor(row.member())) ? 2 : 0)
                 + (isTwin(items.get(0), row) ? 1 : 0);
@@ -612,13 +702,13 @@ public final class BankMatching {
 
     private void claim(Transfer row, BankAnswer answer) {
         Finding other = answer.choice() == Choice.IMPORTED ? Finding.IMPORTED : Finding.IGNORED;
-        match(row, answer.choice() == Choice.SAME ? Finding.SAME : other, book.claim(answer));
+        match(row, answer.choice() == Choice.SAME ? Finding.SAME : other, book.claim(answer, row.member()));
     }
 
     /** Rationale: another format of the row may come without the assignment. */
     private void rememberPayer(Transfer row) {
         Match match = Objects.requireNonNull(matches.get(row.line()));
-        Stream<Address> paid = match.finding() == Finding.SAME
+        Stream<Address> paid = List.of(Finding.SAME, Finding.TAKEN_BACK).contains(match.finding())
                 ? match.shares().stream().map(share -> share.entry().member())
                 : row.member().stream()
                         .filter(any -> List.of(Finding.NEW, Finding.TO_REBOOK, Finding.TO_REVERSE)
@@ -680,7 +770,7 @@ public final class BankMatching {
         return items.stream().mapToLong(units).sum();
     }
 
-    private static int source(Hash mark) {
-        return (int) mark.bytes().longAt(Hash.SIZE - Long.BYTES);
+    private static long tail(Hash mark) {
+        return mark.bytes().longAt(Hash.SIZE - Long.BYTES);
     }
 }

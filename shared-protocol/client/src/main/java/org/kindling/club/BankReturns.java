@@ -4,6 +4,7 @@ import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -23,6 +24,9 @@ final class BankReturns {
     private final LocalDate forkDay;
     private final Map<Integer, Match> matches;
     private final List<Credit> credits = new ArrayList<>();
+
+    /** For each part of a divided row, its whole: a smaller return takes one debit of a batch. */
+    private final Map<Credit, Long> wholes = new LinkedHashMap<>();
 
     /**
      * Money that the bank may take back.
@@ -74,6 +78,17 @@ final class BankReturns {
                     .map(share -> new Share(
                             share.entry(), Math.min(share.units(), book.rest(share.entry())), share.isInBank()))
                     .toList();
+            for (Share share : item.shares.size() > 1 ? made : List.<Share>of()) {
+                Credit part = new Credit(
+                        item.day,
+                        share.units(),
+                        Optional.of(share.entry().member())::equals,
+                        List.of(share),
+                        Finding.TO_REVERSE,
+                        /* isByHand= */ false);
+                credits.add(part);
+                wholes.put(part, units);
+            }
             // What is not from the bank may have moved a transfer to another member, so it still raises doubt.
             credits.add(new Credit(
                     item.day,
@@ -133,7 +148,11 @@ final class BankReturns {
                     !mayBeInherited && meant.size() == 1 && fitting.stream().noneMatch(Credit::isByHand);
             put(row, Finding.UNCLEAR_RETURN, isKnown ? meant.get(0).shares() : List.of(), -row.units());
         } else {
-            Credit latest = Collections.max(meant, Comparator.comparing(Credit::day));
+            // A deposit that is yet to be booked may still go to other members, so the return waits for it.
+            Credit latest = Collections.max(
+                    meant,
+                    Comparator.comparing((Credit each) -> each.shares().isEmpty())
+                            .thenComparing(Credit::day));
             // The debit of this payer may have been for another member, such as a child.
             boolean isClear = row.isReturn()
                     && isExact
@@ -160,7 +179,8 @@ final class BankReturns {
         return credits.stream()
                 .filter(each -> each.units() <= -row.units()
                         && (each.isByHand() || row.daysAfter(each.day()) >= 0)
-                        && each.isFor().test(row.member()));
+                        && each.isFor().test(row.member())
+                        && wholes.getOrDefault(each, Long.MAX_VALUE) > -row.units());
     }
 
     private static boolean isLike(Credit credit, Transfer row) {

@@ -46,6 +46,7 @@ final class BankImportsTest {
     private enum Format {
         CSV,
         CAMT,
+        CAMT_BY_VALUE_DAY,
         BY_VALUE_DAY
     }
 
@@ -75,6 +76,7 @@ final class BankImportsTest {
             World world = new World(seed);
             for (int step = 0; step < 12; step++) {
                 world.step();
+                world.repeatAndRegroup();
                 if (step == 8 && seed % 5 == 0) {
                     world.fork();
                 }
@@ -126,7 +128,9 @@ final class BankImportsTest {
 
     private static Hash mark(Format format, Event event) {
         Hash mark = Hash.sha256((format.name() + event.id()).getBytes(StandardCharsets.UTF_8));
-        return format == Format.CAMT ? BankMatching.markWithSource(mark, Hash.ZERO) : mark;
+        return format.name().startsWith("CAMT")
+                ? BankMatching.markWithSource(mark, mark(Format.CSV, event), Hash.ZERO)
+                : mark;
     }
 
     private static final class World {
@@ -205,6 +209,57 @@ final class BankImportsTest {
             inherited.addAll(ledger);
             ledger.clear();
             notes.clear();
+        }
+
+        /** An old command is typed again; a booked batch comes itemised, and the imports of a day as one sum. */
+        void repeatAndRegroup() {
+            Event event = events.get((int) (serial % events.size()));
+            List<BankEntry> own = entries(ledger, event);
+            if (event.units() < 0 || own.isEmpty()) {
+                return;
+            }
+            BankMatching.Ledger books = new BankMatching.Ledger(ledger, BankAnswer.in(notes), any -> false, forkDay);
+            List<Transfer> file = new ArrayList<>();
+            if (own.get(0).isImported()) {
+                LocalDate day = own.get(0).day();
+                Transfer old = plain(
+                        0,
+                        day,
+                        event.units(),
+                        own.get(0).mark().orElseThrow(),
+                        Optional.of(own.get(0).member()));
+                BankMatching.Wish all =
+                        new BankMatching.Wish(List.of(BankMatching.ALL), List.of(), /* isStrict= */ true);
+                assertThat(BankMatching.of(List.of(old), books, all).answers())
+                        .as("seed %s", seed)
+                        .isEmpty();
+                file.add(plain(0, day, event.units() + 20, Hash.sha256(new byte[0]), Optional.empty()));
+            } else {
+                event.members()
+                        .forEach(member -> file.add(plain(
+                                file.size(),
+                                event.valueDay(),
+                                event.part(),
+                                Hash.sha256(new byte[file.size()]),
+                                Optional.of(ExampleClub.address(member)))));
+            }
+            assertThat(BankMatching.of(file, books, BankMatching.Wish.STRICT)
+                            .matches()
+                            .values())
+                    .as("seed %s: %s", seed, event)
+                    .extracting(Match::finding)
+                    .isSubsetOf(Finding.MAYBE_SAME, Finding.WAITS);
+        }
+
+        private static Transfer plain(int line, LocalDate day, long units, Hash mark, Optional<Address> member) {
+            return new Transfer(
+                    line,
+                    day,
+                    units,
+                    /* isReturn= */ false,
+                    new BankMatching.Traces(List.of(mark), List.of(day), List.of(units)),
+                    new BankMatching.Party(member, member, /* isAssigned= */ false),
+                    Reply.NONE);
         }
 
         void step() {
@@ -365,7 +420,7 @@ final class BankImportsTest {
 
             private Transfer row(Event event) {
                 long units = event.units() - (format == Format.CAMT ? 0 : event.fee());
-                LocalDate day = format == Format.BY_VALUE_DAY ? event.valueDay() : event.day();
+                LocalDate day = format.name().endsWith("VALUE_DAY") ? event.valueDay() : event.day();
                 boolean isAssigned = assigned.contains(event);
                 return new Transfer(
                         event.id(),

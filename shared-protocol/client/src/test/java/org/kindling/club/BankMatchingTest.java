@@ -44,7 +44,7 @@ final class BankMatchingTest {
         5:Ben:9:a                     | 5:Ben:9:b 5:Ben:9:c           | maybe-same maybe-same
         5:Ben:9:id1                   | 5:Ben:9:id2                   | new
         5:Ben:9:a                     | 5:Ben:9:id2                   | maybe-same
-        5:Ben:9:a                     | 5:?:9:b 5:?:8:c               | maybe-same no-member
+        5:Ben:9:a                     | 5:?:9:b 5:?:8:c               | maybe-same waits
         5:Ben:9:a                     | 5:Anna:9:a!                   | with-other-member
         5:Ben:9:a 6:Ben:-9:hand       | 5:Anna:9:a!                   | to-rebook
         5:Ben:9:a 6:Ben:-9:back       | 5:Anna:9:a!                   | with-other-member
@@ -60,7 +60,7 @@ final class BankMatchingTest {
         5:Ben:9:a                     | 4:Ben:-9:r 99:Ben:-9:b        | return-without-deposit refund
         5:Ben:9:a 8:Ben:-9:back       | 1:Ben:9:b 8:Ben:-12:r         | maybe-same maybe-same
         16:Ben:9:a 18:Ben:-9:back     | 1:Ben:9:b 18:Ben:-12:r=       | new same
-        5:Anna:9:a                    | 5:Ben:9:b! 5:Ben:8:c 6:Ben:9:d | maybe-same new maybe-same
+        5:Anna:9:a                    | 5:Ben:9:b! 5:Ben:8:c 6:Ben:9:d | maybe-same waits maybe-same
         5:Anna:9:a 5:Ben:9:c          | 5:Anna:9:b 5:Ben:9:c          | maybe-same marked
         6:Anna:9:hand                 | 5:Ben:9:a 5:?:9:b             | maybe-same no-member
         5:Ben:9:a                     | 99:Ben:-9:r                   | maybe-return
@@ -75,7 +75,7 @@ final class BankMatchingTest {
         40:Ben:9:hand                 | 1:Ben:3:a 5:Ben:4:b 35:Ben:5:c | waits waits waits
         40:Ben:9:hand                 | 5:Ben:4:b=0 35:Ben:5:c=       | same same
         5:Ben:9:a                     | 11:Ben:9:b 12:Ben:9:c         | maybe-same new
-        5:Ben:9:a                     | 1:?:1:b 15:Ben:9:c            | no-member maybe-same
+        5:Ben:9:a                     | 1:?:1:b 15:Ben:9:c            | waits maybe-same
         fork                          | 24:Ben:9:a 6:Ben:9:b+ 25:Ben:9:c | maybe-same new maybe-same
         31:Anna:9:hand                | 21:Ben:9:a                    | maybe-same
         9:Ben:8:hand 9:Anna:60:hand 10:Anna:-54:hand | 5:Ben:14:a                    | maybe-same
@@ -103,11 +103,19 @@ final class BankMatchingTest {
         script 5:Anna:20:hand         | 5:Anna:50:a 5:Ben:30:b        | new new
         script 5:Anna:40:hand         | 5:Anna:20:a 6:Anna:-7:b       | new refund
         script 90:Anna:20:hand        | 5:Ben:20:a 5:Ben:30:b         | maybe-same new
-        script 5:Anna:9:hand          | 5:Ben:4:a 6:Ben:3:b 7:?:5:c   | waits new no-member
+        script 5:Anna:9:hand          | 5:Anna:4:a 6:Ben:3:b 7:?:5:c   | waits new no-member
         script 5:Anna:4:hand 6:Ben:1:hand 40:Cleo:5:hand | 5:Ben:9:a 5:Ben:8:b | waits new
         script 6:Ben:90:hand 7:Ben:-81:hand | 5:Ben:9:a 8:Ben:-9:r    | maybe-same waits
         script 5:Ben:9:a              | 5:Ben:8:b                     | new
         5:Ben:9:a                     | 5:Ben:8:b                     | waits
+        script 5:Anna:50:hand         | 5:Ben:20:a 6:Ben:30:b         | new new
+        script 5:Ben:9:a              | 9:Ben:9:b 5:Anna:9:c          | new new
+        script 5:Ben:9:id1            | 6:Ben:9:id1                   | maybe-same
+        5:Ben:9:id1                   | 6:Anna:9:id1                  | maybe-same
+        5:Ben:4:a 5:Anna:5:b          | 6:?:9:c                       | maybe-same
+        5:Ben:4:a 5:Anna:5:b          | 5:?:9:c=                      | same
+        9:Anna:9:hand 9:Anna:-9:hand  | 5:Ben:9:a=0                   | taken-back
+        1:Ben:4:b 9:Ben:5:hand 9:Anna:5:hand | 5:?:10:a=1+2 8:Ben:-5:r | same maybe-return
         9:Ben:9:cash                  | 5:Ben:9:a                     | new
         300:Anna:1:hand               | 5:Ben:9:a                     | waits
         5:Anna:9:hand                 | 36:Ben:9:a 37:Ben:9:b         | maybe-same new
@@ -207,7 +215,8 @@ final class BankMatchingTest {
                 new BankMatching.Traces(
                         List.of(
                                 cells[3].startsWith("id")
-                                        ? BankMatching.markWithSource(hash(cells[3]), Hash.ZERO)
+                                        ? BankMatching.markWithSource(
+                                                hash(cells[0] + cells[3]), hash(cells[3]), Hash.ZERO)
                                         : hash(cells[3])),
                         List.of(LocalDate.ofYearDay(2021, Integer.parseInt(cells[0]))),
                         List.of(Math.abs(Long.parseLong(cells[2])))),

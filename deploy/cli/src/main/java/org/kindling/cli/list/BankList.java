@@ -99,7 +99,9 @@ final class BankList {
             all.add(
                     0,
                     BankMatching.markWithSource(
-                            marks.next("id", money, transfer.id()), new Marks().next("source", file.idSource())));
+                            marks.next("id", money, transfer.id()),
+                            new Marks().next("id", transfer.id()),
+                            new Marks().next("source", file.idSource())));
         }
         return all;
     }

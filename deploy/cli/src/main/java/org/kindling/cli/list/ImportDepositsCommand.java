@@ -136,6 +136,7 @@ final class ImportDepositsCommand implements Runnable {
         assignments.forEach(text -> members.add(text, file, club, dispatch.printer()));
         TreasuryTurn turn = new TreasuryTurn(dispatch, club, actor);
         boolean isAttended = Terminal.isAttached()
+                || list.file().toString().matches("(?i).*\\.(xml|xlsx)")
                 || wallet.toString().equals("-")
                 || Stream.of("--journal", "--overwrite", "--incoming", "--outgoing")
                         .anyMatch(dispatch.peer().command().commandLine().getParseResult()::hasMatchedOption);
@@ -191,8 +192,14 @@ final class ImportDepositsCommand implements Runnable {
         for (int turn = 0; turn < TURNS_MAX; turn++) {
             ledger.refresh();
             bookings.report(ledger.unexplained());
-            List<BookingRow> rows = bookings.planned(
-                    entries.stream().map(entry -> ledger.explained(entry.row())).toList());
+            List<BookingRow> rows =
+                    bookings
+                            .planned(entries.stream()
+                                    .map(entry -> ledger.explained(entry.row()))
+                                    .toList())
+                            .stream()
+                            .map(ledger::unlessDeclined)
+                            .toList();
             try {
                 return bookings.run(rows, advice(rows, ledger), ledger.storing(), ledger::reverse);
             } catch (TreasuryTurn.Lost e) {

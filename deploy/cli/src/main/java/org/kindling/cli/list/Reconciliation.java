@@ -61,7 +61,7 @@ final class Reconciliation {
     private final TreasuryTurn turn;
     private final BankMatching.Wish wish;
     private Map<Hash, List<BankEntry>> corrections = Map.of();
-    private BankMatching.Result result = new BankMatching.Result(Map.of(), List.of(), List.of());
+    private BankMatching.Result result = new BankMatching.Result(Map.of(), List.of(), List.of(), List.of());
 
     Reconciliation(Dispatch dispatch, Club club, Actor treasury, TreasuryTurn turn, BankMatching.Wish wish) {
         this.dispatch = dispatch;
@@ -83,8 +83,10 @@ final class Reconciliation {
             Assignments.Assignment assignment = members.of(entry.bank());
             BankMatching.Party party = members.party(entry.bank(), assignment);
             // To a34d8bc, a line that is assigned to the member whom it names is a second transfer.
-            boolean isSecond =
-                    money.units() > 0 && party.isAssigned() && party.member().equals(party.named());
+            boolean isSecond = !wish.isStrict()
+                    && money.units() > 0
+                    && party.isAssigned()
+                    && party.member().equals(party.named());
             Reply reply =
                     replies.getOrDefault(text, isSecond ? new Reply(BankAnswer.Choice.SECOND, List.of()) : Reply.NONE);
             transfers.put(
@@ -184,8 +186,9 @@ final class Reconciliation {
                         + PurposeOption.words(share.entry().purpose())));
         if (!lines.isEmpty()) {
             lines.add(
-                    "for each of these add --same LINE=ID if it is a row (ID+ID for several), --not-here ID if it is a transfer of another file, or --not-bank ID if it is cash or a corrected mistake; the last two also take 'all'. Reverse one that repeats a booked row");
+                    "for each of these add --same LINE=ID if it is a row (ID+ID for several), --not-here ID if it is a transfer of another file, or --not-bank ID if it is cash or a corrected mistake; the last two also take 'all', --not-bank once for a file with unbooked rows. Reverse one that repeats a booked row");
         }
+        result.notBank().forEach(share -> lines.add("to store as no row of the bank: " + words(share)));
         List<BookingRow> held = rows.stream()
                 .filter(row -> row.state() == RowState.UNMATCHED)
                 .filter(row -> is(row.line(), Finding.MAYBE_SAME) || is(row.line(), Finding.WAITS))
@@ -210,6 +213,20 @@ final class Reconciliation {
     boolean isOpen(BookingRow row) {
         return row.state() == RowState.UNMATCHED
                 && (!is(row.line(), Finding.NO_MEMBER) || questions.containsKey(row.line()));
+    }
+
+    /** A new row that the plan skips was declined, which leaves its money without a member. */
+    BookingRow unlessDeclined(BookingRow row) {
+        return wish.isStrict()
+                        && row.state() == RowState.SKIPPED
+                        && is(row.line(), Finding.NEW)
+                        && !row.note().equals(ListOption.SKIPPED)
+                ? row.as(
+                        RowState.UNMATCHED,
+                        row.note()
+                                + "; to begin it again, --assign it to another member, or give another --category; if it is no deposit, --ignore "
+                                + row.line())
+                : row;
     }
 
     boolean isLate(BookingRow row) {
@@ -245,6 +262,12 @@ final class Reconciliation {
                         name + " got it; repeat the command after: kindling "
                                 + (canReverse() ? "treasury reverse" : "wallet pay-back") + " WALLET " + id);
             case IGNORED -> row.as(RowState.SKIPPED, "it concerns no member; --new " + row.line() + " ends that");
+            case TAKEN_BACK ->
+                row.as(
+                        RowState.UNMATCHED,
+                        "it is " + booking + ", so money is missing; --new " + row.line()
+                                + " books all of it again, and --same names other bookings; if the bank took it back, import that row, or add --not-here "
+                                + String.join(",", match.names()));
             case SAME, IMPORTED ->
                 match.isBegun()
                         ? row.as(RowState.BEGUN, "it is " + booking + "; 'kindling request pay' agrees to that")
@@ -292,7 +315,9 @@ final class Reconciliation {
         }
         return "is it " + booking + (isByHand ? ", booked by hand" : ", from another file") + "? If so, "
                 + (match.finding() == Finding.CONTESTED ? "end one of the two with 'kindling request decline'" : same)
-                + (isByHand ? "" : otherwise);
+                + (isByHand
+                        ? "; if it is cash or a reversed mistake, --not-bank " + String.join(",", match.names())
+                        : otherwise);
     }
 
     private BookingRow unclear(BookingRow row, Transfer transfer, Match match, String name) {
@@ -494,7 +519,7 @@ final class Reconciliation {
         result.matches().forEach((line, match) -> {
             Transfer transfer = Objects.requireNonNull(transfers.get(line));
             boolean isBooked = switch (match.finding()) {
-                case MARKED, SAME, IMPORTED, WITH_OTHER_MEMBER, TO_REBOOK -> true;
+                case MARKED, SAME, IMPORTED, TAKEN_BACK, WITH_OTHER_MEMBER, TO_REBOOK -> true;
                 case MAYBE_SAME ->
                     match.entry()
                                     .flatMap(BankEntry::bankDate)

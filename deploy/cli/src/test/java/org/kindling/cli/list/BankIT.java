@@ -173,6 +173,7 @@ final class BankIT {
 
             Clubs.awaitBalance(club, "Cleo", "0.00 EUR");
             aDepositIsBookedBetweenTheVotesForAReturn(club);
+            aDeclinedRowIsBegunAgain(club);
             bank("Anna,Rent,250,,");
             club.play("""
                     me$ import deposits ~/bank.csv ~/anna.wallet --ignore 2 --yes
@@ -188,7 +189,7 @@ final class BankIT {
     private void aDepositIsBookedBetweenTheVotesForAReturn(TestNetwork club) throws IOException {
         Files.writeString(directory.resolve("old.csv"), HEADINGS + day.minusDays(30) + ",Cleo,Dues,4,,");
         Files.writeString(directory.resolve("new.csv"), HEADINGS + day + ",Cleo,Dues,4,,");
-        bank("Cleo,Returned debit,-4,,");
+        Files.writeString(directory.resolve("bank.csv"), HEADINGS + day.plusDays(1) + ",Cleo,Returned debit,-4,,");
 
         club.play("""
                 me$ import deposits ~/old.csv ~/anna.wallet --yes
@@ -367,6 +368,25 @@ final class BankIT {
             assertThat(List.of(own.exitCode(), other.get().exitCode())).containsExactlyInAnyOrder(0, 1);
             Clubs.awaitBalance(club, "Cleo", "7.00 EUR");
         }
+    }
+
+    private void aDeclinedRowIsBegunAgain(TestNetwork club) throws IOException {
+        Files.writeString(directory.resolve("bank.csv"), HEADINGS + day.minusDays(60) + ",Ben,Camp,90,,");
+        String line = "import deposits ~/bank.csv --reconcile --yes";
+        String request = club.me()
+                .run(line + " ~/anna.wallet --json")
+                .json()
+                .at("/rows/0/note")
+                .asText();
+        club.play("""
+                me$ request decline ~/ben.wallet %2$s --wait available:1
+                me$ %1$s ~/anna.wallet
+                out: declined … another --category
+                exit: 1
+                me$ %1$s ~/anna.wallet --category Camp
+                me$ %1$s ~/ben.wallet --category Camp
+                err: 1 booked
+                """.formatted(line, request.replace("request ", "")));
     }
 
     private void bank(String... rows) throws IOException {

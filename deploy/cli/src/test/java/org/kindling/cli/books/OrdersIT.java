@@ -15,6 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.kindling.cli.TestNetwork;
 import org.kindling.client.KindlingClient;
 import org.kindling.client.wallet.Wallet;
+import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.ledger.Payload;
 import org.kindling.protocol.ledger.Request;
 
@@ -72,6 +73,37 @@ final class OrdersIT {
         }
     }
 
+    @Test
+    void aProgramCollectsDuesAtAnyPeerAndASurplusIsShown() throws Exception {
+        try (TestNetwork club = Clubs.found(directory, "")) {
+            KindlingClient client = KindlingClient.connect(club.join("dora").directory());
+            String dues = Clubs.requests(club, "dues set ~/club/founder.wallet 10 " + club.key("dora") + years)
+                    .get(0);
+            // The validator leaves the units that a waiting payment needs, so it makes no rival claim.
+            club.play("""
+                    me$ treasury deposit ~/club/founder.wallet --to %s=50 --wait final
+                    me$ wallet send ~/dora --to treasury=45 --nonce 9
+                    """, club.key("dora"));
+            String consent =
+                    club.me().run("request pay ~/dora %s --wait final", dues).text();
+            club.play("dora$ tx %s --wait final", consent);
+            Request order =
+                    client.books().requests(Optional.empty(), false).get(0).terms();
+
+            Hash claim = client.send(Wallet.of(order.collector()), new Payload.Collect(order, 0, 2))
+                    .id();
+
+            club.play("""
+                    dora$ tx %s --wait final
+                    me$ treasury deposit ~/club/founder.wallet --to %s=50 --wait available:1
+                    me$ wallet send ~/dora --to treasury=25 --kind dues --wait available:1
+                    err: counts for the next period
+                    me$ dues list
+                    out: 10.00 EUR by hand, 15.00 EUR too much
+                    """, claim.hex(), club.key("dora"));
+        }
+    }
+
     private void duesKnowEveryPerson(TestNetwork club, List<String> dues) throws Exception {
         club.play("""
                 admin@me$ invite create --name Otto --force
@@ -89,7 +121,7 @@ final class OrdersIT {
                 .orElseThrow()
                 .terms();
         assertThatThrownBy(() -> client.send(Wallet.of(order.collector()), new Payload.Collect(order, 1, 1)))
-                .hasMessageContaining("only validators collect dues");
+                .hasMessageContaining("these dues are paid by hand");
         club.play("""
                 me$ dues list
                 out: Cleo … late … Anna … paid … 10.00 EUR by hand … Ben … declined … Otto … exempt … invited

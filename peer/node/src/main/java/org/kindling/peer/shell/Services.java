@@ -39,6 +39,10 @@ public final class Services {
         return host.registers();
     }
 
+    public long nowMillis() {
+        return host.nowMillis();
+    }
+
     /** The first one of a type. */
     public <T> Optional<T> find(Class<T> type) {
         return running.stream().filter(type::isInstance).map(type::cast).findFirst();

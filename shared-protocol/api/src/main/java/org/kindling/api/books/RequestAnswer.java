@@ -27,6 +27,7 @@ import org.kindling.protocol.ledger.Request;
  * @param needsConsent true if it was agreed, but is not collected until the payer accepts it again: after a stop, or a
  *     change of its keys; otherwise absent
  * @param paidByHand the units of bookings that count for these dues; {@code paid} includes their whole periods
+ * @param surplus the units of bookings beyond all periods, which no later dues have used yet
  */
 public record RequestAnswer(
         Hash id,
@@ -48,7 +49,8 @@ public record RequestAnswer(
         Hash transaction,
         String termsHex,
         Optional<Boolean> needsConsent,
-        Optional<Long> paidByHand) {
+        Optional<Long> paidByHand,
+        Optional<Long> surplus) {
     /** One that needs no new consent, and was not paid by hand. */
     public RequestAnswer(
             Hash id,
@@ -88,6 +90,7 @@ public record RequestAnswer(
                 made,
                 transaction,
                 termsHex,
+                Optional.empty(),
                 Optional.empty(),
                 Optional.empty());
     }

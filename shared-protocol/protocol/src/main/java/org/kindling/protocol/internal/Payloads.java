@@ -21,7 +21,7 @@ public final class Payloads {
 
     private Payloads() {}
 
-    /** Whether it collects dues. The state does not know those paid by hand, so a peer trusts only its own claims. */
+    /** Whether it collects dues. The state does not know those paid by hand, so it cannot judge such a claim. */
     public static boolean collectsDues(Transaction transaction) {
         return transaction.body().payload() instanceof Payload.Collect claim
                 && claim.order().purpose().kind() == Purpose.Kind.DUES;

@@ -63,7 +63,7 @@ public final class DuesCommand {
 
         /**
          * @param net the balance less the debt
-         * @param dues those that can still be paid or are declined, or else the latest
+         * @param dues those that can still be paid, have a surplus or are declined, or else the latest
          */
         private record Row(
                 String address, String name, DuesStanding standing, long arrears, long net, List<RequestAnswer> dues) {}
@@ -99,7 +99,11 @@ public final class DuesCommand {
         private static Row row(Dues dues, PublicKey payer) {
             Club club = dues.club();
             List<RequestAnswer> alive = Stream.concat(
-                            dues.of(payer).stream().filter(RequestAnswer::isAlive), dues.declined(payer).stream())
+                            dues.of(payer).stream()
+                                    .filter(each ->
+                                            each.isAlive() || each.surplus().isPresent()),
+                            dues.declined(payer).stream())
+                    .distinct()
                     .toList();
             return new Row(
                     club.address(payer),
@@ -127,6 +131,9 @@ public final class DuesCommand {
                         state(order)
                                 + order.paidByHand()
                                         .map(units -> ", " + club.text(units) + " by hand")
+                                        .orElse("")
+                                + order.surplus()
+                                        .map(units -> ", " + club.text(units) + " too much")
                                         .orElse(""),
                         order.arrears() > 0 ? club.text(order.arrears()) : "-",
                         club.text(row.net()),

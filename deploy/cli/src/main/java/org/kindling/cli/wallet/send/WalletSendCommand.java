@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.kindling.api.books.BookingKind;
 import org.kindling.api.chain.NetworkAnswer;
 import org.kindling.api.ledger.SubmitAnswer;
 import org.kindling.api.ledger.TransactionAnswer;
@@ -197,7 +198,7 @@ public final class WalletSendCommand implements Runnable, IgnoredOption.Source {
             words.doubt().ifPresent(dispatch.printer()::message);
             Payload.Booking booking = Sending.checked(() -> booking(payments));
             if (first.isEmpty()) {
-                club.requireCertain(booking);
+                check(booking, club);
                 Sending.confirmRecipients(payments, words, dispatch.printer());
             }
             return booking;
@@ -351,7 +352,7 @@ public final class WalletSendCommand implements Runnable, IgnoredOption.Source {
                 Payloads.transfer(whole).map(Payload.Transfer::payments).orElse(List.of());
         Sending.confirmRecipients(payments, words, dispatch.printer());
         if (isBooking()) {
-            Club.of(dispatch.peer(), "a kind or a category").requireCertain(booking(payments));
+            check(booking(payments), Club.of(dispatch.peer(), "a kind or a category"));
         }
         boolean arePrivate = payments.size() > 1
                 && Club.ifAny(dispatch.peer())
@@ -372,6 +373,28 @@ public final class WalletSendCommand implements Runnable, IgnoredOption.Source {
             dispatch.printer().message(each + " gets a transaction of its own");
         }
         return plan;
+    }
+
+    private void check(Payload.Booking booking, Club club) {
+        club.requireCertain(booking);
+        if (kind == Purpose.Kind.DUES && mayBeCollected(club)) {
+            dispatch.printer()
+                    .message("warning: agreed dues are collected when they are due; if that comes first,"
+                            + " this payment counts for the next period, as 'kindling dues list' shows");
+        }
+    }
+
+    private boolean mayBeCollected(Club club) {
+        try {
+            return club.requests(payer().address(), /* isOnlyAlive= */ false).stream()
+                    .filter(dues -> dues.kind() == BookingKind.DUES && dues.months() > 0)
+                    .filter(dues -> category == null
+                            || category.equalsIgnoreCase(dues.category().orElse("")))
+                    .limit(1)
+                    .anyMatch(dues -> dues.isAlive() ? !dues.isPayable() : dues.paid() > 0);
+        } catch (CommandFailed unlisted) {
+            return true;
+        }
     }
 
     private boolean isBooking() {

@@ -105,7 +105,8 @@ public final class BooksAnswers {
                 entry.transaction(),
                 Bytes.wrap(request.encoded()).hex(),
                 Optional.of(true).filter(any -> needsConsent),
-                Optional.of(entry.byHand().units(state, request)).filter(units -> units > 0));
+                Optional.of(entry.byHand().units(state, request)).filter(units -> units > 0),
+                Optional.of(entry.byHand().surplus(state, request)).filter(units -> units > 0));
     }
 
     private static RequestAnswer.State state(Progress progress, int late) {

@@ -34,7 +34,7 @@ public final class Claims {
 
     /**
      * The transactions that collect what is due and can be paid, the oldest arrears first. Nothing is taken that the
-     * waiting transactions of a payer need.
+     * waiting transactions of a payer need, and no dues while a payment of them is on its way.
      *
      * @param startedMillis since when this peer runs
      */
@@ -44,14 +44,27 @@ public final class Claims {
         StateView state = Pauses.at(view::account, clock);
         LateStops stops = new LateStops(view, state, startedMillis);
         List<Due> late = orders.stream()
-                .map(order -> new Due(order.request(), order.progress(state)))
+                .map(order -> new Due(
+                        order.request(), order.progress(state), order.byHand().hasDues()))
                 .filter(due -> due.periods(clock) > 0 && Mandates.permits(state, due.order()))
                 .sorted(Comparator.comparingLong(Due::sinceMillis))
+                .toList();
+        List<Request> voted = late.stream()
+                .filter(due -> !due.isAskedDues())
+                .map(Due::order)
+                .filter(payment -> payment.purpose().kind() == Purpose.Kind.DUES
+                        && payment.amount().units() <= state.funds(payment.payer()))
                 .toList();
         Map<PublicKey, Long> funds = new TreeMap<>();
         List<Transaction> claims = new ArrayList<>();
         for (Due due : late) {
             Request order = due.order();
+            if (due.isAskedDues()
+                    && (awaitsBooking(view, order)
+                            || voted.stream()
+                                    .anyMatch(payment -> payment.payer().equals(order.payer())))) {
+                continue;
+            }
             long left = funds.computeIfAbsent(order.payer(), payer -> state.funds(payer) - committed(view, order));
             long most = order.purpose().kind() == Purpose.Kind.WRITE_OFF
                     ? Math.min(left, state.debt(order.payee()))
@@ -70,6 +83,18 @@ public final class Claims {
             }
         }
         return claims;
+    }
+
+    /** Whether a waiting transaction of the payer may pay these dues by hand. */
+    public static boolean awaitsBooking(PeerView view, Request dues) {
+        return view.waitingOf(dues.from()).stream()
+                .map(waiting -> waiting.body().payload())
+                .filter(payload -> !payload.units().isZero())
+                .flatMap(payload -> payload.statedPurpose().stream())
+                .filter(purpose -> purpose.kind() == Purpose.Kind.DUES)
+                .map(Purpose::category)
+                .anyMatch(category -> category.isEmpty()
+                        || category.equalsIgnoreCase(dues.purpose().category()));
     }
 
     private static long committed(PeerView view, Request order) {
@@ -91,7 +116,7 @@ public final class Claims {
                 .sign(key);
     }
 
-    private record Due(Request order, Progress progress) {
+    private record Due(Request order, Progress progress, boolean isAskedDues) {
         int periods(long clock) {
             return progress.arrears(order.schedule(), clock);
         }

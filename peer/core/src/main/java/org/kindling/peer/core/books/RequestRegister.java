@@ -11,6 +11,7 @@ import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.internal.Payloads;
 import org.kindling.protocol.ledger.Block;
 import org.kindling.protocol.ledger.BlockHeader;
+import org.kindling.protocol.ledger.Payload;
 import org.kindling.protocol.ledger.Progress;
 import org.kindling.protocol.ledger.Request;
 import org.kindling.protocol.ledger.Transaction;
@@ -30,6 +31,16 @@ public final class RequestRegister {
         /** As people see it: with the dues that were paid by hand. */
         public Progress progress(StateView state) {
             return byHand.progress(state, request);
+        }
+
+        /** Whether the ledger would take this claim, although a period of it is paid by hand. */
+        public boolean isPaidByHand(StateView state, Payload.Collect claim, boolean awaitsBooking) {
+            Progress stored = state.progress(request);
+            return byHand.hasDues()
+                    && claim.first() == stored.paid()
+                    && claim.periods() <= stored.arrears(request.schedule(), state.clockMillis())
+                    && (awaitsBooking
+                            || claim.periods() > progress(state).arrears(request.schedule(), state.clockMillis()));
         }
 
         /** How many periods are due. None falls due after the payer's removal, also without its consent. */

@@ -22,7 +22,6 @@ import org.kindling.peer.core.validation.CheckTransactions.TransactionsChecked;
 import org.kindling.peer.core.validation.VerifiedTransaction;
 import org.kindling.protocol.Fault;
 import org.kindling.protocol.identity.NodeId;
-import org.kindling.protocol.internal.Payloads;
 import org.kindling.protocol.ledger.Height;
 import org.kindling.protocol.ledger.Transaction;
 
@@ -93,7 +92,7 @@ public final class TransactionHandler {
         List<Transaction> worthChecking = new ArrayList<>();
         Origin origin = Origin.of(node(from));
         for (Transaction transaction : unchecked) {
-            if (mempool.contains(transaction.id()) || Payloads.collectsDues(transaction)) {
+            if (mempool.contains(transaction.id())) {
                 gossip.markKnown(transaction.id());
                 continue;
             }

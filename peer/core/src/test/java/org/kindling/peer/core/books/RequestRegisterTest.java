@@ -122,6 +122,36 @@ final class RequestRegisterTest {
         assertThat(paid(ClubFixture.dues(BEN))).isOne();
     }
 
+    @ParameterizedTest
+    @CsvSource({"true, false", "false, false", "true, true"})
+    void aLastPeriodThatIsPaidTwicePaysTheNextDues(boolean isCollectedFirst, boolean forks) {
+        Request first = yearly(ClubFixture.FOUNDED);
+        Request next = yearly(ClubFixture.FOUNDED.plusYears(1));
+        club.must(FOUNDER, transfer(BEN, 200));
+        club.must(BEN, new Payload.Answer(first, Action.ACCEPT));
+
+        for (boolean collects : List.of(isCollectedFirst, !isCollectedFirst)) {
+            assertThat(collects ? club.collect(first, 0, 1) : club.send(BEN, booking(FOUNDER, 100, Kind.DUES)))
+                    .isEmpty();
+        }
+        assertThat(entry(first).byHand().surplus(club.state(), first)).isEqualTo(100);
+        club = forks ? club.fork() : club;
+        club.must(FOUNDER, ask(next));
+
+        assertThat(paid(next)).isOne();
+        assertThat(entry(next).byHand().surplus(club.state(), next)).isZero();
+    }
+
+    private static Request yearly(LocalDate day) {
+        return new Request(
+                BEN.publicKey(),
+                DUES.payee(),
+                DUES.amount(),
+                DUES.purpose(),
+                Schedule.every(12, day, day, ZoneOffset.UTC),
+                0);
+    }
+
     @Test
     void aBookingCountsUntilTheTreasuryPaysItBack() {
         Transaction payment = club.signed(ANNA, 0, booking(FOUNDER, 100, Kind.DUES));

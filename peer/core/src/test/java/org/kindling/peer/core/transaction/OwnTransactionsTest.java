@@ -383,7 +383,7 @@ final class OwnTransactionsTest {
     }
 
     @Test
-    void onlyOwnClaimsOfDuesWait() {
+    void aClaimOfDuesFromALinkWaits() {
         startWithCredit();
         Request dues = new Request(
                 DEPUTY.publicKey(),
@@ -397,8 +397,6 @@ final class OwnTransactionsTest {
         Transaction claim = fourth.sign(dues.collector(), 0, ClubFixture.EXPIRY, new Payload.Collect(dues, 0, 1));
 
         gossip(claim);
-        assertThat(view().mempool(9)).isEmpty();
-        submit(claim);
 
         assertThat(view().mempool(9)).containsExactly(claim);
     }

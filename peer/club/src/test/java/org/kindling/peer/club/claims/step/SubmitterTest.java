@@ -24,7 +24,9 @@ import org.kindling.protocol.crypto.KeyPair;
 import org.kindling.protocol.ledger.Amount;
 import org.kindling.protocol.ledger.Payload;
 import org.kindling.protocol.ledger.PledgeAct;
+import org.kindling.protocol.ledger.Purpose;
 import org.kindling.protocol.ledger.Request;
+import org.kindling.protocol.ledger.Signers;
 import org.kindling.protocol.ledger.Tab;
 import org.kindling.protocol.ledger.Transaction;
 
@@ -110,13 +112,91 @@ final class SubmitterTest {
         assertThat(dueOrders(1_000)).isEmpty();
         club.grow();
         assertThat(dueOrders(0)).isEqualTo(first);
-        assertThat(reads).isEqualTo(1);
+        assertThat(reads).as("one for each head with a claim").isEqualTo(2);
         assertThat(dueOrders(60_000)).isEqualTo(first);
         peer.waiting.addAll(first);
         assertThat(dueOrders(120_000)).as("while it waits").isEmpty();
         peer.include();
         assertThat(dueOrders(180_000)).isEmpty();
         assertThat(club.shown(ANNA)).isEqualTo(800);
+    }
+
+    /** Where a payment by hand is when the claim would be signed. */
+    enum Booking {
+        NONE,
+        WAITING,
+        AFTER_THE_READ,
+        DURING_THE_READ,
+        VOTED
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "NONE, 0, 2, 800",
+        "WAITING, 200, 0, 800",
+        "WAITING, 100, 0, 800",
+        "AFTER_THE_READ, 200, 0, 800",
+        "AFTER_THE_READ, 100, 1, 800",
+        "AFTER_THE_READ, 50, 2, 750",
+        "DURING_THE_READ, 200, 0, 800",
+        "DURING_THE_READ, 100, 0, 800",
+        "VOTED, 200, 0, 800"
+    })
+    void duesThatArePaidByHandAreNotClaimed(Booking when, long units, int periodsAtOnce, long balance) {
+        agree(ANNA);
+        nextMonth();
+        RequestRegister early = new RequestRegister();
+        club.chain().blocks().forEach(early::add);
+        Submitter.Listing<RequestRegister.Entry> listing =
+                orders.tick(peer.now(), peer.view()).query().orElseThrow().apply(early);
+        if (when != Booking.DURING_THE_READ) {
+            orders.listed(peer.now(), peer.view(), listing);
+        }
+        club.grow();
+
+        if (when != Booking.NONE) {
+            payByHand(when, ClubFixture.booking(FOUNDER, units, Purpose.Kind.DUES));
+        }
+        List<Transaction> claims = when == Booking.DURING_THE_READ
+                ? orders.listed(peer.now(), peer.view(), listing).claims()
+                : dueOrders(0);
+        peer.waiting.addAll(claims);
+        peer.include();
+        peer.waiting.addAll(dueOrders(0));
+        peer.include();
+
+        assertThat(claims.stream()
+                        .map(claim -> (Payload.Collect) claim.body().payload())
+                        .filter(claim -> claim.order().schedule().isRecurring())
+                        .mapToInt(Payload.Collect::periods)
+                        .sum())
+                .isEqualTo(periodsAtOnce);
+        assertThat(club.shown(ANNA)).isEqualTo(balance);
+    }
+
+    private void payByHand(Booking when, Payload.Booking booking) {
+        if (when == Booking.WAITING) {
+            peer.waiting.add(club.signed(ANNA, 0, booking));
+        } else if (when == Booking.VOTED) {
+            club.setKeys(ANNA, new Signers(1, ClubFixture.keysOf(ANNA, BEN)), Duration.ZERO);
+            Request payment = Request.of(ANNA.publicKey(), booking, 0);
+            club.must(
+                    BEN,
+                    new Payload.Cosign(ANNA.publicKey(), new Payload.Answer(payment, Payload.Answer.Action.ACCEPT)));
+        } else {
+            club.must(ANNA, booking);
+        }
+    }
+
+    @Test
+    void blocksCauseNoReadWhileNothingIsDue() {
+        agree(ANNA);
+        peer.waiting.addAll(dueOrders(0));
+
+        peer.include();
+
+        assertThat(dueOrders(0)).isEmpty();
+        assertThat(reads).isOne();
     }
 
     @Test

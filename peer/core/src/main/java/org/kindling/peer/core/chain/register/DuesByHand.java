@@ -22,6 +22,7 @@ import org.kindling.protocol.ledger.Payload;
 import org.kindling.protocol.ledger.Progress;
 import org.kindling.protocol.ledger.Purpose;
 import org.kindling.protocol.ledger.Request;
+import org.kindling.protocol.ledger.Schedule;
 import org.kindling.protocol.ledger.Transaction;
 
 /**
@@ -49,7 +50,10 @@ public final class DuesByHand {
     /** @param endedAt the position of its stop, refusal or withdrawal; 0 if there was none */
     private record Asked(Request request, long position, long endedAt, boolean isInherited, long category) {}
 
-    /** @param position 0 if it is inherited */
+    /**
+     * @param position 0 if it is inherited
+     * @param timeMillis at least the end of the dues that ran then, so that a surplus pays those that follow
+     */
     private record Paid(Hash transaction, long category, long units, long position, long timeMillis) {}
 
     /** @param request if several signers pay back, which counts once that is paid */
@@ -72,10 +76,32 @@ public final class DuesByHand {
         /** What was paid for a request. A booking pays the oldest dues of its category first, declined ones last. */
         public long units(StateView state, Request request) {
             Map<Request, Long> shares = new LinkedHashMap<>();
-            if (!asked.isEmpty()) {
+            if (hasDues()) {
                 share(state, request.from(), shares);
             }
             return shares.getOrDefault(request, 0L);
+        }
+
+        public boolean hasDues() {
+            return !asked.isEmpty();
+        }
+
+        /** What was paid since these dues began and has found no room; 0 unless they are the last of their category. */
+        public long surplus(StateView state, Request request) {
+            if (!hasDues() || !request.schedule().isRecurring()) {
+                return 0;
+            }
+            long category = code(request.purpose().category());
+            return asked.stream()
+                    .filter(dues -> dues.category() == category)
+                    .reduce((earlier, later) -> later)
+                    .filter(last -> last.request().equals(request))
+                    .stream()
+                    .flatMap(last -> share(state, request.from(), new LinkedHashMap<>()).stream())
+                    .filter(rest ->
+                            rest.category() == category && request.schedule().dueAt(rest.timeMillis()) > 0)
+                    .mapToLong(Paid::units)
+                    .sum();
         }
 
         /** Fills in the shares, and returns what is left of the payments. */
@@ -329,7 +355,13 @@ public final class DuesByHand {
         String category = stated.isEmpty() && known.size() == 1 ? known.get(0) : stated;
         treasury = Optional.of(moved.get(0).to());
         long units = moved.stream().mapToLong(each -> each.amount().units()).sum();
-        Paid payment = new Paid(transaction.id(), code(category), units, position, timeMillis);
+        long until = payer.asked.stream()
+                .filter(dues -> dues.endedAt() == 0 && dues.category() == code(category))
+                .map(dues -> dues.request().schedule())
+                .filter(Schedule::isRecurring)
+                .mapToLong(schedule -> schedule.beginMillis(schedule.periods()))
+                .reduce(timeMillis, Math::max);
+        Paid payment = new Paid(transaction.id(), code(category), units, position, until);
         payers.put(from, new Payer(payer.asked, with(payer.paid, payment), payer.paidBack));
     }
 

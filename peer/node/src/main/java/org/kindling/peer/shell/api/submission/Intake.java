@@ -7,17 +7,25 @@ import io.vertx.core.Vertx;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.kindling.http.Problem;
 import org.kindling.peer.boundary.Verdict;
+import org.kindling.peer.core.books.Claims;
+import org.kindling.peer.core.pledge.PledgeClaims;
 import org.kindling.peer.shell.PeerAccess;
+import org.kindling.peer.shell.Services;
+import org.kindling.peer.shell.api.answer.IndexAnswer;
 import org.kindling.peer.shell.api.request.ApiError;
 import org.kindling.peer.shell.api.request.RequestRejected;
+import org.kindling.peer.shell.disk.Registers;
 import org.kindling.protocol.Fault;
 import org.kindling.protocol.internal.Payloads;
 import org.kindling.protocol.ledger.Address;
+import org.kindling.protocol.ledger.Payload;
 import org.kindling.protocol.ledger.Transaction;
 
 /**
@@ -33,6 +41,8 @@ final class Intake {
     private static final long PAUSE_MILLIS = 50;
 
     private static final Verdict BUSY = new Verdict.Rejected(Fault.TOO_FAST);
+    private static final Problem PAID_BY_HAND = new Problem(
+            422, Fault.NOT_DUE.slug(), "Refused", "these dues are paid by hand; 'kindling dues list' shows the rest");
 
     private final Vertx vertx;
     private final PeerAccess peer;
@@ -140,17 +150,42 @@ final class Intake {
     }
 
     private Future<?> submitAll(List<Item> some) {
+        List<Future<?>> checks = some.stream()
+                .filter(item -> Payloads.collectsDues(item.transaction()))
+                .<Future<?>>map(item -> requireUnpaid(item.transaction()).andThen(checked -> {
+                    if (checked.failed()) {
+                        item.verdict().fail(checked.cause());
+                    }
+                }))
+                .toList();
+        return checks.isEmpty()
+                ? handOver(some)
+                : Future.join(checks)
+                        .transform(checked ->
+                                handOver(some.stream().filter(Item::isOpen).toList()));
+    }
+
+    /** Asks the mempool before the register, so that a booking which enters a block meanwhile is seen. */
+    private Future<?> requireUnpaid(Transaction transaction) {
+        Payload.Collect claim = (Payload.Collect) transaction.body().payload();
+        Optional<Services> services = Services.of(peer);
+        Registers registers = services.map(Services::registers).orElseGet(Registers::new);
+        LongSupplier now = services.isPresent() ? services.get()::nowMillis : System::currentTimeMillis;
+        return peer.ask(view -> Claims.awaitsBooking(view, claim.order()))
+                .compose(waits -> IndexAnswer.ofRegister(
+                        peer,
+                        registers.requests(),
+                        all -> all.entry(claim.order().id()),
+                        (view, entry) -> entry.isPresent()
+                                && view.waiting(transaction.id()).isEmpty()
+                                && entry.get().isPaidByHand(PledgeClaims.state(view, now.getAsLong()), claim, waits)))
+                .compose(isPaid ->
+                        isPaid ? Future.failedFuture(new RequestRejected(PAID_BY_HAND)) : Future.succeededFuture());
+    }
+
+    private Future<?> handOver(List<Item> some) {
         List<Future<Verdict>> verdicts = new ArrayList<>(some.size());
         for (Item item : some) {
-            if (Payloads.collectsDues(item.transaction())) {
-                item.verdict()
-                        .fail(new RequestRejected(new Problem(
-                                422,
-                                Fault.NOT_DUE.slug(),
-                                "Refused",
-                                "only validators collect dues, because they count those paid by hand; wait for them")));
-                continue;
-            }
             Future<Verdict> verdict = undecided == null
                     ? peer.submit(item.transaction())
                     : peer.submitWithoutReplacing(item.transaction());

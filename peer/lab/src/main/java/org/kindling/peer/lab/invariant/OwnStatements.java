@@ -36,6 +36,9 @@ final class OwnStatements implements StoredEntry.Cases<OwnStatements> {
     private final Set<Vote> votesReceived = new HashSet<>();
 
     private final Set<Hash> unsyncedTransactions = new HashSet<>();
+
+    /** They need no second write if they are submitted again, as claims are after a restart. A dropped one does. */
+    private final Set<Hash> transactionsOnDisk = new HashSet<>();
     /** The same order may be given at two peers, and arrive from the first just before it is submitted here. */
     private final Set<Hash> transactionsReceived = BoundedMap.set(RECEIVED_KEPT);
 
@@ -49,6 +52,8 @@ final class OwnStatements implements StoredEntry.Cases<OwnStatements> {
         this.frozen = disk.frozen();
         this.sequenceOnDisk = storedState.recordSequence();
         this.signedOnDisk = storedState.lastSigned();
+        storedState.ownTransactions().forEach(transaction -> transactionsOnDisk.add(transaction.id()));
+        storedState.dropped().forEach(dropped -> transactionsOnDisk.remove(dropped.id()));
         storedState.certificates().forEach(certificate -> certificate.votes().forEach(this::received));
         storedState.headers().stream().filter(this::isOwn).forEach(header -> blocksOnDisk.add(header.id()));
     }
@@ -56,7 +61,7 @@ final class OwnStatements implements StoredEntry.Cases<OwnStatements> {
     // ------------------------------------------------------------------ state
 
     void submitted(Transaction transaction) {
-        if (!transactionsReceived.contains(transaction.id())) {
+        if (!transactionsReceived.contains(transaction.id()) && !transactionsOnDisk.contains(transaction.id())) {
             unsyncedTransactions.add(transaction.id());
         }
     }
@@ -112,6 +117,7 @@ final class OwnStatements implements StoredEntry.Cases<OwnStatements> {
     @Override
     public OwnStatements ownTransaction(StoredEntry.OwnTransaction storedEntry) {
         unsyncedTransactions.remove(storedEntry.transaction().id());
+        transactionsOnDisk.add(storedEntry.transaction().id());
         return this;
     }
 
@@ -122,6 +128,7 @@ final class OwnStatements implements StoredEntry.Cases<OwnStatements> {
 
     @Override
     public OwnStatements dropped(StoredEntry.Dropped storedEntry) {
+        storedEntry.transactions().forEach(dropped -> transactionsOnDisk.remove(dropped.id()));
         return this;
     }
 

@@ -440,6 +440,7 @@ final class PledgesCheck {
             StoredPartner stored = SimulatedLedger.state(at).partner(latest());
             if (stored.stage() == Stage.DECIDED) {
                 child.choose(latest(), stored.root());
+                freezeIfRunning(at, child);
             }
             Predicate<LabPeer> mayShow =
                     copy -> child.isGone() && home.ledger().mayExit(at, latest(), child.ledger(), copy);
@@ -452,6 +453,13 @@ final class PledgesCheck {
                                 letter -> child.ledger().offer(copy, letter, /* isOperator= */ true, back));
             });
         });
+    }
+
+    /** The last machine of a child may be its validator. Then an exit is refused, and advises to end the child. */
+    private void freezeIfRunning(LabPeer parent, ClubLedger child) {
+        child.best()
+                .filter(copy -> child.isGone() && !home.ledger().mayExit(parent, latest(), child.ledger(), copy))
+                .ifPresent(copy -> child.administer(copy, Payload.Pledging.of(new PledgeAct.End(latest()))));
     }
 
     private Optional<String> stuck() {

@@ -92,6 +92,18 @@ final class InvariantsTest {
     }
 
     @Test
+    void aTransactionOnDiskNeedsNoSecondWrite() {
+        Invariant invariant = persistBeforeSend();
+        after(invariant, new Event.Submitted(new Token(1), PAYMENT), persist(new StoredEntry.OwnTransaction(PAYMENT)));
+        after(invariant, new Event.Persisted(new Token(9)));
+
+        Action listed = send(new Message.IHave(List.of(PAYMENT.id())));
+
+        assertThat(after(invariant, new Event.Submitted(new Token(2), PAYMENT), listed))
+                .isEmpty();
+    }
+
+    @Test
     void receivedTransactionsAndBlocksMayBeRelayedAtOnce() {
         Invariant invariant = persistBeforeSend();
         Message.Transactions message = new Message.Transactions(List.of(PAYMENT));

@@ -144,6 +144,8 @@ final class SmallClubsStory {
     @ParameterizedTest(name = "{0}")
     @Tag("processes")
     @CsvSource({
+        "the last machine of a child is its validator, 6401281, 30",
+        "a stored claim is submitted again after a restart, 6401342, 33",
         "an admission is refused, 6400565, 13",
         "a consent to be the treasury ends with the key, 6400493, 44",
         "future blocks outlast their clocks, 6400580, 33"

@@ -5,7 +5,11 @@ import {test} from 'node:test';
 import {addressOf, fromHex, hex, payloads, requestId, schedules} from 'kindling-client';
 import {duesPlan} from '../../main/resources/org/kindling/web/wallet/plans/dues.js';
 import {handoverPlan} from '../../main/resources/org/kindling/web/wallet/plans/handover.js';
-import {removalPlan, signsWithLaterKey} from '../../main/resources/org/kindling/web/wallet/plans/removal.js';
+import {
+  lockedMembers,
+  removalPlan,
+  signsWithLaterKey
+} from '../../main/resources/org/kindling/web/wallet/plans/removal.js';
 import {isStandingWriteOff, writeOffPlan} from '../../main/resources/org/kindling/web/wallet/plans/write-off.js';
 
 /** @typedef {Record<string, any>} Json */
@@ -136,6 +140,24 @@ test('a later key of a member is found among the signers of the treasury', () =>
   ];
 
   assert.equal(NAMES.filter(name => signsWithLaterKey(clubOf({accounts}), key(name))).join(), 'Ben');
+});
+
+test('a removal names the members whose accounts need the key', () => {
+  for (const [anna, ben, isLocked] of [
+    [{signers: ['Ben']}, {}, true],
+    [{signers: ['Anna', 'Ben']}, {}, false],
+    [{signers: ['Anna', 'Ben'], needed: 2}, {}, true],
+    [{signers: ['new']}, {signers: ['new']}, true],
+    [{signers: ['new']}, {}, false],
+    [{signers: ['Ben'], role: 'none'}, {}, false]
+  ]) {
+    const accounts = [
+      {name: 'Anna', ...anna},
+      {name: 'Ben', ...ben}
+    ];
+
+    assert.deepEqual(lockedMembers(clubOf({accounts}), key('Ben')), isLocked ? [key('Anna')] : []);
+  }
 });
 
 test('each part of a divided booking names what it corrects, and one with a mark stays whole', () => {

@@ -54,6 +54,42 @@ final class ClosingNoticeIT {
             assertThatThrownBy(() -> VerifiedClient.connect(link, anna).account(anna.address()))
                     .hasMessageContaining("member");
             Clubs.awaitBalance(club, "Anna", "5.00 EUR");
+            aBarredOnlyKeyDoesTheSame(club, link, operator);
         }
+    }
+
+    private static void aBarredOnlyKeyDoesTheSame(TestNetwork club, WalletLink link, KindlingClient operator)
+            throws Exception {
+        Wallet ben = Wallet.open(Path.of(club.path("ben.wallet")));
+        Address cleo = Wallet.open(Path.of(club.path("cleo.wallet"))).address();
+        Wallet later = Wallet.create(Path.of(club.path("b1.wallet")));
+        club.play("""
+                me$ treasury deposit ~/club/founder.wallet --to Ben=5
+                me$ wallet set-keys ~/ben.wallet --signer ~/b1.wallet --wait available:1
+                admin@me$ member promote Ben --role admin --wait available:1
+                admin@me$ member revoke ~/b1.wallet --admin-key ~/b1.wallet --wait available:1
+                err: Ben then cannot pay … to end only its role … --role member
+                me$ treasury close ~/club/founder.wallet Ben --wait final
+                """);
+        Request notice = operator.books().requests(Optional.empty(), false).stream()
+                .filter(each -> each.waits())
+                .findFirst()
+                .orElseThrow()
+                .terms();
+
+        VerifiedClient phone = VerifiedClient.connect(link, later, ben.publicKey());
+
+        assertThat(phone.account(ben.address()).balance()).isEqualTo(Amount.of(500));
+        assertThatThrownBy(() -> phone.account(cleo)).hasMessageContaining("only its own accounts");
+        assertThatThrownBy(() -> phone.send(Payload.Transfer.to(cleo, Amount.of(1))))
+                .isInstanceOf(IOException.class);
+        phone.send(new Payload.Answer(notice, Payload.Answer.Action.DECLINE));
+        Patience.until(
+                "the objection",
+                () -> !club.me().run("wallet balance Ben").ok().err().contains("close"));
+        club.play("""
+                admin@me$ member promote ~/b1.wallet --role member --wait available:1
+                me$ wallet send ~/b1.wallet --account Ben --to Cleo=1
+                """);
     }
 }

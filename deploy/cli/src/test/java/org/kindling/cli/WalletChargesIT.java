@@ -73,6 +73,7 @@ final class WalletChargesIT {
         otto.isFinal("declined");
         assertThat(club.me().run("wallet balance Otto").err()).doesNotContain("close");
         objectsAfterItsRemoval(otto);
+        aRemovalNamesTheAccountThatItLocks();
         aChangeOfSignersNamesTheChild();
         aSignerApprovesAValidator();
     }
@@ -93,6 +94,19 @@ final class WalletChargesIT {
                 () -> !club.me().run("wallet balance Otto").ok().err().contains("close"));
     }
 
+    private void aRemovalNamesTheAccountThatItLocks() {
+        club.run("wallet new ~/kid.wallet").ok();
+        club.play("""
+                admin@me$ member promote Otto --role member
+                admin@me$ invite create --name Kid --force --save ~/kid.txt
+                me$ wallet join ~/kid.wallet ~/kid.txt --wait final
+                me$ wallet set-keys ~/kid.wallet --signer Otto --wait final
+                """);
+        clara.page.reload();
+        forOtto("Remove");
+        clara.sees("Kid needs this key");
+    }
+
     private void aChangeOfSignersNamesTheChild() {
         club.play("me$ child create camp ~/chess-club/founder.wallet --out ~/camp --wait final");
         clara.page.reload();
@@ -102,15 +116,17 @@ final class WalletChargesIT {
         clara.sees("An account in “camp” keeps its keys");
     }
 
-    private void aSignerApprovesAValidator() {
+    private void aSignerApprovesAValidator() throws Exception {
         club.play("""
                 admin@me$ member promote Clara --role member
                 me$ treasury signers ~/chess-club/founder.wallet Clara ~/chess-club/founder.wallet --needed 2 --wait final
                 """);
-        String text = club.me().admin("member promote Clara --role validator").text();
+        club.join("Server");
+        CommandOutput begun = club.me().admin("member promote Server --role validator");
+        assertThat(begun.exitCode()).isEqualTo(3);
         clara.page.reload();
         clara.tap("More", "Co-sign");
-        clara.field("The text").fill(text);
+        clara.field("The text").fill(begun.out().strip());
         clara.tap("Review", "Approve");
         Patience.until(
                 "the appointment",
@@ -118,7 +134,7 @@ final class WalletChargesIT {
                         .run("member list")
                         .out()
                         .lines()
-                        .anyMatch(line -> line.contains("Clara") && line.contains("validator")));
+                        .anyMatch(line -> line.contains("Server") && line.contains("validator")));
     }
 
     private void forOtto(String step) {

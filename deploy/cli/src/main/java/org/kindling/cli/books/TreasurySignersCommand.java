@@ -3,6 +3,7 @@ package org.kindling.cli.books;
 import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.kindling.cli.member.Roster;
 import org.kindling.cli.option.AccountArgument;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.Count;
@@ -17,8 +18,10 @@ import org.kindling.cli.transaction.SignersOption;
 import org.kindling.cli.transaction.WalletParameter;
 import org.kindling.cli.wallet.send.CosignOption;
 import org.kindling.club.HandoverPlan;
+import org.kindling.peer.core.chain.entry.Preview;
 import org.kindling.protocol.Fault;
 import org.kindling.protocol.crypto.PublicKey;
+import org.kindling.protocol.ledger.AccountKeys;
 import org.kindling.protocol.ledger.Signers;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -89,6 +92,9 @@ final class TreasurySignersCommand implements Runnable {
         }
         KeyChangeWords.lines(club, club.treasury().key(), chosen).forEach(dispatch.printer()::message);
         if (chosen.needed() > 1) {
+            Preview after = new Preview(club.state());
+            after.setKeys(club.treasury().key(), new AccountKeys(stored, 0));
+            Roster.warnOfInvitations(after, dispatch.peer(), dispatch.printer());
             dispatch.printer()
                     .message(
                             club.unguarded(chosen)

@@ -275,7 +275,15 @@ public final class AdminOption {
 
     /** How many signers of the treasury must still approve a new validator. */
     static int missingSigners(PeerOption peer, List<Recovery.Approval> approvals) {
-        return TreasuryGuard.missingForValidator(new Preview(Club.stateOf(peer)), adminsNeeded(peer), approvals);
+        List<PublicKey> keys =
+                approvals.stream().map(Recovery.Approval::operator).toList();
+        return TreasuryGuard.missingForValidator(new Preview(Club.stateOf(peer)), adminsNeeded(peer), keys);
+    }
+
+    /** Ends a command whose result lacks them. Rationale: where one administrator decides, scripts expect no text. */
+    static CommandFailed signersMissing() {
+        return new CommandFailed(ExitCode.NOT_READY, "a new validator needs two signers of the treasury")
+                .because(Fault.APPROVALS_MISSING.slug());
     }
 
     /** Who must still approve; a network asks for either. */

@@ -30,6 +30,7 @@ import org.kindling.protocol.internal.MemberEntry;
 import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Payload;
 import org.kindling.protocol.ledger.Signers;
+import org.kindling.protocol.membership.MemberRole;
 
 /** The words for a {@link RemovalPlan}, and for what the removal leaves in the books. */
 record Departure(Club club, PublicKey member, boolean isWrittenOff, boolean isForced) {
@@ -178,13 +179,21 @@ record Departure(Club club, PublicKey member, boolean isWrittenOff, boolean isFo
         if (before.has(Feature.PRESENT_KEYS) && before.hasKeyChanges()) {
             Preview after = new Preview(before);
             after.setMember(member, new MemberEntry(Optional.empty(), 1));
-            Stream.concat(Stream.of(member), club.signers(member).keys().stream())
+            List<PublicKey> locked = Stream.concat(Stream.of(member), club.signers(member).keys().stream())
                     .flatMap(key -> club.signedBy(key).stream())
                     .distinct()
                     .filter(other -> after.member(other).role().isPresent()
                             && !club.isTreasury(other)
                             && PresentKeys.needsBarred(after, other))
-                    .forEach(other -> printer.message(Succession.locked(club, other)));
+                    .toList();
+            locked.forEach(other -> printer.message(Succession.locked(club, other)));
+            if (!locked.isEmpty()
+                    && club.role(member)
+                            .filter(role -> role != MemberRole.MEMBER)
+                            .isPresent()) {
+                printer.message("to end only its role and let it go on signing, run this instead, or afterwards: "
+                        + Succession.promotion(member, MemberRole.MEMBER));
+            }
         }
         RemovalPlan.sharedKeys(club, member).forEach((key, accounts) -> {
             String others = accounts.stream()

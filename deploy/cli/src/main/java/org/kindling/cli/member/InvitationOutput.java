@@ -124,6 +124,12 @@ final class InvitationOutput {
                         : "not valid yet: " + AdminOption.words(missing, signers)
                                 + " must approve it with: kindling invite approve " + named
                                 + " --admin-key FILE --data DIR" + (isForWallet ? " --phone" : ""));
+        if (signers > 0) {
+            printer.message("a phone cannot approve an invitation; for that, invite the peer without --role, and send"
+                    + " the text of 'kindling member promote NAME --role "
+                    + content.role().word() + "'");
+            throw AdminOption.signersMissing();
+        }
     }
 
     /** A wallet link or a capsule. */

@@ -449,6 +449,9 @@ public final class MemberDecision {
             if (printer.isJson() || outcome.decision().isPresent()) {
                 printer.result(outcome.output(), outcome.decision().orElse(""));
             }
+            if (outcome.missingApprovals() > 0 && roster.needed(/* isCritical= */ true) == 1) {
+                throw AdminOption.signersMissing();
+            }
             return;
         }
         Hash id = outcome.id().get();

@@ -26,8 +26,12 @@ import org.kindling.cli.option.SoFar;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.ExitCode;
 import org.kindling.cli.support.Printer;
+import org.kindling.cli.transaction.Club;
 import org.kindling.client.PeerClient;
 import org.kindling.files.FileFailure;
+import org.kindling.peer.core.chain.entry.Preview;
+import org.kindling.peer.core.chain.entry.StateView;
+import org.kindling.peer.core.chain.payload.TreasuryGuard;
 import org.kindling.protocol.Unit;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.PublicKey;
@@ -44,13 +48,20 @@ public final class Roster {
     private final NetworkAnswer network;
     private final Answer<MembersAnswer> answer;
     private final long height;
+    private final StateView ledger;
     private final Map<PublicKey, MemberAnswer> entries = new LinkedHashMap<>();
     private final Map<PublicKey, KnownInvitation> invitations = new LinkedHashMap<>();
 
-    Roster(NetworkAnswer network, Answer<MembersAnswer> answer, long height, List<KnownInvitation> recorded) {
+    Roster(
+            NetworkAnswer network,
+            Answer<MembersAnswer> answer,
+            long height,
+            List<KnownInvitation> recorded,
+            StateView ledger) {
         this.network = network;
         this.answer = answer;
         this.height = height;
+        this.ledger = new Preview(ledger);
         answer.value().members().forEach(entry -> entries.put(entry.key(), entry));
         recorded.forEach(invitation -> invitations.put(invitation.key(), invitation));
         answer.value()
@@ -75,8 +86,8 @@ public final class Roster {
                 .map(InvitationRecords::in)
                 .map(records -> read(records, printer))
                 .orElse(List.of());
-        return peer.query(client ->
-                new Roster(network, members(client, needsHistory), client.head().height(), recorded));
+        return peer.query(client -> new Roster(
+                network, members(client, needsHistory), client.head().height(), recorded, Club.stateOf(peer)));
     }
 
     private static Answer<MembersAnswer> members(PeerClient client, boolean needsHistory) throws IOException {
@@ -315,7 +326,25 @@ public final class Roster {
         if (invitation.expiry().map(Instant.now()::isAfter).orElse(height >= invitation.lastHeight())) {
             return State.EXPIRED;
         }
-        return approvals(invitation) < needed(invitation) ? State.APPROVALS_MISSING : State.OPEN;
+        return isApproved(invitation, ledger) ? State.OPEN : State.APPROVALS_MISSING;
+    }
+
+    private boolean isApproved(KnownInvitation invitation, StateView state) {
+        return admins(invitation).filter(key -> !state.isReplaced(key)).count() >= needed(invitation)
+                && (!invitation.role().includes(MemberRole.VALIDATOR)
+                        || TreasuryGuard.missingForValidator(state, needed(invitation), invitation.approvedBy()) == 0);
+    }
+
+    /** Names the open invitations that lack approvals after a change of the rules or of the treasury's signers. */
+    public static void warnOfInvitations(StateView after, PeerOption peer, Printer printer) {
+        if (after.hasKeyChanges()) {
+            Roster roster = ofNames(peer, printer);
+            roster.invitations().stream()
+                    .filter(each -> roster.state(each) == State.OPEN && !roster.isApproved(each, after))
+                    .forEach(each -> printer.message("warning: " + roster.label(each.key())
+                            + " then lacks approvals; let its holder join first, or afterwards send the result of:"
+                            + " kindling invite approve CAPSULE --admin-key FILE"));
+        }
     }
 
     /** The open invitations that lack an approval once this key is no administrator. */
@@ -328,11 +357,14 @@ public final class Roster {
     }
 
     private long approvals(KnownInvitation invitation) {
+        return admins(invitation).count();
+    }
+
+    private Stream<PublicKey> admins(KnownInvitation invitation) {
         return invitation.approvedBy().stream()
                 .filter(key -> role(key)
                         .filter(role -> role.includes(MemberRole.ADMIN))
-                        .isPresent())
-                .count();
+                        .isPresent());
     }
 
     private int needed(KnownInvitation invitation) {

@@ -17,6 +17,7 @@ import org.kindling.api.status.RuleWords;
 import org.kindling.api.status.RulesAnswer;
 import org.kindling.api.status.StatusAnswer;
 import org.kindling.cli.key.PassphraseOption;
+import org.kindling.cli.member.Roster;
 import org.kindling.cli.option.PeerOption;
 import org.kindling.cli.option.WaitOption;
 import org.kindling.cli.support.CommandFailed;
@@ -31,6 +32,7 @@ import org.kindling.cli.transaction.KeyChangeWords;
 import org.kindling.cli.transaction.Succession;
 import org.kindling.client.KindlingClient;
 import org.kindling.client.wallet.Wallet;
+import org.kindling.peer.core.chain.entry.Preview;
 import org.kindling.protocol.crypto.KeyPair;
 import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.internal.Feature;
@@ -285,9 +287,10 @@ final class NetworkUpgradeCommand implements Runnable {
                       a replaced key loses its roles, its places as a signer and the orders that it gave
                       a stop ends all collection; arrears stay as a request
                       a payment that cannot be made fails, and those behind it go on; those held up now still wait
-                      where the treasury needs several signatures, so does more credit
+                      where the treasury needs several signatures, so do more credit and joining as a validator
                       the treasury can reverse its later deposits, and close the account of a former member""");
             Succession.ofUpgrade(Club.underAnyRules(peer)).forEach(printer::message);
+            Roster.warnOfInvitations(Preview.under(version, Club.stateOf(peer)), peer, printer);
         }
         if (content.rules().version() > before.version()) {
             printer.message("from then on, peers of earlier releases get no blocks until they are updated"

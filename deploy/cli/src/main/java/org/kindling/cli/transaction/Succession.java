@@ -228,7 +228,8 @@ public final class Succession {
                 : promotion(old, MemberRole.MEMBER);
     }
 
-    private static String promotion(PublicKey key, MemberRole role) {
+    /** The command that gives a key this role. */
+    public static String promotion(PublicKey key, MemberRole role) {
         return "kindling member promote " + key.hex() + " --role " + role.word() + " --admin-key FILE";
     }
 

@@ -109,8 +109,15 @@ final class PresentKeysIT {
                 me$ network upgrade --admin-key ~/ben.wallet
                 exit: 4
                 err: decides nothing under the new rules
+                admin@me$ invite create --role validator --name Early --force --save ~/early.txt
+                me$ invite create --name Late --force --admin-key ~/ben.wallet
                 admin@me$ network upgrade --until-active
+                err: Early … then lacks approvals … Late … then lacks approvals
                 err: the replaced key of Ben then no longer signs for club
+                me$ invite list
+                out: approvals-missing … Early … approvals-missing … Late
+                me$ invite approve ~/early.txt --admin-key ~/anna.wallet --admin-key ~/bens-new.wallet
+                err: to join with it
                 me$ member list
                 err: is that of a replaced key
                 me$ invite create --admin-key ~/ben.wallet
@@ -169,13 +176,11 @@ final class PresentKeysIT {
     }
 
     private static void aValidatorNeedsTheSigners(TestNetwork club) {
-        CommandOutput begun =
-                club.me().admin("member promote Cleo --role validator").ok();
+        CommandOutput begun = club.me().admin("member promote Cleo --role validator --wait final");
+        assertThat(begun.exitCode()).isEqualTo(3);
         assertThat(begun.err()).contains("2 more signers of the treasury");
-        String half = club.me()
-                .run("member approve " + begun.text() + " --admin-key ~/bens-new.wallet")
-                .ok()
-                .text();
+        CommandOutput half = club.me().run("member approve " + begun.out().strip() + " --admin-key ~/bens-new.wallet");
+        assertThat(half.exitCode()).isEqualTo(3);
         club.play("""
                 me$ member promote Cleo --role validator --admin-key ~/bens-new.wallet
                 exit: 4
@@ -184,10 +189,13 @@ final class PresentKeysIT {
                 err: takes effect
                 admin@me$ member promote Cleo --role member --wait available:1
                 admin@me$ invite create --role validator --admin-key ~/bens-new.wallet --force --save ~/half.txt
+                exit: 3
                 err: 1 more signer of the treasury
                 me$ invite approve ~/half.txt --admin-key ~/annas-third.wallet
                 err: to join with it
-                """, half);
+                me$ treasury signers ~/bens-new.wallet Ben Cleo --needed 2 --dry-run
+                err: then lacks approvals
+                """, half.out().strip());
     }
 
     private static void aRemovedKeyLocksAnAccountUntilItsReadmission(TestNetwork club) {

@@ -33,6 +33,8 @@ import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.identity.NetworkId;
 import org.kindling.protocol.identity.NodeId;
+import org.kindling.protocol.ledger.Account;
+import org.kindling.protocol.ledger.Amount;
 import org.kindling.protocol.membership.MemberRole;
 
 /** How members and invitations are named and remembered. */
@@ -188,7 +190,12 @@ final class MemberNamesTest {
                 Optional.empty(),
                 Optional.empty());
         try {
-            return new Roster(network, Json.readAnswer(answer.toString(), MembersAnswer.class), HEIGHT, recorded);
+            return new Roster(
+                    network,
+                    Json.readAnswer(answer.toString(), MembersAnswer.class),
+                    HEIGHT,
+                    recorded,
+                    any -> new Account(Amount.ZERO, 0));
         } catch (MalformedJsonException e) {
             throw new AssertionError(e);
         }

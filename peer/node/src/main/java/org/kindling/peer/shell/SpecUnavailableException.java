@@ -17,7 +17,8 @@ public final class SpecUnavailableException extends Exception {
     /** Members do not say why they refuse somebody, so that strangers learn nothing. */
     private static final String ASK_AN_ADMINISTRATOR =
             "either none of them is up, or the invitation is used up, expired or withdrawn, or older than the"
-                    + " network's latest secret; ask an administrator for a new invitation";
+                    + " network's latest secret, or lacks approvals, as after a change of rules or signers;"
+                    + " ask an administrator for a new invitation";
 
     /** What suggests that the peers are behind NAT. */
     enum Nat {

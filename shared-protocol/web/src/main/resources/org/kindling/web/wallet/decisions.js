@@ -22,7 +22,7 @@ import {checkbox} from './fields.js';
 import {t} from './language.js';
 import {goHome} from './navigation.js';
 import {ROLE_NAMES} from './plans/club.js';
-import {removalPlan, signsWithLaterKey} from './plans/removal.js';
+import {lockedMembers, removalPlan, signsWithLaterKey} from './plans/removal.js';
 import {demand, sentenceOf} from './refusals.js';
 import {shared} from './sharing.js';
 import {readClub, signersScreen} from './signers.js';
@@ -112,6 +112,21 @@ function signerWarning(club, member) {
 }
 
 /**
+ * Names the accounts that a removal locks, and offers to end only a role.
+ * @param {Wallet} wallet
+ * @param {Uint8Array} member
+ * @param {Uint8Array[]} locked
+ * @param {string} role the present one
+ */
+function lockWarning(wallet, member, locked, role) {
+  const demote = async () => open(await decisionScreen(wallet, {member, role: ROLES.member}));
+  return [
+    ...locked.map(key => p(t('locksAccount', {name: wallet.label(addressOf(key))}), 'bad')),
+    locked.length > 0 && role !== 'member' && button(t('endRoleOnly'), demote)
+  ];
+}
+
+/**
  * The write-off that goes with a removal, of no more than the debt that was shown. Fails with the objection.
  * @type {(wallet: Wallet, club: Club, member: Uint8Array, shown: number) => Promise<Partial<Fields<'Body'>>[]>}
  */
@@ -132,6 +147,7 @@ export async function decisionScreen(wallet, wanted, earlier = []) {
   const {units = 0, arrears = 0, hasOrders = false} = hasBooks ? await owed(wallet, member) : {};
   const club = isRemoval && wallet.treasury && (await readClub(wallet));
   const warning = club && signerWarning(club, hex(member));
+  const locked = club && wallet.has('present-keys') ? lockedMembers(club, hex(member)).map(fromHex) : [];
   const amount = {amount: wallet.amount(Math.abs(units))};
   const writeOff = units < 0 && missing <= 0 && wallet.signsForTreasury && checkbox(t('writeOffToo', amount), false);
   const sign = async () => {
@@ -179,6 +195,7 @@ export async function decisionScreen(wallet, wanted, earlier = []) {
       ]),
       warning && p(warning, 'bad'),
       warning && wallet.signsForTreasury && button(t('signatures'), async () => open(await signersScreen(wallet))),
+      ...lockWarning(wallet, member, locked, forecast.before),
       units > 0 && wallet.treasury && p(t('payOutFirst')),
       hasOrders && p(t('ordersStop')),
       units < 0 && p(t('debtStays'), 'quiet'),

@@ -24,7 +24,7 @@ public record KnownInvitation(
     /** Whether an invitation admits members, and why not. */
     public enum State {
         OPEN,
-        /** Too few of its signers are administrators: not yet enough, or one was removed. */
+        /** Too few present administrators have approved it, or for a validator too few signers of the treasury. */
         APPROVALS_MISSING,
         USED_UP,
         EXPIRED,

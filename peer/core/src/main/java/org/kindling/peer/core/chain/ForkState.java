@@ -25,6 +25,7 @@ import org.kindling.peer.core.chain.trie.StateTrie;
 import org.kindling.protocol.Check;
 import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.internal.EntryKind;
+import org.kindling.protocol.internal.Feature;
 import org.kindling.protocol.internal.MemberEntry;
 import org.kindling.protocol.internal.PayloadKind;
 import org.kindling.protocol.internal.PostBatch;
@@ -364,11 +365,19 @@ public final class ForkState {
                     key, names.of(key).map(GivenNames.Name::stored).orElse(""));
             if (status.role().isPresent()) {
                 members.add(named);
-            } else if (status.isRemoved() && !state.isWithdrawn(key)) {
+            } else if (status.isRemoved() && (!state.isWithdrawn(key) || isSigner(key))) {
                 removed.add(named);
             }
             loseIf(status.is(MemberRole.ADMIN), Fork.Loss.ADMIN_ROLE, key);
             loseIf(status.is(MemberRole.VALIDATOR), Fork.Loss.VALIDATOR_ROLE, key);
+        }
+
+        /** Tells a key that was barred by itself from a withdrawn invitation, which has the same entries. */
+        private boolean isSigner(PublicKey key) {
+            return state.has(Feature.PRESENT_KEYS)
+                    && accounts()
+                            .flatMap(account -> state.keys(account).stream())
+                            .anyMatch(status -> status.keys().signers().keys().contains(key));
         }
 
         private void takeKeys(PublicKey key) {

@@ -42,12 +42,21 @@ public final class ReadAccess {
         return credential.isPresent() ? view.joinFault(signer, credential.get()) : Optional.of(Fault.NOT_A_MEMBER);
     }
 
-    /** Whether a key signs for a removed member that has a notice of closing, which it may read and decline. */
+    /** Whether a removal concerns this account or this signer of it. */
+    public static boolean isFormer(StateView state, PublicKey account, PublicKey signer) {
+        return state.member(account).isRemoved() || state.isBarred(signer, account);
+    }
+
+    /**
+     * Whether a {@linkplain #isFormer former} signer may read and decline a notice of closing. A key that cannot pay
+     * may do so only if the account needs it. Rationale: barring a member's keys must not hide the notice.
+     */
     public static boolean hasNotice(StateView state, PublicKey account, PublicKey signer) {
-        return state.member(account).isRemoved()
+        return isFormer(state, account, signer)
                 && StoredCharges.closingDueMillis(state, Address.of(account)) > 0
                 && state.signers(account).keys().contains(signer)
-                && !PresentKeys.unable(state, account).contains(signer);
+                && (!PresentKeys.unable(state, account).contains(signer)
+                        || PresentKeys.needsBarred(state, account) && !state.isReplaced(signer));
     }
 
     private static boolean signsForMember(PeerView view, PublicKey account, PublicKey signer) {

@@ -18,6 +18,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -26,6 +27,7 @@ import org.kindling.peer.core.chain.entry.Preview;
 import org.kindling.peer.core.chain.entry.StoredCharges;
 import org.kindling.peer.core.chain.entry.StoredHolders;
 import org.kindling.peer.core.chain.entry.StoredTakeovers;
+import org.kindling.peer.core.membership.ReadAccess;
 import org.kindling.protocol.Fault;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.KeyPair;
@@ -274,6 +276,25 @@ final class ChargesTest {
         assertThat(take(CLEO, closing(40, 0))).isEmpty();
         assertThat(club.shown(ANNA)).isZero();
         assertThat(club.state().progress(closing(50, 0)).isAlive()).isFalse();
+    }
+
+    @Test
+    void aBarredKeyReadsANoticeOnlyIfTheAccountNeedsIt() {
+        deposit(ANNA, 50);
+        club.must(ANNA, KeyActs.keys(1, BEN, PHONE));
+        club.remove(BEN);
+        club.remove(ANNA);
+        assertThat(vote(FOUNDER, closing(50, 0))).isEmpty();
+        Predicate<KeyPair> reads = key -> ReadAccess.hasNotice(club.state(), ANNA.publicKey(), key.publicKey());
+        assertThat(List.of(ANNA, BEN, PHONE)).filteredOn(reads).containsExactly(PHONE);
+
+        club.remove(PHONE);
+
+        assertThat(List.of(ANNA, BEN, PHONE)).filteredOn(reads).containsExactly(BEN, PHONE);
+        assertThat(club.sendFor(ANNA, transfer(CLEO, 1), PHONE)).contains(Fault.SIGNER_REMOVED);
+        assertThat(club.sendFor(ANNA, new Payload.Answer(closing(50, 0), DECLINE), PHONE))
+                .isEmpty();
+        assertThat(List.of(ANNA, BEN, PHONE)).noneMatch(reads);
     }
 
     @Test

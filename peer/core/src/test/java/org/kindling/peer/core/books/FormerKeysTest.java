@@ -307,6 +307,24 @@ final class FormerKeysTest {
     }
 
     @Test
+    void theRemovalOfAnAccountBringsNoBarredKeyBack() {
+        club.must(ANNA, keys(1, PHONE));
+        assertThat(club.sendFor(ANNA, keys(1, ANNA, PHONE, BEN, TABLET), PHONE)).isEmpty();
+        club.remove(BEN);
+        club.remove(TABLET);
+
+        club.remove(ANNA);
+
+        assertThat(club.sendFor(ANNA, NOTE, BEN)).contains(Fault.SIGNER_REMOVED);
+        assertThat(club.sendFor(ANNA, NOTE, TABLET)).contains(Fault.SIGNER_REMOVED);
+        assertThat(PresentKeys.unable(club.state(), ANNA.publicKey())).isEqualTo(keysOf(BEN, TABLET));
+        assertThat(PresentKeys.unable(club.fork().state(), ANNA.publicKey())).isEqualTo(keysOf(BEN, TABLET));
+        assertThat(ChildAccount.in(club.state(), ANNA.publicKey()).barred()).isEqualTo(keysOf(BEN, TABLET));
+        assertThat(PresentKeys.unable(Preview.under(THIRD.version(), club.state()), ANNA.publicKey()))
+                .isEmpty();
+    }
+
+    @Test
     void aLaterKeyIsLinkedAlsoAfterADemotionOrAFork() {
         club.must(ANNA, keys(1, PHONE));
         club.must(EVE, role(club, PHONE, ADMIN, EVE));

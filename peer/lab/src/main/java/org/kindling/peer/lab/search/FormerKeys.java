@@ -50,6 +50,22 @@ record FormerKeys(SmallClub club, LedgerAudit audit, Predicate<List<?>> isNew) {
     private void signFor(Powers.Seat seat, PublicKey key) {
         club.count("former-signer-tried");
         Trial trial = new Trial(club.spec(), audit.state());
+        signFor(trial, seat, key);
+        // The removal of the account must not bring the key back.
+        if (trial.state().member(seat.account()).role().equals(Optional.of(MemberRole.MEMBER))
+                && trial.sendAlone(
+                        STRANGER,
+                        trial.decision(
+                                seat.account(),
+                                Optional.empty(),
+                                /* isNotice= */ false,
+                                audit.powers().quorum()))) {
+            club.count("removed-account-tried");
+            signFor(trial, seat, key);
+        }
+    }
+
+    private void signFor(Trial trial, Powers.Seat seat, PublicKey key) {
         List<PublicKey> signing = with(key, seat.signers().keys());
         for (Payload payload : new Attempts(trial, audit, seat.account(), List.of(key)).all()) {
             expectRefused(

@@ -18,6 +18,7 @@ final class PowersStory {
     @CsvSource(delimiter = '|', textBlock = """
             copy-key promote                        | former-key-tried
             signers:1 copy-key change-key           | former-signer-tried
+            change-key expel                        | removed-account-tried
             pass-on:1 change-key pass-on:2          | treasury-passed-on
             overreach:1                             | lone-key-tried
             stop-in-outage                          | stop-in-outage

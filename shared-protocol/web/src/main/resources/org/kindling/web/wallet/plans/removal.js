@@ -4,14 +4,24 @@ import {accountOf, holderOf, treasuryIn} from './club.js';
 import {plan} from './plan.js';
 import {writeOffPlan} from './write-off.js';
 
-/** @import {Club} from './club.js' */
+/** @import {Account, Club} from './club.js' */
 /** @typedef {import('./plan.js').Objection<'signs-for-another' | 'debt-uncertain' | 'locks-treasury'>} Objection */
 
-/** @type {(club: Club, member: string) => boolean} */
-function locksTreasury(club, member) {
-  const {signers, needed} = treasuryIn(club);
+/** @type {(club: Club, member: string, account: Account) => boolean} */
+function locks(club, member, {signers, needed}) {
   const able = signers.map(key => holderOf(club, key)).filter(key => accountOf(club, key)?.role !== 'none');
   return able.includes(member) && able.filter(key => key !== member).length < needed;
+}
+
+/**
+ * The other members whose accounts need a key of this one.
+ * @type {(club: Club, member: string) => string[]}
+ */
+export function lockedMembers(club, member) {
+  return club.accounts
+    .filter(({key, role}) => key !== member && key !== club.treasury && role !== 'none')
+    .filter(each => locks({...club, accounts: club.accounts.filter(other => other !== each)}, member, each))
+    .map(({key}) => key);
 }
 
 /**
@@ -38,6 +48,6 @@ export function removalPlan(club, member, debtor) {
   if (writeOff?.refusal?.reason === 'debt-uncertain') {
     objections.push({reason: 'debt-uncertain', key: member, refuses: true});
   }
-  if (locksTreasury(club, member)) objections.push({reason: 'locks-treasury', key: club.treasury});
+  if (locks(club, member, treasuryIn(club))) objections.push({reason: 'locks-treasury', key: club.treasury});
   return plan(writeOff?.payloads ?? [], objections);
 }

@@ -561,6 +561,8 @@ export default {
     'Zahle das Guthaben vor dem Entfernen aus: Frage es unter „Kasse“, „Anfragen“ als „Auszahlung“ beim Mitglied an ' +
     'und warte auf die Antwort.',
   ordersStop: 'Beiträge und Daueraufträge von diesem Mitglied und an es enden. Was schon fällig ist, bleibt fällig.',
+  locksAccount: '{name} braucht diesen Schlüssel und kann dann womöglich nicht zahlen. Ersetzt ihn dort zuerst.',
+  endRoleOnly: 'Nur die Rolle beenden',
   locksTreasury:
     'Ohne die Unterschrift dieses Mitglieds kann die Kasse nicht zahlen. Wer für sie unterschreibt, sollte erst ' +
     'unter „Unterschriften“ andere wählen. Sonst müssen die Admins sie wiederherstellen, und das dauert Tage.',

@@ -534,6 +534,8 @@ export default {
     'Pay the balance out before the removal: under “Treasury”, “Requests”, ask the member for it as “Cash paid ' +
     'out”, and wait for the answer.',
   ordersStop: 'Dues and standing orders from and to this member stop. What is due already stays due.',
+  locksAccount: '{name} needs this key, and may then be unable to pay. That account should first get other keys.',
+  endRoleOnly: 'End only the role',
   locksTreasury:
     'Without this member’s signature the treasury cannot pay. Its signers should first choose others under ' +
     '“Signatures”. Otherwise the administrators must recover it, which takes days.',

@@ -545,6 +545,8 @@ export default {
     'respuesta.',
   ordersStop:
     'Las cuotas y los pagos periódicos de este miembro y hacia él se detienen. Lo ya vencido se sigue debiendo.',
+  locksAccount: '{name} necesita esta clave y quizá ya no pueda pagar. Esa cuenta debería cambiarla antes.',
+  endRoleOnly: 'Quitar solo el rol',
   locksTreasury:
     'Sin la firma de este miembro, la caja no puede pagar. Sus firmantes deberían elegir antes a otros en «Firmas». ' +
     'Si no, los admins tendrán que recuperarla, y eso tarda días.',

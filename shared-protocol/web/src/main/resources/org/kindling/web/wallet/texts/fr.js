@@ -561,6 +561,8 @@ export default {
     'et attendez sa réponse.',
   ordersStop:
     'Les cotisations et paiements réguliers de ce membre et vers lui s’arrêtent. Ce qui est déjà dû reste dû.',
+  locksAccount: '{name} a besoin de cette clé et risque de ne plus pouvoir payer. Faites-la d’abord remplacer.',
+  endRoleOnly: 'Retirer seulement le rôle',
   locksTreasury:
     'Sans la signature de ce membre, la caisse ne peut pas payer. Ses signataires devraient d’abord en choisir ' +
     'd’autres sous « Signatures ». Sinon les admins devront la récupérer, ce qui prend des jours.',

@@ -8,7 +8,9 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.kindling.peer.boundary.KeyStatus;
 import org.kindling.protocol.crypto.PublicKey;
+import org.kindling.protocol.internal.EntryKind;
 import org.kindling.protocol.internal.Feature;
+import org.kindling.protocol.internal.MemberEntry;
 import org.kindling.protocol.ledger.AccountKeys;
 import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Signers;
@@ -131,7 +133,7 @@ public final class PresentKeys {
                 .map(own -> keysOf(own).get(0));
     }
 
-    /** The signers whose signatures do not count. A removal concerns the treasury and the accounts of members. */
+    /** The signers whose signatures do not count. A removal concerns the treasury and present and former members. */
     public static List<PublicKey> unable(StateView state, PublicKey account) {
         List<Place> places = places(state, account);
         boolean isTreasury = state.isTreasury(account);
@@ -139,19 +141,32 @@ public final class PresentKeys {
             return isTreasury && state.isBarred(account, account) ? List.of(account) : List.of();
         }
         boolean isOfMember = isTreasury
-                || state.has(Feature.PRESENT_KEYS)
-                        && state.member(account).role().isPresent();
+                || state.has(Feature.PRESENT_KEYS) && state.member(account).isKnown();
+        StateView judged = withoutRemoval(state, account);
         return places.stream()
-                .filter(place -> isOfMember ? state.isBarred(place.key(), account) : place.isVacant())
+                .filter(place -> isOfMember ? judged.isBarred(place.key(), account) : place.isVacant())
                 .map(Place::key)
                 .toList();
     }
 
-    /** Whether too few signers of an account are not barred. */
+    /** A removed member keeps its money, so the keys that only its own removal bars still sign for it. */
+    private static StateView withoutRemoval(StateView state, PublicKey account) {
+        if (state.isTreasury(account)
+                || !state.has(Feature.PRESENT_KEYS)
+                || !state.member(account).isRemoved()) {
+            return state;
+        }
+        Preview readmitted = new Preview(state);
+        readmitted.setNumber(EntryKind.MEMBER.at(account), new MemberEntry(Optional.of(MemberRole.MEMBER), 1).stored());
+        return readmitted;
+    }
+
+    /** Whether too few signers of an account are not barred, apart from its own removal. */
     public static boolean needsBarred(StateView state, PublicKey account) {
         Signers signers = state.signers(account);
+        StateView judged = withoutRemoval(state, account);
         return signers.keys().stream()
-                        .filter(key -> !state.isBarred(key, account))
+                        .filter(key -> !judged.isBarred(key, account))
                         .count()
                 < signers.needed();
     }

@@ -51,7 +51,9 @@ public record MemberRules(NetworkSpec spec) {
 
     /** Empty if these approvals are enough for a new validator. */
     public Optional<Fault> appointmentFault(StateView state, List<Recovery.Approval> approvals) {
-        return TreasuryGuard.missingForValidator(state, spec.membership().adminsNeeded(), approvals) > 0
+        List<PublicKey> keys =
+                approvals.stream().map(Recovery.Approval::operator).toList();
+        return TreasuryGuard.missingForValidator(state, spec.membership().adminsNeeded(), keys) > 0
                 ? Optional.of(Fault.APPROVALS_MISSING)
                 : approvalFault(state, approvals, /* isCritical= */ true);
     }

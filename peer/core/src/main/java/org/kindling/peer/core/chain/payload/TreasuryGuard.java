@@ -66,12 +66,9 @@ public record TreasuryGuard(StateView state, KeyStatus treasury) {
     }
 
     /** How many signers must still approve a new validator. Two fit beside the approval of an administrator. */
-    public static int missingForValidator(StateView state, int adminsNeeded, List<Recovery.Approval> approvals) {
+    public static int missingForValidator(StateView state, int adminsNeeded, List<PublicKey> approvers) {
         return overValidators(state, adminsNeeded)
-                .map(guard -> approvals.stream()
-                        .map(Recovery.Approval::operator)
-                        .filter(guard.able()::contains)
-                        .count())
+                .map(guard -> approvers.stream().filter(guard.able()::contains).count())
                 .map(signers -> (int) Math.max(0, 2 - signers))
                 .orElse(0);
     }

@@ -250,12 +250,15 @@ public final class Powers {
         if (named == null || isReplaced(key)) {
             return false;
         }
-        return !isMember(account) && !isTreasury(account)
-                || !isBarred(key)
+        boolean isOwn = isGone(account) && account.equals(removed.contains(key) ? key : holders.get(key));
+        return !isMember(account) && !isTreasury(account) && !(areBounded && isGone(account))
+                || (isOwn || !isBarred(key))
                         && replacedBy(named)
-                                .filter(owner -> isGone(owner) && !(isMember(key) && owner.equals(holders.get(key))))
+                                .filter(owner -> isGone(owner)
+                                        && !owner.equals(account)
+                                        && !(isMember(key) && owner.equals(holders.get(key))))
                                 .isEmpty()
-                || !removed.contains(key) && isPerson(account) && places.size() == 1;
+                || !removed.contains(key) && !isTreasury(account) && places.size() == 1;
     }
 
     /** The signers whose signatures count. */

@@ -22,7 +22,7 @@ import org.kindling.protocol.ledger.TransactionBody;
  *
  * @param isRestricted whether debts are private, and the reader is a plain member
  * @param own the accounts for which the key of a restricted reader signs
- * @param isFormer whether it is a removed member with a notice of closing, which is restricted and can only decline
+ * @param isFormer whether it reads only because of a notice of closing; it is restricted and can only decline
  */
 public record Visibility(boolean isRestricted, Set<Address> own, boolean isFormer) {
     public static final Visibility ALL = new Visibility(false, Set.of());

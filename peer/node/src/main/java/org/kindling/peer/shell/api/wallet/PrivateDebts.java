@@ -97,7 +97,7 @@ final class PrivateDebts {
 
     private static boolean isOfFormer(PeerView view, Requester.Session session) {
         return view.spec().membership().isPrivate()
-                && StateView.of(view::account).member(session.account()).isRemoved()
+                && ReadAccess.isFormer(view::account, session.account(), session.key())
                 && ReadAccess.fault(view, session.account(), session.key(), session.credential())
                         .isPresent();
     }

@@ -12,7 +12,7 @@ const placeholders = text => (text.match(/\{\w+}/g) ?? []).sort().join();
 const shapeOf = texts => Object.entries(texts).map(([name, text]) => `${name}: ${placeholders(text)}`);
 const sources = directory =>
   readdirSync(new URL(directory, WEB))
-    .filter(name => name.endsWith('.js'))
+    .filter(name => name.endsWith('.js') && !name.startsWith('topic'))
     .map(name => readFileSync(new URL(directory + name, WEB), 'utf8'))
     .join('');
 
@@ -36,7 +36,11 @@ test('every text is used', () => {
   );
 });
 
-test('every code with which the package fails has a sentence in wallet/refusals.js', () => {
+test('the wallet loads no module of topics, so it needs no sentence for their codes', () => {
+  assert.doesNotMatch(sources('wallet/') + sources('kindling/'), /\/topic[a-z-]*\.js'/);
+});
+
+test('every other code with which the package fails has a sentence in wallet/refusals.js', () => {
   const found = sources('kindling/').matchAll(/(?:\bcheck\([^;]*?,|KindlingError\()\s*'([a-z-]+)',\s*[^\s]/g);
   const codes = [...new Set(Array.from(found, each => each[1]))];
 

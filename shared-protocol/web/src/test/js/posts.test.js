@@ -38,7 +38,7 @@ test('any posts are read back, and a damaged batch is read only if it is the enc
     const posts = Array.from({length: 1 + next(3)}, () => ({text: text(), id: '~'.repeat(next(30)) || undefined}));
     const bytes = [...batchOf(posts)];
 
-    bytes.splice(next(bytes.length), next(2), ...Array(next(2)).fill(next(256)));
+    bytes.splice(next(next(4) ? bytes.indexOf(0xff) : bytes.length), next(2), ...Array(next(2)).fill(next(256)));
     const read = format.decodeBatch('boats', Uint8Array.from(bytes));
 
     assert.deepEqual(format.decodeBatch('boats', batchOf(posts)), posts);

@@ -21,8 +21,16 @@ public record PostBatch(String topic, List<Entry> posts) {
     public static final int POSTS_MAX = 256;
     public static final int TEXT_BYTES_MAX = 16 << 10;
 
-    /** Rationale: an id takes an entry of the state, and so costs as many bytes as a payment to a new address. */
-    private static final int ID_BYTES_MIN = 24;
+    /** What a payment to a new address, which takes one entry of the state, adds to a transaction. */
+    private static final int BYTES_PER_ENTRY = 27;
+
+    /** A new topic takes eight entries beside its peaks; the rest of the transaction pays for five. */
+    private static final int TOPIC_ENTRIES = 3;
+
+    private static final int PEAK_ENTRIES = 6;
+
+    /** No post begins with it. */
+    private static final byte FILLER = (byte) 0xff;
 
     private static final Bytes PREFIX = Bytes.wrap("kindling/post".getBytes(UTF_8));
     private static final Pattern NAME = Pattern.compile("[a-z0-9][a-z0-9._-]{0,63}");
@@ -46,9 +54,9 @@ public record PostBatch(String topic, List<Entry> posts) {
         public byte[] encoded() {
             byte[] name = id.orElse("").getBytes(UTF_8);
             byte[] bytes = text.getBytes(UTF_8);
-            return ByteBuffer.allocate(1 + padded(name.length) + Short.BYTES + bytes.length)
+            return ByteBuffer.allocate(1 + name.length + Short.BYTES + bytes.length)
                     .put((byte) name.length)
-                    .put(Arrays.copyOf(name, padded(name.length)))
+                    .put(name)
                     .putShort((short) bytes.length)
                     .put(bytes)
                     .array();
@@ -76,12 +84,11 @@ public record PostBatch(String topic, List<Entry> posts) {
     public Payload.Inscription payload() {
         byte[] name = requireName(topic).getBytes(UTF_8);
         List<byte[]> parts = posts.stream().map(Entry::encoded).toList();
-        ByteBuffer out = ByteBuffer.allocate(PREFIX.size()
-                + 1
-                + name.length
-                + parts.stream().mapToInt(part -> part.length).sum());
+        int postBytes = parts.stream().mapToInt(part -> part.length).sum();
+        ByteBuffer out = ByteBuffer.allocate(Math.max(bytesMin(), PREFIX.size() + 1 + name.length + postBytes));
         out.put(PREFIX.toArray()).put((byte) name.length).put(name);
         parts.forEach(out::put);
+        Arrays.fill(out.array(), out.position(), out.limit(), FILLER);
         return new Payload.Inscription(Bytes.wrap(out.array()));
     }
 
@@ -95,10 +102,9 @@ public record PostBatch(String topic, List<Entry> posts) {
         try {
             String topic = text(in, Byte.toUnsignedInt(in.get()));
             List<Entry> posts = new ArrayList<>();
-            while (in.hasRemaining() && posts.size() < POSTS_MAX) {
+            while (in.hasRemaining() && in.get(in.position()) != FILLER && posts.size() < POSTS_MAX) {
                 int length = Byte.toUnsignedInt(in.get());
                 Optional<String> id = Optional.of(text(in, length)).filter(any -> length > 0);
-                in.position(in.position() + padded(length) - length);
                 posts.add(new Entry(text(in, Short.toUnsignedInt(in.getShort())), id));
             }
             return Optional.of(new PostBatch(topic, posts))
@@ -108,8 +114,11 @@ public record PostBatch(String topic, List<Entry> posts) {
         }
     }
 
-    private static int padded(int idBytes) {
-        return idBytes == 0 ? 0 : Math.max(ID_BYTES_MIN, idBytes);
+    /** Pays for the most entries that the batch can add to any state, so no other member can change its price. */
+    private int bytesMin() {
+        int ids = (int) posts.stream().filter(post -> post.id().isPresent()).count();
+        int peaks = Integer.SIZE - Integer.numberOfLeadingZeros(posts.size());
+        return BYTES_PER_ENTRY * (TOPIC_ENTRIES + PEAK_ENTRIES * peaks + ids);
     }
 
     private static String text(ByteBuffer in, int length) {

@@ -50,16 +50,23 @@ final class PostBatchTest {
     @Test
     void whatIsNoExactBatchHasNoPosts() {
         String empty = "\0\0\0";
-        assertThat(decode(("\1a" + empty.repeat(256)).getBytes(ISO_8859_1))).isPresent();
+        assertThat(decode(filled("\1a" + empty.repeat(256), 1_539).getBytes(ISO_8859_1)))
+                .isPresent();
+        assertThat(decode(filled("\1a" + empty, 243).getBytes(ISO_8859_1))).isPresent();
         assertThat(List.of(
                         "",
                         "\1a",
-                        "\1A" + empty,
-                        "\7_topics" + empty,
-                        "\1a" + empty + "\0",
-                        "\1a" + empty.repeat(257),
-                        "\1a\0\0\1\377",
-                        "\1a\1" + "x".repeat(24) + "\0\0",
+                        "\1a" + empty,
+                        filled("\1a" + empty, 242),
+                        filled("\1a" + empty, 244),
+                        filled("\1a" + empty, 242) + "\0",
+                        filled("\1a", 81),
+                        filled("\1A" + empty, 243),
+                        filled("\7_topics" + empty, 243),
+                        filled("\1a" + empty + "\0", 243),
+                        filled("\1a" + empty.repeat(257), 1_539),
+                        filled("\1a\0\0\1\377", 243),
+                        filled("\1a\1 \0\0", 270),
                         "\1a\0\100\1" + "x".repeat(16_385)))
                 .allSatisfy(
                         rest -> assertThat(decode(rest.getBytes(ISO_8859_1))).isEmpty());
@@ -76,6 +83,10 @@ final class PostBatchTest {
             assertThat(PostBatch.in(new Payload.Inscription(Bytes.wrap(changed))))
                     .isNotEqualTo(Optional.of(BATCH));
         }
+    }
+
+    private static String filled(String afterPrefix, int bytes) {
+        return afterPrefix + "\377".repeat(bytes - "kindling/post".length() - afterPrefix.length());
     }
 
     static Optional<PostBatch> decode(byte[] afterPrefix) {

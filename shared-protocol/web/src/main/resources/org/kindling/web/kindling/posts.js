@@ -10,8 +10,9 @@ export const TEXT_BYTES_MAX = 16_384;
 /** Less than an inscription may have, because peers keep the end of a quota for payments. */
 const BATCH_BYTES = 48 * 1024;
 const BATCH_POSTS_MAX = 256;
-/** A shorter id is padded, because each one takes an entry of the state. */
-const ID_BYTES_MIN = 24;
+/** A batch is filled up to pay for the entries that it can add to the state. */
+const BYTES_MIN = {topic: 81, peak: 162, id: 27};
+const FILLER = 0xff;
 const PREFIX = utf8('kindling/post');
 const ROOT_WORD_BYTES = [6, 6, 6, 6, 6, 2];
 const ADDRESS_BYTES = 20;
@@ -35,7 +36,7 @@ export function encodePost({text, id}) {
     'bad-post',
     `This post has ${bytes.length} bytes, and may have ${TEXT_BYTES_MAX}. Add it as a file, and post the file's id.`
   );
-  return concat([[id?.length ?? 0], utf8(id?.padEnd(ID_BYTES_MIN, '\0') ?? ''), bigEndian(bytes.length, 2), bytes]);
+  return concat([[id?.length ?? 0], utf8(id ?? ''), bigEndian(bytes.length, 2), bytes]);
 }
 
 /**
@@ -46,7 +47,10 @@ export function encodeBatch(topic, posts, bytesMax = BATCH_BYTES) {
   const start = concat([PREFIX, [topic.length], utf8(topic)]);
   let room = bytesMax - start.length;
   const fitting = posts.slice(0, BATCH_POSTS_MAX).filter(post => (room -= post.length) >= 0);
-  return {inscription: concat([start, ...fitting]), count: fitting.length};
+  const batch = concat([start, ...fitting]);
+  const [peaks, ids] = [fitting.length.toString(2).length, fitting.filter(([idBytes]) => idBytes).length];
+  const missing = BYTES_MIN.topic + BYTES_MIN.peak * peaks + BYTES_MIN.id * ids - batch.length;
+  return {inscription: concat([batch, new Uint8Array(Math.max(0, missing)).fill(FILLER)]), count: fitting.length};
 }
 
 /**
@@ -60,9 +64,9 @@ export function decodeBatch(topic, inscription) {
   const take = size => inscription.subarray(at, (at += size));
   /** @type {Content[]} */
   const posts = [];
-  while (at < inscription.length && posts.length < BATCH_POSTS_MAX) {
+  while (at < inscription.length && inscription[at] !== FILLER && posts.length < BATCH_POSTS_MAX) {
     const [idBytes] = take(1);
-    const id = idBytes ? decoder.decode(take(Math.max(idBytes, ID_BYTES_MIN)).subarray(0, idBytes)) : undefined;
+    const id = idBytes ? decoder.decode(take(idBytes)) : undefined;
     const [high = 0, low = 0] = take(2);
     const text = decoder.decode(take(256 * high + low));
     if (!isPostId(id) || utf8(text).length > TEXT_BYTES_MAX) return [];

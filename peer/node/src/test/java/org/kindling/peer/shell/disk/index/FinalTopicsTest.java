@@ -148,6 +148,29 @@ final class FinalTopicsTest {
         assertThat(lies).noneMatch(lie -> check("a").accepts(lie, 40, 9));
     }
 
+    @Test
+    void aNewTopicTakesNoMoreEntriesForItsBytesThanPaymentsToNewAddresses() {
+        int paymentBytes = 27;
+        for (int count : List.of(1, 2, 3, 7, 31, 127, 255, 256)) {
+            for (int ids : List.of(0, count)) {
+                List<PostBatch.Entry> posts = IntStream.range(0, count)
+                        .mapToObj(i ->
+                                new PostBatch.Entry("", Optional.of("i" + i).filter(any -> i < ids)))
+                        .toList();
+                PostBatch batch = new PostBatch(count + "-" + ids, posts);
+                Transaction sent = TestBlocks.transaction(0, batch.payload());
+
+                StoredTopics.append(state, sent, batch);
+
+                long entries = StoredTopics.entries(state, sent.sender(), batch).count()
+                        - StoredTopics.entries(state, sent.sender(), batch.listing())
+                                .distinct()
+                                .count();
+                assertThat(entries * paymentBytes).as(batch.topic()).isBetween(1L, (long) sent.sizeBytes());
+            }
+        }
+    }
+
     private static FinalPost numbered(FinalPost post, long number) {
         return new FinalPost(
                 number,

@@ -195,6 +195,21 @@ test('a used-up quota fails its batch and the posts behind it', async context =>
 
   const failures = results.map(({reason}) => `${reason.code} ${reason.outcome}`);
   assert.deepEqual(failures, [...Array(2).fill('quota-used-up unknown'), 'not-next not-made']);
+  network.faultOfBody = () => undefined;
+  await assert.rejects(topic.post('a'), {code: 'not-next', outcome: 'not-made', message: /new Topic/});
+  await withTimers(context, network.topic().post('b'), () => network.includeAll());
+  assert.deepEqual(network.batches(), [['b']]);
+});
+
+test('a bad post leaves no hole', async context => {
+  const network = new TopicNetwork(context);
+  const topic = network.topic();
+
+  const posts = Promise.allSettled(['a', undefined, 'c'].map(text => topic.post(text)));
+  const results = await withTimers(context, posts, () => network.includeAll());
+
+  assert.deepEqual(results.map(({reason}) => reason?.code), [undefined, 'bad-post', 'not-next']);
+  assert.deepEqual(network.batches(), [['a']]);
 });
 
 test('a cancelled post is not signed again, and a late one stays unknown', async context => {

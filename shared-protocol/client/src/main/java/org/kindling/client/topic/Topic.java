@@ -33,8 +33,8 @@ public interface Topic {
     Hash post(String text, String id) throws IOException;
 
     /**
-     * As {@link #post(String)}, without waiting, unless 1,024 posts are not sent yet. If one cannot be sent, those that
-     * wait behind it fail too. It cannot be cancelled.
+     * As {@link #post(String)}, without waiting, unless 1,024 posts are not sent yet. If it fails, so do all unsent and
+     * later posts of this instance, so that they leave no hole; go on with a new one. It cannot be cancelled.
      */
     CompletableFuture<Hash> postAsync(String text);
 

@@ -18,6 +18,8 @@ export class TopicWriter {
   #timeoutMillis;
   /** @type {{post: Uint8Array, resolve: (transaction: string) => void, reject: (error: unknown) => void}[]} */
   #calls = [];
+  /** The failure of all further posts. @type {unknown} */
+  #unsent;
 
   /** @param {Client} client @param {string} name @param {number} timeoutMillis */
   constructor(client, name, timeoutMillis) {
@@ -28,9 +30,17 @@ export class TopicWriter {
 
   /** @type {(post: Uint8Array) => Promise<string>} */
   send(post) {
+    if (this.#unsent) return Promise.reject(this.#unsent);
     return new Promise((resolve, reject) => {
       if (this.#calls.push({post, resolve, reject}) === 1) queueMicrotask(() => this.#sendAll());
     });
+  }
+
+  /** Takes no further post, because the program may not have seen this failure yet. @param {unknown} error */
+  stop(error) {
+    const text = 'An earlier post has failed, so this Topic sends no more. Go on with a new Topic. The failure:';
+    const behind = new KindlingError('not-next', `${text} ${Object(error).message}`);
+    this.#unsent = withOutcome(behind, {outcome: 'not-made'});
   }
 
   async #sendAll() {
@@ -43,9 +53,8 @@ export class TopicWriter {
           for (const call of this.#calls.splice(0, count)) call.resolve(id);
         }
       } catch (error) {
-        const behind = new KindlingError('not-next', `An earlier post has failed: ${Object(error).message}`);
-        const unsent = withOutcome(behind, {outcome: 'not-made'});
-        this.#calls.splice(0).forEach((call, i) => call.reject(i < count ? error : unsent));
+        this.stop(error);
+        this.#calls.splice(0).forEach((call, i) => call.reject(i < count ? error : this.#unsent));
       }
     }
   }
@@ -66,7 +75,7 @@ export class TopicWriter {
       }
       if (finding && finding.outcome !== 'unknown') return finding.outcome === 'made';
       if (Date.now() >= start + this.#timeoutMillis) {
-        const late = 'The post is not final yet. If it has an id, post it again; otherwise repeat its transaction.';
+        const late = 'The post is not final yet. With an id, post it by a new Topic; otherwise repeat its transaction.';
         throw failureOf(new KindlingError('not-yet', late), transaction);
       }
       if (Date.now() >= repeated + REPEAT_MILLIS) {

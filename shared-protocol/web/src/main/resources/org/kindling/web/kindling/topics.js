@@ -41,7 +41,7 @@ export class Topic {
   }
 
   /**
-   * Posts, and waits until that is final. A failure has an `outcome`, and also fails the posts that wait behind it.
+   * Posts, and waits until that is final. A failure has an `outcome`, and also fails all later posts of this object.
    * @param {unknown} content a text as it is, and any other value as JSON
    * @param {{id?: string}} [options] of the posts of an account with one id, readers get only the first
    * @returns {Promise<string>} the id of the transaction
@@ -50,6 +50,7 @@ export class Topic {
     try {
       return this.#writer.send(encodePost({text: typeof content === 'string' ? content : JSON.stringify(content), id}));
     } catch (error) {
+      this.#writer.stop(error);
       return Promise.reject(withOutcome(error, {outcome: 'not-made'}));
     }
   }

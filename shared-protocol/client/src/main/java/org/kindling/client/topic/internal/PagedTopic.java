@@ -39,12 +39,12 @@ public record PagedTopic(String name, LedgerAccess access, Supplier<Pages> readi
 
     @Override
     public Hash post(String text) throws IOException {
-        return PostQueue.await(postAsync(text));
+        return queue.post(new PostBatch.Entry(text, Optional.empty()));
     }
 
     @Override
     public Hash post(String text, String id) throws IOException {
-        return PostQueue.await(postAsync(text, id));
+        return queue.post(new PostBatch.Entry(text, Optional.of(id)));
     }
 
     @Override

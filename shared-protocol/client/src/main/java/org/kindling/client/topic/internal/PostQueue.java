@@ -10,6 +10,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.kindling.client.internal.ClientThreads;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.internal.PostBatch;
@@ -33,6 +35,9 @@ public final class PostQueue {
     private final Deque<Call> waiting = new ArrayDeque<>();
     private boolean isSending;
 
+    /** Set for good when a post fails whose caller does not wait, and so may go on posting. */
+    private @Nullable IOException stop;
+
     /** Of the latest batch; only the sending thread uses it. */
     private CompletableFuture<Hash> confirmed = CompletableFuture.completedFuture(Hash.ZERO);
 
@@ -46,7 +51,7 @@ public final class PostQueue {
         void awaitFinal(Hash transaction) throws IOException;
     }
 
-    private record Call(PostBatch.Entry post, int bytes, CompletableFuture<Hash> result) {}
+    private record Call(PostBatch.Entry post, int bytes, boolean isAwaited, CompletableFuture<Hash> result) {}
 
     public PostQueue(String topic, Submission submission, Confirmer confirmer) {
         this.topic = PostBatch.requireName(topic);
@@ -56,8 +61,20 @@ public final class PostQueue {
 
     /** Blocks while the queue is full. */
     public CompletableFuture<Hash> add(PostBatch.Entry post) {
-        Call call = new Call(post, post.encoded().length, new CompletableFuture<>());
+        return enqueue(post, /* isAwaited= */ false);
+    }
+
+    /** Returns when the post is final. Its caller sees a failure, so that does not stop the queue. */
+    public Hash post(PostBatch.Entry post) throws IOException {
+        return await(enqueue(post, /* isAwaited= */ true));
+    }
+
+    private CompletableFuture<Hash> enqueue(PostBatch.Entry post, boolean isAwaited) {
+        Call call = new Call(post, post.encoded().length, isAwaited, new CompletableFuture<>());
         synchronized (this) {
+            if (stop != null) {
+                return CompletableFuture.failedFuture(stop);
+            }
             waiting.add(call);
             if (!isSending) {
                 isSending = true;
@@ -87,17 +104,31 @@ public final class PostQueue {
         while (goesOn()) {
             unfinal.acquireUninterruptibly();
             List<Call> batch = take(PostBatch.POSTS_MAX, BATCH_BYTES_MAX);
+            if (batch.isEmpty()) {
+                unfinal.release();
+                continue;
+            }
             try {
                 Hash sent = submission.send(
                         new PostBatch(topic, batch.stream().map(Call::post).toList()).payload());
                 confirmed = confirmed.handleAsync((earlier, failure) -> confirm(sent, batch), ClientThreads.KEEPERS);
             } catch (IOException | RuntimeException e) {
                 unfinal.release();
-                IOException unsent = new IOException("not sent, because an earlier post failed: " + e.getMessage());
-                finish(take(Integer.MAX_VALUE, Long.MAX_VALUE), result -> result.completeExceptionally(unsent));
-                finish(batch, result -> result.completeExceptionally(e));
+                fail(batch, e);
             }
         }
+    }
+
+    private synchronized void fail(List<Call> batch, Exception failure) {
+        List<Call> behind = take(Integer.MAX_VALUE, Long.MAX_VALUE);
+        boolean stops = !Stream.concat(batch.stream(), behind.stream()).allMatch(Call::isAwaited);
+        IOException unsent = new IOException("not sent, because an earlier post failed: " + failure.getMessage()
+                + (stops ? "; this Topic sends no more, so that it leaves no hole; go on with a new Topic" : ""));
+        if (stops && stop == null) {
+            stop = unsent;
+        }
+        finish(behind, result -> result.completeExceptionally(unsent));
+        finish(batch, result -> result.completeExceptionally(failure));
     }
 
     private synchronized boolean goesOn() {
@@ -123,7 +154,7 @@ public final class PostQueue {
             confirmer.awaitFinal(sent);
             finish(batch, result -> result.complete(sent));
         } catch (IOException | RuntimeException e) {
-            finish(batch, result -> result.completeExceptionally(e));
+            fail(batch, e);
         }
         unfinal.release();
         return sent;

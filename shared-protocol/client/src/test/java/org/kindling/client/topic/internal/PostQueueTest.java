@@ -42,7 +42,20 @@ final class PostQueueTest {
         assertThat(PostQueue.await(lone)).isEqualTo(PostQueue.await(others.get(255)));
         assertThatThrownBy(() -> PostQueue.await(others.get(256))).hasMessage("refused");
         assertThatThrownBy(() -> PostQueue.await(others.get(512))).hasMessageStartingWith("not sent");
-        PostQueue.await(queue.add(post));
-        assertThat(sizes).containsExactly(1, 256, 256, 1);
+        assertThatThrownBy(() -> PostQueue.await(queue.add(post))).hasMessageContainingAll("refused", "new Topic");
+        assertThatThrownBy(() -> queue.post(post)).hasMessageContaining("new Topic");
+        assertThat(sizes).containsExactly(1, 256, 256);
+    }
+
+    @Test
+    void anUnconfirmedPostStopsTheQueueUnlessItsCallerHasWaited() {
+        PostBatch.Entry post = new PostBatch.Entry("Swan", Optional.empty());
+        PostQueue queue = new PostQueue("boats", batch -> Hash.ZERO, sent -> {
+            throw new IOException("late");
+        });
+
+        assertThatThrownBy(() -> queue.post(post)).hasMessage("late");
+        assertThatThrownBy(() -> PostQueue.await(queue.add(post))).hasMessage("late");
+        assertThatThrownBy(() -> PostQueue.await(queue.add(post))).hasMessageContaining("new Topic");
     }
 }

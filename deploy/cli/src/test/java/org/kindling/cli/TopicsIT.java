@@ -5,8 +5,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -117,9 +120,47 @@ final class TopicsIT {
             for (int i = 0; i < 20; i++) {
                 client.pay(founder, client.address(Wallet.generate()), 1);
             }
-            club.me()
-                    .run("topic post ~/club/founder.wallet filler %s --fee 49", "x".repeat(9_000))
-                    .ok();
+            String single = club.me()
+                    .run("topic post ~/club/founder.wallet filler %s --fee 49", "x".repeat(9_500))
+                    .text();
+            String piped = pipe(club, "Swan", "filler --lines --fee 49").text();
+            assertThat(club.me().run("tx %s --json", single).json().findValuesAsText("fee"))
+                    .containsOnly("10");
+            assertThat(club.me().run("tx %s --json", piped).json().findValuesAsText("fee"))
+                    .containsOnly("1");
+        }
+    }
+
+    @Test
+    void aPipeThatStopsSaysWhichPostsMayStillBecomeFinal() throws Exception {
+        try (TestNetwork club = Networks.withOneValidator(directory, "--profile community --quota 64KiB")) {
+            KindlingClient client = KindlingClient.connect(club.me().directory());
+
+            CommandOutput late = pipe(club, "a\n".repeat(300), "late --lines --wait available:999999 --timeout 1");
+
+            assertThat(late.exitCode()).as(late.err()).isEqualTo(3);
+            Patience.until(
+                    "the posts of this message are final: " + late.err(),
+                    () -> late.err()
+                            .contains("posts 1 to " + client.topic("late").count() + " were sent"));
+
+            String printed = club.me().run("topic read late --last 1 --json").text() + "\n";
+            CommandOutput refused =
+                    pipe(club, printed + ("{\"text\":\"" + "x".repeat(16_000) + "\"}\n").repeat(9), "full");
+
+            assertThat(refused.exitCode()).as(refused.err()).isEqualTo(4);
+            assertThat(refused.err())
+                    .contains("at post " + (client.topic("full").count() + 1), "are not made", "quota-used-up");
+        }
+    }
+
+    private static CommandOutput pipe(TestNetwork club, String input, String arguments) {
+        InputStream before = System.in;
+        System.setIn(new ByteArrayInputStream(input.getBytes(StandardCharsets.UTF_8)));
+        try {
+            return club.me().run("topic post ~/club/founder.wallet " + arguments);
+        } finally {
+            System.setIn(before);
         }
     }
 

@@ -113,6 +113,11 @@ public final class TextFile {
      * @throws NotText if it is longer than 1 MiB
      */
     public static Optional<String> nextLine(InputStream in) throws IOException {
+        return nextLineBytes(in).map(line -> new String(line, StandardCharsets.UTF_8));
+    }
+
+    /** As {@link #nextLine}, without decoding. */
+    public static Optional<byte[]> nextLineBytes(InputStream in) throws IOException {
         ByteArrayOutputStream line = new ByteArrayOutputStream();
         for (int next = in.read(); next >= 0; next = in.read()) {
             if (next != '\r' && next != '\n') {
@@ -124,7 +129,7 @@ public final class TextFile {
                 throw new NotText("a line is longer than " + (DOCUMENT_BYTES_MAX >> 20) + " MiB");
             }
         }
-        return Optional.of(line.toString(StandardCharsets.UTF_8)).filter(text -> !text.isEmpty());
+        return Optional.of(line.toByteArray()).filter(bytes -> bytes.length > 0);
     }
 
     /**

@@ -17,7 +17,10 @@ import org.kindling.cli.transaction.ActorOption;
 import org.kindling.cli.transaction.Dispatch;
 import org.kindling.cli.transaction.Sender;
 import org.kindling.client.KindlingClient;
+import org.kindling.client.OutcomeUnknownException;
 import org.kindling.client.PeerClient;
+import org.kindling.client.SigningTerms;
+import org.kindling.client.TransactionSigner;
 import org.kindling.client.internal.ClientThreads;
 import org.kindling.client.topic.internal.PostQueue;
 import org.kindling.client.wallet.Wallet;
@@ -45,6 +48,7 @@ import picocli.CommandLine.Parameters;
         })
 final class TopicPostCommand implements Runnable {
     private static final int UNPRINTED_MAX = 16_384;
+    private static final long KIB = 1_024;
 
     @Mixin
     private ActorOption actor;
@@ -72,14 +76,17 @@ final class TopicPostCommand implements Runnable {
             names = "--fee",
             paramLabel = "UNITS",
             converter = Count.FromZero.class,
-            description = "Fee of each transaction, which has up to 49 KiB (default: the lowest).")
+            description =
+                    "Pay a unit for each started KiB instead of using the quota, up to this for each transaction.")
     private @Nullable Long fee;
 
     @Mixin
     private Dispatch dispatch;
 
-    /** Set while a batch is being sent, and for good if that fails, so that the posts have no hole. */
-    private volatile boolean isBroken;
+    /** The posts that the peer has, or may have. */
+    private long sentPosts;
+
+    private boolean isStopped;
 
     /** @param post counts the posts of this run from 1 */
     private record Posted(long post, Hash transaction) {}
@@ -102,16 +109,27 @@ final class TopicPostCommand implements Runnable {
         Wallet wallet = actor.signer(peer);
         if (isPiped) {
             dispatch.continuation().writesOutside();
-            postLines(
-                    peer.query(KindlingClient::connect)
-                            .withTerms(dispatch.price().terms(fee)),
-                    wallet);
+            postLines(peer.query(KindlingClient::connect), wallet);
         } else {
-            Sender sender = dispatch.price().sender(actor.wallet().file(), wallet, fee, peer);
             Payload batch = dispatch.continuation().plan(Payload.class, new PostBatch(name, List.of(post))::payload);
+            Sender sender = dispatch.price().sender(actor.wallet().file(), wallet, fee(wallet, batch), peer);
             Hash sent = sender.send(batch).id();
             dispatch.finish(sent, new Posted(1, sent));
         }
+    }
+
+    /** What the size needs, up to {@code --fee}. A part of that would spare no quota, so it is not paid. */
+    private @Nullable Long fee(Wallet wallet, Payload batch) {
+        if (fee == null) {
+            return null;
+        }
+        long most = fee;
+        SigningTerms terms = dispatch.price().terms(most);
+        return dispatch.peer().query(client -> {
+            TransactionSigner next = terms.next(client, client.network(), wallet);
+            long kibs = (terms.sign(next, batch).sizeBytes() + KIB - 1) / KIB;
+            return Math.min(most, Math.max(next.lowestFee(batch), kibs <= most ? kibs : 0));
+        });
     }
 
     /** An endless input has no journal; ids make it safe to repeat. */
@@ -144,17 +162,28 @@ final class TopicPostCommand implements Runnable {
         }
     }
 
-    private CommandFailed after(long done, CommandFailed failure) {
-        dispatch.printer().message("stopped at post " + (done + 1) + " of the input; those before it are made");
-        return failure;
+    /** Ends the sending, so that what it says stays true. */
+    private synchronized CommandFailed after(long done, CommandFailed failure) {
+        isStopped = true;
+        String stop =
+                "stopped at post " + (done + 1) + " of the input; " + (done == 0 ? "" : "those before it are made; ");
+        if (sentPosts == done) {
+            dispatch.printer().message(stop + "it and the later ones are not made");
+            return failure;
+        }
+        String open = "posts " + (done + 1) + " to " + sentPosts + " were sent and may still become final";
+        dispatch.printer().message(stop + open + ", so repeat them only if they have ids; no later one was sent");
+        return failure.exitCode() == ExitCode.NOT_READY
+                ? failure
+                : new CommandFailed(ExitCode.NOT_READY, String.valueOf(failure.getMessage()), failure);
     }
 
     private boolean readLines(PostQueue queue, BlockingQueue<Optional<CompletableFuture<Hash>>> results)
             throws InterruptedException {
         try {
-            for (Optional<String> line = TextFile.nextLine(System.in);
+            for (Optional<byte[]> line = TextFile.nextLineBytes(System.in);
                     line.isPresent();
-                    line = TextFile.nextLine(System.in)) {
+                    line = TextFile.nextLineBytes(System.in)) {
                 results.put(Optional.of(queue.add(PostLine.parse(line.get(), isPlain))));
             }
             results.put(Optional.empty());
@@ -167,14 +196,25 @@ final class TopicPostCommand implements Runnable {
     }
 
     private Hash send(KindlingClient client, Wallet wallet, Payload batch) throws IOException {
-        if (isBroken) {
+        int posts = PostBatch.in(batch).orElseThrow().posts().size();
+        PeerOption.Query<Hash> sending = any -> {
+            KindlingClient paying = client.withTerms(dispatch.price().terms(fee(wallet, batch)));
+            countSent(posts);
+            try {
+                return paying.send(wallet, batch).id();
+            } catch (IOException e) {
+                countSent(e instanceof OutcomeUnknownException ? 0 : -posts);
+                throw e;
+            }
+        };
+        return dispatch.sender(actor.wallet().file(), wallet)
+                .exclusively(() -> dispatch.peer().query(sending));
+    }
+
+    private synchronized void countSent(int posts) throws IOException {
+        if (isStopped) {
             throw new IOException("an earlier post has failed");
         }
-        isBroken = true;
-        Hash sent = dispatch.sender(actor.wallet().file(), wallet)
-                .exclusively(() ->
-                        dispatch.peer().query(any -> client.send(wallet, batch).id()));
-        isBroken = false;
-        return sent;
+        sentPosts += posts;
     }
 }

@@ -112,6 +112,9 @@ final class CommandsAfterSnapshotIT {
                 assertThat(list.exitCode()).isEqualTo(ExitCode.NOT_READY.code());
             }
             assertThat(run("wallet", "history", wallet).exitCode()).isEqualTo(ExitCode.NOT_READY.code());
+            CommandOutput posts = run("topic", "read", "boats");
+            assertThat(posts.exitCode()).isEqualTo(ExitCode.NOT_READY.code());
+            assertThat(posts.err()).contains("has started from a snapshot", "ask another peer");
 
             Patience.until(
                     "the snapshot is stored", () -> Files.exists(directory.resolve("newcomer/snapshots/base.block")));

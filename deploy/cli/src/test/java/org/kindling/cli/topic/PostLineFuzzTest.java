@@ -14,15 +14,31 @@ import org.kindling.protocol.internal.PostBatch;
 final class PostLineFuzzTest {
     @Test
     void aLineHasATextOrData() {
-        assertThat(PostLine.parse("{\"id\":\"a\", \"data\": {\"n\": [1.50]}}", false))
+        assertThat(parse("{\"id\":\"a\", \"data\": {\"n\": [1.50]}}", false))
                 .isEqualTo(new PostBatch.Entry("{\"n\":[1.50]}", Optional.of("a")));
-        assertThat(PostLine.parse("{\"number\":3,\"text\":\"a\\nb\"}", false).text())
-                .isEqualTo("a\nb");
-        assertThat(PostLine.parse("{\"id\":\"a\"}", true))
-                .isEqualTo(new PostBatch.Entry("{\"id\":\"a\"}", Optional.empty()));
+        assertThat(parse("{\"number\":3,\"text\":\"a\\nb\"}", false).text()).isEqualTo("a\nb");
+        assertThat(parse("{\"id\":\"a\"}", true)).isEqualTo(new PostBatch.Entry("{\"id\":\"a\"}", Optional.empty()));
         for (String line : List.of("Swan", "[]", "null", "{}", "{\"text\":1}", "{\"data\":1,\"more\":2}")) {
-            assertThatThrownBy(() -> PostLine.parse(line, false)).as(line).hasMessageContaining("--lines");
+            assertThatThrownBy(() -> parse(line, false)).as(line).hasMessageContaining("--lines");
         }
+    }
+
+    @Test
+    void allOfUtf8IsReadAndNothingElse() {
+        assertThat(parse("\uFEFF{\"text\":\"\uFFFD\uFEFF\"}", false).text()).isEqualTo("\uFFFD\uFEFF");
+        assertThatThrownBy(() -> PostLine.parse(new byte[] {'M', (byte) 0xf6}, true))
+                .hasMessageContaining("not UTF-8");
+    }
+
+    @Test
+    void aRefusalNamesTheField() {
+        assertThatThrownBy(() -> parse("{\"text\":\"a\",\"data\":1}", false)).hasMessageContaining("either");
+        assertThatThrownBy(() -> parse("{\"text\":\"a\",\"ID\":\"b\"}", false)).hasMessageContaining("field \"ID\"");
+        assertThatThrownBy(() -> parse("{\"text\":\"a\",\"id\":17}", false)).hasMessageContaining("field .id");
+    }
+
+    private static PostBatch.Entry parse(String line, boolean isPlain) {
+        return PostLine.parse(line.getBytes(UTF_8), isPlain);
     }
 
     @Test
@@ -38,7 +54,7 @@ final class PostLineFuzzTest {
     @FuzzTest(maxDuration = "60s")
     void anyLineIsAPostOrRefused(byte[] line) {
         try {
-            PostBatch batch = new PostBatch("a", List.of(PostLine.parse(new String(line, UTF_8), false)));
+            PostBatch batch = new PostBatch("a", List.of(PostLine.parse(line, false)));
             assertThat(PostBatch.in(batch.payload())).contains(batch);
         } catch (IllegalArgumentException refused) {
             assertThat(refused).hasMessageMatching(".*(line|post).*");

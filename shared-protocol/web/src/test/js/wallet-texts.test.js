@@ -12,7 +12,7 @@ const placeholders = text => (text.match(/\{\w+}/g) ?? []).sort().join();
 const shapeOf = texts => Object.entries(texts).map(([name, text]) => `${name}: ${placeholders(text)}`);
 const sources = directory =>
   readdirSync(new URL(directory, WEB))
-    .filter(name => name.endsWith('.js') && !name.startsWith('topic'))
+    .filter(name => name.endsWith('.js') && !/^(topic|posts)/.test(name))
     .map(name => readFileSync(new URL(directory + name, WEB), 'utf8'))
     .join('');
 
@@ -37,7 +37,7 @@ test('every text is used', () => {
 });
 
 test('the wallet loads no module of topics, so it needs no sentence for their codes', () => {
-  assert.doesNotMatch(sources('wallet/') + sources('kindling/'), /\/topic[a-z-]*\.js'/);
+  assert.doesNotMatch(sources('wallet/') + sources('kindling/'), /\/(topic[a-z-]*|posts)\.js'/);
 });
 
 test('every other code with which the package fails has a sentence in wallet/refusals.js', () => {

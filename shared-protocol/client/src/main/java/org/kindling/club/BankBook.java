@@ -23,6 +23,9 @@ final class BankBook {
     /** The latest of each subject. */
     final Map<Hash, BankAnswer> answers = new LinkedHashMap<>();
 
+    /** By the name of an entry, also of a reassigned one. */
+    final Map<String, Item> owners = new LinkedHashMap<>();
+
     private final Map<Hash, BankEntry> firstMade = new LinkedHashMap<>();
     private final Map<List<Object>, List<BankEntry>> corrections = new LinkedHashMap<>();
 
@@ -35,6 +38,12 @@ final class BankBook {
         final long units;
         long open;
         boolean isNotBank;
+
+        /** Whether an answer calls it no row of the bank. An imported one still holds rows back. */
+        boolean isDisowned;
+
+        /** Its booking, and those that have reassigned it; none if an answer has made it. */
+        final List<BankEntry> history = new ArrayList<>();
 
         Item(String name, LocalDate day, Optional<Hash> mark, List<Share> shares) {
             this.name = name;
@@ -107,15 +116,19 @@ final class BankBook {
         if (entry.begun().isPresent() && mark.filter(marked::containsKey).isPresent()) {
             return;
         }
-        BankEntry last = Stream.iterate(mark.map(BankBook::next), later -> later.map(BankBook::next))
+        List<BankEntry> again = Stream.iterate(mark.map(BankBook::next), later -> later.map(BankBook::next))
                 .map(later -> later.map(firstMade::get))
                 .takeWhile(Optional::isPresent)
                 .flatMap(Optional::stream)
-                .reduce(entry, (earlier, later) -> later);
+                .toList();
+        BankEntry last = again.isEmpty() ? entry : again.get(again.size() - 1);
         boolean isInBank =
                 entry.bankDate().filter(date -> date.isOpenAt(entry.time())).isPresent();
         Item item =
                 new Item(entry.name(), entry.day(), mark, List.of(new Share(last, Math.abs(entry.units()), isInBank)));
+        item.history.add(entry);
+        item.history.addAll(again);
+        owners.put(last.name(), item);
         named.put(item.name, item);
         mark.ifPresent(known -> marked.put(known, item));
     }
@@ -126,7 +139,10 @@ final class BankBook {
             answer.parts().keySet().stream()
                     .filter(named::containsKey)
                     .map(this::item)
-                    .forEach(item -> item.isNotBank = item.isByHand());
+                    .forEach(item -> {
+                        item.isNotBank = item.isByHand();
+                        item.isDisowned = true;
+                    });
         } else if (answer.choice() == Choice.NEW
                 || !named.keySet().containsAll(answer.parts().keySet())) {
             answers.remove(answer.subject());
@@ -165,7 +181,26 @@ final class BankBook {
         return Objects.requireNonNull(named.get(name));
     }
 
-    Stream<BankEntry> corrections(BankEntry deposit) {
+    Item owner(Share share) {
+        return Objects.requireNonNull(owners.get(share.entry().name()));
+    }
+
+    /** The corrections of a deposit that are not known as returns of the bank. */
+    Stream<Item> mistakes(BankEntry deposit) {
+        return corrections(deposit)
+                .filter(each -> each.bankDate().isEmpty())
+                .map(each -> item(each.name()))
+                .filter(item -> item.open > 0);
+    }
+
+    long paidBack(BankEntry deposit) {
+        return mistakes(deposit)
+                .filter(item -> item.entry().begun().isEmpty())
+                .mapToLong(item -> item.open)
+                .sum();
+    }
+
+    private Stream<BankEntry> corrections(BankEntry deposit) {
         return corrections.getOrDefault(List.of(deposit.id(), deposit.member()), List.of()).stream();
     }
 
@@ -177,18 +212,19 @@ final class BankBook {
     /** The open units, less the corrections that leave some: those of a typing error. */
     long corrected(Item item) {
         return corrections(item.entry())
-                .filter(any -> item.isByHand())
+                .filter(each -> item.isByHand()
+                        || !item.history.isEmpty() && each.bankDate().isEmpty())
                 .mapToLong(BankEntry::units)
                 .reduce(item.open, (left, less) -> left + less > 0 ? left + less : left);
     }
 
     /** To the treasury, and not by the bank. */
     boolean isPaidBack(BankEntry deposit) {
-        return rest(deposit) <= 0
-                && corrections(deposit)
-                        .allMatch(each -> each.begun().isEmpty()
-                                && each.bankDate().isEmpty()
-                                && item(each.name()).open == -each.units());
+        return paidBack(deposit) >= Math.abs(deposit.units());
+    }
+
+    boolean isPaidBack(List<Share> shares) {
+        return !shares.isEmpty() && shares.stream().allMatch(share -> isPaidBack(share.entry()));
     }
 
     /** The mark under which the row of a deposit is booked for the next member. */

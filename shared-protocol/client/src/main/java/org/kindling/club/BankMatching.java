@@ -60,7 +60,7 @@ public final class BankMatching {
     private static final int DAYS_EARLY_MAX = 31;
 
     /** How far the dates that two formats give one transfer may differ: less than those of weekly ones. */
-    private static final int DAYS_SHIFTED_MAX = 6;
+    static final int DAYS_SHIFTED_MAX = 6;
 
     /** The same if the file covers the day of a booked row, and lacks its mark. */
     private static final int DAYS_MISSING_MAX = 14;
@@ -83,6 +83,7 @@ public final class BankMatching {
     private final List<Item> byHand = new ArrayList<>();
     private final Set<Item> offered = new LinkedHashSet<>();
     private final Map<Integer, Match> matches = new LinkedHashMap<>();
+    private final Map<Integer, Item> ownBookings = new LinkedHashMap<>();
     private final List<BankAnswer> answers = new ArrayList<>();
 
     /**
@@ -147,22 +148,26 @@ public final class BankMatching {
         NEW,
         /** Its mark is used. */
         MARKED,
-        /** The user assigns it to another member than the one who has it. */
+        /** A member has it who, by an assignment or an answer, should not have it, or not twice. */
         WITH_OTHER_MEMBER,
-        /** The same, and that member has paid it back. */
+        /** Its member has paid it back, and the user calls it new or assigns it to another. */
         TO_REBOOK,
         /** A debit, or bookings without its mark, stand for it. */
         SAME,
         /** An import has booked it before the fork, in other words. */
         IMPORTED,
         IGNORED,
-        /** Its answer names a deposit that was corrected since; the names are those of the corrections. */
+        /** Its deposit was corrected by hand; the names are those of the corrections. */
         TAKEN_BACK,
+        /** The same, and nothing is left of it. */
+        PAID_BACK,
+        /** The same, and an unexplained booking could stand in its place. */
+        REPLACED,
         /** Unexplained bookings add up to it; without any, it may be from before the fork. */
         MAYBE_SAME,
         /** An unexplained booking could be it, or a part of it. */
         WAITS,
-        /** The same for a row that is begun, or is to be booked for the next member. */
+        /** The same for a row that is begun. */
         CONTESTED,
         NO_MEMBER,
         /** It returns a deposit; the share is that, or the reversal that is begun. */
@@ -205,7 +210,11 @@ public final class BankMatching {
      * @param answers that the ledger lacks
      */
     public record Result(
-            Map<Integer, Match> matches, List<Share> unexplained, List<Share> notBank, List<BankAnswer> answers) {}
+            Map<Integer, Match> matches,
+            List<Share> unexplained,
+            List<Share> notBank,
+            List<BankAnswer> answers,
+            BankBalance balance) {}
 
     private BankMatching(List<Transfer> transfers, Ledger ledger, Wish wish) {
         this.ledger = ledger;
@@ -274,7 +283,7 @@ public final class BankMatching {
         open().forEach(this::byReply);
         byHand.removeAll(chosen(notHere));
         List<Share> settled = settle(notBank, unbooked);
-        rows.stream().filter(row -> row.units() > 0).forEach(this::checkCredit);
+        rows.stream().filter(row -> matches.containsKey(row.line())).forEach(this::checkCredit);
         byHand.removeIf(item -> notHere.contains(ALL) || !item.isUnexplained());
         List<Transfer> incoming = open().filter(row -> row.units() > 0).toList();
         rows.stream().filter(row -> !row.is(Choice.NEW)).forEach(row -> holdBack(row, incoming));
@@ -282,8 +291,21 @@ public final class BankMatching {
         open().filter(row -> row.units() > 0).forEach(row -> match(row, Finding.NEW, List.of()));
         new BankReturns(book, ledger.forkDay(), matches).match(rows);
         rows.forEach(this::rememberPayer);
-        return new Result(
-                matches, asked().flatMap(item -> item.part(item.open).stream()).toList(), settled, answers);
+        List<Share> unexplained =
+                asked().flatMap(item -> item.part(item.open).stream()).toList();
+        return new Result(matches, unexplained, settled, answers, BankBalance.of(rows, matches, book, tied(), wish));
+    }
+
+    /** The names of the bookings that a mark or an answer, also a replaced one, has tied to a row. */
+    private Set<String> tied() {
+        Set<Hash> marks = new LinkedHashSet<>();
+        rows.forEach(row -> marks.addAll(row.traces().marks()));
+        Set<String> names = new LinkedHashSet<>();
+        ownBookings.values().forEach(item -> names.add(item.name));
+        ledger.answers().stream()
+                .filter(answer -> marks.contains(answer.subject()))
+                .forEach(answer -> names.addAll(answer.parts().keySet()));
+        return names;
     }
 
     /** {@link #ALL} counts once for a file, and for unbooked rows, so that a repetition takes no later booking. */
@@ -298,7 +320,7 @@ public final class BankMatching {
                         chosen(names).stream(),
                         byHand.stream()
                                 .filter(item -> takesAll && unbooked.stream().anyMatch(row -> couldBe(item, row))))
-                .filter(Item::isUnexplained)
+                .filter(item -> item.isUnexplained() && !item.isDisowned)
                 .distinct()
                 .toList();
         Map<String, Long> rests = new TreeMap<>();
@@ -310,36 +332,60 @@ public final class BankMatching {
         return items.stream().flatMap(item -> item.part(item.open).stream()).toList();
     }
 
-    /** An answered row stays open unless its member has what the bank got, or the bank has taken that back. */
+    /** However a row came by its bookings, it stays open unless the right members hold its units, and only once. */
     private void checkCredit(Transfer row) {
-        Match match = matches.get(row.line());
-        if (match == null || match.finding() != Finding.SAME || match.shares().isEmpty()) {
-            return;
-        }
-        for (Share share : match.shares()) {
-            List<Item> back = book.corrections(share.entry())
-                    .filter(each -> each.bankDate().isEmpty() && !wish.notHere().contains(each.name()))
-                    .map(each -> book.item(each.name()))
-                    .toList();
-            Item own = book.named.get(share.entry().name());
-            if (!back.isEmpty() && sum(back, item -> item.open) > (own != null && own.isByHand() ? own.open : 0)) {
-                matches.put(
-                        row.line(),
-                        new Match(
-                                Finding.TAKEN_BACK,
-                                row.mark(),
-                                match.shares(),
-                                match.units(),
-                                back.stream().map(item -> item.name).toList()));
+        Item own = ownBookings.get(row.line());
+        List<Share> answered = matchOf(row).shares();
+        if (own != null && !own.isDisowned && own.open > book.paidBack(own.entry())) {
+            boolean isReturned = book.rest(own.entry()) == 0;
+            if (!book.isPaidBack(answered) && !(isReturned && answered.isEmpty())) {
+                match(
+                        row,
+                        Finding.WITH_OTHER_MEMBER,
+                        isReturned ? answered : own.part(own.open - book.paidBack(own.entry())));
                 return;
             }
+            marked(row, own);
         }
-        if (row.party().isAssigned()
-                && match.shares().stream()
+        Match match = matchOf(row);
+        List<Share> shares = match.shares();
+        boolean isMarked = match.finding() == Finding.MARKED;
+        if (shares.isEmpty() || match.isBegun() && own != null) {
+            return;
+        }
+        boolean isOther = row.party().isAssigned()
+                && shares.stream()
                         .noneMatch(share ->
-                                row.member().equals(Optional.of(share.entry().member())))) {
-            match(row, Finding.WITH_OTHER_MEMBER, match.shares());
+                                row.member().equals(Optional.of(share.entry().member())));
+        boolean isPaidBack = book.isPaidBack(shares);
+        List<String> missing =
+                shares.stream().flatMap(share -> missing(share, isPaidBack)).toList();
+        // The correction before a reassignment may turn out to be a return of the bank.
+        if (book.owner(shares.get(0)).history.stream()
+                .anyMatch(each -> !each.equals(shares.get(0).entry()) && !book.isPaidBack(each))) {
+            match(row, isPaidBack ? match.finding() : Finding.WITH_OTHER_MEMBER, match.mark(), shares);
+        } else if (isMarked
+                && isPaidBack
+                && (isOther || row.is(Choice.NEW) && row.member().isPresent())) {
+            match(row, Finding.TO_REBOOK, BankBook.next(match.mark()), shares);
+        } else if (!missing.isEmpty() && (wish.isStrict() || !isMarked)) {
+            Finding finding = isPaidBack ? Finding.PAID_BACK : Finding.TAKEN_BACK;
+            matches.put(row.line(), new Match(finding, row.mark(), shares, match.units(), missing));
+        } else if (isOther && (row.units() > 0 || own != null)) {
+            match(row, Finding.WITH_OTHER_MEMBER, shares);
         }
+    }
+
+    /** The unexplained corrections that cut into a share. That all of a row was a mistake does not say who has it. */
+    private Stream<String> missing(Share share, boolean isPaidBack) {
+        List<Item> back = book.mistakes(share.entry())
+                .filter(item -> !wish.notHere().contains(item.name)
+                        && !BankEntry.isCash(item.entry().purpose()))
+                .toList();
+        return back.stream()
+                .filter(item ->
+                        sum(back, each -> each.open) > book.owner(share).open && (isPaidBack || !item.isNotBank))
+                .map(item -> item.name);
     }
 
     /**
@@ -482,9 +528,15 @@ public final class BankMatching {
     private void holdBack(Transfer row, List<Transfer> incoming) {
         Match known = matches.get(row.line());
         if (known != null) {
-            if (known.finding() == Finding.TO_REBOOK
-                    || known.isBegun()
-                            && List.of(Finding.MARKED, Finding.TO_REVERSE).contains(known.finding())) {
+            if (known.finding() == Finding.TO_REBOOK || known.finding() == Finding.PAID_BACK) {
+                List<Item> held = obstacles(row, incoming).stream()
+                        .filter(item -> !book.isPaidBack(item.shares))
+                        .toList();
+                Stream.concat(offers(row, held).stream(), held.stream().map(List::of))
+                        .findFirst()
+                        .ifPresent(items -> ask(row, Finding.REPLACED, items));
+            } else if (known.isBegun()
+                    && List.of(Finding.MARKED, Finding.TO_REVERSE).contains(known.finding())) {
                 obstacles(row, incoming).stream()
                         .findFirst()
                         .ifPresent(item -> ask(row, Finding.CONTESTED, List.of(item)));
@@ -503,7 +555,7 @@ public final class BankMatching {
                     && !row.party().isAssigned()
                     && offers.get(0).get(0).entry().purpose().kind() == Purpose.Kind.WITHDRAWAL;
             ask(row, isRefund ? Finding.SAME : Finding.MAYBE_SAME, offers.get(0));
-        } else if (row.member().isPresent() && precedesFork(row)) {
+        } else if ((row.member().isPresent() || wish.isStrict() && row.units() > 0) && precedesFork(row)) {
             ask(row, Finding.MAYBE_SAME, List.of());
         } else if (!doubts.isEmpty()) {
             ask(row, Finding.WAITS, doubts.subList(0, 1));
@@ -585,7 +637,23 @@ public final class BankMatching {
     private void byMark(Transfer row) {
         Optional<Item> found =
                 find(row, mark -> book.marked.get(row.units() > 0 ? mark : BankEntry.ofSerial(Acts.serial(mark))));
-        found.ifPresent(item -> marked(row, item, item.entry().mark().orElseThrow()));
+        found.ifPresent(item -> {
+            ownBookings.put(row.line(), item);
+            boolean isAnswered = List.of(Choice.SAME, Choice.IGNORED, Choice.IMPORTED)
+                            .contains(row.reply().choice())
+                    || find(row, book.answers::get).isPresent();
+            if (isAnswered && item.entry().begun().isEmpty()) {
+                Objects.requireNonNull(bookedRows.get(item.day)).remove(item);
+            } else {
+                Check.argument(
+                        !row.is(Choice.IGNORED)
+                                && row.reply().bookings().stream().allMatch(item.name::equals),
+                        "line %s is begun as request %s; end that first with 'kindling request decline'",
+                        row.line(),
+                        item.name);
+                marked(row, item);
+            }
+        });
         if (found.isEmpty() && row.units() > 0) {
             // An earlier peer shows no marks, so its entries have their ids in that place.
             row.traces().marks().stream()
@@ -601,26 +669,19 @@ public final class BankMatching {
         }
     }
 
+    private void marked(Transfer row, Item item) {
+        marked(row, item, item.entry().mark().orElseThrow());
+    }
+
     private void marked(Transfer row, Item item, Hash mark) {
-        Check.argument(
-                row.reply().bookings().stream().allMatch(item.name::equals),
-                "line %s has its own booking %s; if another one is the same transfer, reverse or decline that",
-                row.line(),
-                item.name);
         item.open = 0;
         boolean isMade = item.entry().begun().isEmpty();
         if (row.units() < 0) {
             boolean agrees = item.isFor(row.member())
                     && (row.party().isAssigned() || row.isReturn() && item.units == -row.units());
             match(row, !isMade && agrees ? Finding.TO_REVERSE : Finding.SAME, item.shares);
-        } else if (!isMade || !row.party().isAssigned() || item.isFor(row.member())) {
-            match(row, Finding.MARKED, mark, item.shares);
         } else {
-            match(
-                    row,
-                    book.isPaidBack(item.entry()) ? Finding.TO_REBOOK : Finding.WITH_OTHER_MEMBER,
-                    BankBook.next(mark),
-                    item.shares);
+            match(row, Finding.MARKED, mark, item.shares);
         }
     }
 
@@ -641,7 +702,10 @@ public final class BankMatching {
         List<String> names = row.reply().bookings();
         boolean isBare = row.is(Choice.SAME) && names.isEmpty();
         List<List<Item>> offers = isBare ? offers(row, doubts(row)) : List.of();
-        if (row.is(Choice.IGNORED) || row.is(Choice.IMPORTED) || names.equals(List.of(FORK))) {
+        Item own = ownBookings.get(row.line());
+        if (own != null && (isBare ? offers.isEmpty() : names.equals(List.of(own.name)))) {
+            marked(row, own);
+        } else if (row.is(Choice.IGNORED) || row.is(Choice.IMPORTED) || names.equals(List.of(FORK))) {
             Check.argument(
                     row.is(Choice.IGNORED) || precedesFork(row), "line %s is not from before a fork", row.line());
             claim(row, remember(BankAnswer.of(row.reply().choice(), row.mark())));
@@ -707,12 +771,13 @@ public final class BankMatching {
 
     /** Rationale: another format of the row may come without the assignment. */
     private void rememberPayer(Transfer row) {
-        Match match = Objects.requireNonNull(matches.get(row.line()));
-        Stream<Address> paid = List.of(Finding.SAME, Finding.TAKEN_BACK).contains(match.finding())
-                ? match.shares().stream().map(share -> share.entry().member())
-                : row.member().stream()
-                        .filter(any -> List.of(Finding.NEW, Finding.TO_REBOOK, Finding.TO_REVERSE)
-                                .contains(match.finding()));
+        Match match = matchOf(row);
+        Stream<Address> paid =
+                List.of(Finding.SAME, Finding.TAKEN_BACK, Finding.PAID_BACK).contains(match.finding())
+                        ? match.shares().stream().map(share -> share.entry().member())
+                        : row.member().stream()
+                                .filter(any -> List.of(Finding.NEW, Finding.TO_REBOOK, Finding.TO_REVERSE)
+                                        .contains(match.finding()));
         paid.flatMap(member -> pair(row, member))
                 .filter(pair -> !book.answers.containsKey(pair))
                 .forEach(pair -> remember(BankAnswer.of(Choice.PAYS_FOR, pair)));
@@ -733,18 +798,17 @@ public final class BankMatching {
     }
 
     private List<Item> chosen(List<String> names) {
-        List<Item> items = names.stream()
-                .filter(name -> !name.equals(ALL))
-                .map(this::named)
-                .toList();
-        items.forEach(item ->
-                Check.argument(item.isByHand(), "%s is a row of the bank; answer with --same or --new", item.name));
-        return items;
+        return names.stream().filter(name -> !name.equals(ALL)).map(this::named).toList();
+    }
+
+    private Match matchOf(Transfer row) {
+        return Objects.requireNonNull(matches.get(row.line()));
     }
 
     private Item named(String name) {
-        Check.argument(book.named.containsKey(name), "'%s' is none of the bookings that the preview names", name);
-        return book.item(name);
+        Item item = book.named.getOrDefault(name, book.owners.get(name));
+        Check.argument(item != null, "'%s' is none of the bookings that the preview names", name);
+        return Objects.requireNonNull(item);
     }
 
     private void match(Transfer row, Finding finding, List<Share> shares) {

@@ -148,31 +148,34 @@ final class BankReturns {
                     !mayBeInherited && meant.size() == 1 && fitting.stream().noneMatch(Credit::isByHand);
             put(row, Finding.UNCLEAR_RETURN, isKnown ? meant.get(0).shares() : List.of(), -row.units());
         } else {
-            // A deposit that is yet to be booked may still go to other members, so the return waits for it.
-            Credit latest = Collections.max(
-                    meant,
-                    Comparator.comparing((Credit each) -> each.shares().isEmpty())
-                            .thenComparing(Credit::day));
-            // The debit of this payer may have been for another member, such as a child.
-            boolean isClear = row.isReturn()
-                    && isExact
-                    && row.daysAfter(forkDay) > BankMatching.DAYS_APART_MAX
-                    && credits.stream()
-                            .noneMatch(each -> each.isByHand()
-                                    ? isRecent(each, row)
-                                    : isLike(each, row) && !each.isFor().test(row.member()));
-            // One that a question offers still raises doubt.
-            credits.remove(latest);
-            if (!isClear && !row.party().isAssigned()) {
-                credits.add(new Credit(
-                        latest.day(), latest.units(), any -> false, List.of(), latest.finding(), latest.isByHand()));
-            }
-            put(
-                    row,
-                    isClear || row.party().isAssigned() ? Finding.TO_REVERSE : Finding.MAYBE_RETURN,
-                    latest.shares(),
-                    latest.units());
+            take(row, meant, isExact);
         }
+    }
+
+    private void take(Transfer row, List<Credit> meant, boolean isExact) {
+        // A deposit that is yet to be booked may still go to other members, so the return waits for it.
+        Credit latest = Collections.max(
+                meant,
+                Comparator.comparing((Credit each) -> each.shares().isEmpty()).thenComparing(Credit::day));
+        // The debit of this payer may have been for another member, such as a child.
+        boolean isClear = row.isReturn()
+                && isExact
+                && row.daysAfter(forkDay) > BankMatching.DAYS_APART_MAX
+                && credits.stream()
+                        .noneMatch(each -> each.isByHand()
+                                ? isRecent(each, row)
+                                : isLike(each, row) && !each.isFor().test(row.member()));
+        // One that a question offers still raises doubt.
+        credits.remove(latest);
+        if (!isClear && !row.party().isAssigned()) {
+            credits.add(new Credit(
+                    latest.day(), latest.units(), any -> false, List.of(), latest.finding(), latest.isByHand()));
+        }
+        put(
+                row,
+                isClear || row.party().isAssigned() ? Finding.TO_REVERSE : Finding.MAYBE_RETURN,
+                latest.shares(),
+                latest.units());
     }
 
     private Stream<Credit> own(Transfer row) {

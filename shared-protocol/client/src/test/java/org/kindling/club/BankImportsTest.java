@@ -117,6 +117,17 @@ final class BankImportsTest {
         }
     }
 
+    @Test
+    void afterAnySeriesOfMendedMistakesMembersAndJournalsHaveTheRow() {
+        for (int seed = 1; seed < 2_000; seed += 2) {
+            World.Mistakes row = new World(seed).new Mistakes();
+            for (int step = 0; step < 5; step++) {
+                row.step();
+            }
+            row.divide();
+        }
+    }
+
     private static boolean isSettled(Result result) {
         return result.unexplained().isEmpty()
                 && result.answers().isEmpty()
@@ -385,6 +396,143 @@ final class BankImportsTest {
 
         private <T> T any(List<T> all) {
             return all.get(random.nextInt(all.size()));
+        }
+
+        /** One transfer of 40 is booked twice, reversed, ignored and moved, in changing formats. */
+        final class Mistakes {
+            private final Event event = events.get(0);
+            private Format format = Format.CSV;
+            private List<String> notBank = List.of();
+            private String member = "Ben";
+
+            Mistakes() {
+                run(Choice.NONE);
+            }
+
+            void step() {
+                BankEntry held = held().get(0);
+                format = any(List.of(Format.values()));
+                if (random.nextBoolean()) {
+                    run(Choice.NEW);
+                    if (held().size() > 1) {
+                        assertThat(run(Choice.SAME, name(held)).matches().get(0).finding())
+                                .as("seed %s", seed)
+                                .isEqualTo(Finding.WITH_OTHER_MEMBER);
+                        takeBack(any(held()), 40);
+                    }
+                } else {
+                    takeBack(held, 40);
+                    assertThat(isSettled(run(Choice.NONE))).as("seed %s", seed).isFalse();
+                    if (random.nextBoolean()) {
+                        check(run(Choice.IGNORED), 0);
+                    }
+                    member = any(MEMBERS);
+                    if (random.nextBoolean()) {
+                        run(Choice.NEW);
+                    } else {
+                        hand(member, 40, START, Optional.empty(), List.of());
+                    }
+                }
+                format = any(List.of(Format.values()));
+                follow();
+            }
+
+            /** Takes each offer. */
+            private void follow() {
+                Match match = run(Choice.NONE).matches().get(0);
+                for (int turn = 0;
+                        turn < 3 && !List.of(Finding.MARKED, Finding.SAME).contains(match.finding());
+                        turn++) {
+                    boolean isOffer =
+                            List.of(Finding.MAYBE_SAME, Finding.REPLACED).contains(match.finding());
+                    assertThat(isOffer || match.finding() == Finding.IGNORED)
+                            .as("seed %s: %s", seed, match)
+                            .isTrue();
+                    match = run(Choice.SAME, isOffer ? match.names().get(0) : name(held().get(0)))
+                            .matches()
+                            .get(0);
+                }
+                check(run(Choice.NONE), 40);
+            }
+
+            void divide() {
+                BankEntry held = held().get(0);
+                BankEntry back = takeBack(held, 15);
+                assertThat(run(Choice.NONE).matches().get(0).finding())
+                        .as("seed %s", seed)
+                        .isEqualTo(Finding.TAKEN_BACK);
+                BankEntry rest = hand("Cleo", 15, START, Optional.empty(), List.of());
+                if (held.mark().isPresent() && random.nextBoolean()) {
+                    run(Choice.SAME, name(held), rest.name());
+                } else {
+                    notBank = List.of(back.name(), rest.name());
+                }
+                check(run(Choice.NONE), 40);
+            }
+
+            private void check(Result result, long units) {
+                Match match = result.matches().get(0);
+                long inBank = ledger.stream()
+                        .filter(BankEntry::isImported)
+                        .mapToLong(BankEntry::units)
+                        .sum();
+                assertThat(match.finding()).as("seed %s", seed).isIn(Finding.MARKED, Finding.SAME, Finding.IGNORED);
+                assertThat(ledger.stream().mapToLong(BankEntry::units).sum())
+                        .as("seed %s", seed)
+                        .isEqualTo(units)
+                        .isEqualTo(Share.sum(match.shares()));
+                assertThat(result.balance().differences()).as("seed %s", seed).isEmpty();
+                assertThat(inBank - Share.sum(result.balance().offsets()))
+                        .as("seed %s", seed)
+                        .isEqualTo(Share.sum(
+                                match.shares().stream().filter(Share::isInBank).toList()));
+            }
+
+            private List<BankEntry> held() {
+                BankBook book = new BankBook(ledger, List.of());
+                return ledger.stream().filter(entry -> book.rest(entry) > 0).toList();
+            }
+
+            private String name(BankEntry entry) {
+                return new BankBook(ledger, BankAnswer.in(notes))
+                        .named.values().stream()
+                                .filter(item -> item.open > 0 && item.entry().equals(entry))
+                                .findFirst()
+                                .orElseThrow()
+                                .name;
+            }
+
+            private BankEntry takeBack(BankEntry deposit, long units) {
+                return hand(member, -units, START, Optional.of(deposit.id()), List.of());
+            }
+
+            private Result run(Choice choice, String... names) {
+                Address to = ExampleClub.address(member);
+                Transfer plain = plain(0, START, 40, mark(format, event), Optional.of(to));
+                Transfer row = new Transfer(
+                        0,
+                        START,
+                        40,
+                        /* isReturn= */ false,
+                        plain.traces(),
+                        plain.party(),
+                        new Reply(choice, List.of(names)));
+                Result result = BankMatching.of(
+                        List.of(row),
+                        new BankMatching.Ledger(ledger, BankAnswer.in(notes), any -> false, forkDay),
+                        new BankMatching.Wish(notBank, List.of(), /* isStrict= */ true));
+                result.answers()
+                        .forEach(answer -> answer.asks(serial++).forEach(ask -> notes.addAll(ask.requests(TREASURY))));
+                Match match = result.matches().get(0);
+                if (match.finding() == Finding.NEW || match.finding() == Finding.TO_REBOOK) {
+                    String reference = (match.finding() == Finding.NEW ? "" : BankEntry.REBOOKED)
+                            + new BankDate(START).transferReference();
+                    Payload.Booking booking =
+                            Payload.Booking.to(to, Amount.of(40), Purpose.of(Purpose.Kind.DEPOSIT, reference));
+                    begin(Request.of(ExampleClub.CLUB, booking.onlyOnce(match.mark()), serial++), START, List.of());
+                }
+                return result;
+            }
         }
 
         /** One operator repeats the command for one file, with more and more options. */

@@ -114,14 +114,25 @@ final class BankMatchingTest {
         5:Ben:9:id1                   | 6:Anna:9:id1                  | maybe-same
         5:Ben:4:a 5:Anna:5:b          | 6:?:9:c                       | maybe-same
         5:Ben:4:a 5:Anna:5:b          | 5:?:9:c=                      | same
-        9:Anna:9:hand 9:Anna:-9:hand  | 5:Ben:9:a=0                   | taken-back
+        9:Anna:9:hand 9:Anna:-9:hand  | 5:Ben:9:a=0                   | paid-back
+        5:Ben:9:a 6:Ben:-9:hand       | 5:Anna:9:a                    | paid-back
+        5:Ben:9:a 6:Ben:-9:hand       | 5:Ben:9:a!                    | paid-back
+        5:Ben:9:a 6:Ben:-9:hand       | 5:Ben:9:a+                    | to-rebook
+        5:Ben:9:a 6:Ben:-9:hand       | 5:Ben:9:a+ 6:Ben:-9:r=1       | marked same
+        5:Ben:9:a 6:Ben:-9:cash       | 5:Ben:9:a                     | marked
+        script 5:Ben:9:a 6:Ben:-9:hand | 5:Ben:9:a                    | marked
+        5:Ben:9:a 6:Ben:-4:hand       | 5:Ben:9:a+                    | taken-back
+        5:Ben:9:a 5:Ben:9:b           | 5:Ben:9:b=                    | with-other-member
+        5:Ben:9:a 5:Ben:9:begun       | 5:Ben:9:begun=0               | refused
+        fork                          | 5:?:9:a 5:?:-9:b 42:?:9:c     | maybe-same no-member no-member
+        script fork                   | 5:?:9:a                       | no-member
         1:Ben:4:b 9:Ben:5:hand 9:Anna:5:hand | 5:?:10:a=1+2 8:Ben:-5:r | same maybe-return
         9:Ben:9:cash                  | 5:Ben:9:a                     | new
         300:Anna:1:hand               | 5:Ben:9:a                     | waits
         5:Anna:9:hand                 | 36:Ben:9:a 37:Ben:9:b         | maybe-same new
         5:Ben:9:a 5:Ben:9:begun       | 5:Ben:9:begun                 | contested
-        5:Ben:9:a 6:Ben:9:hand        | 5:Ben:9:a=1                   | refused
-        5:Ben:9:a 6:Ben:-9:hand 7:Anna:9:hand | 5:Anna:9:a!                   | contested
+        5:Ben:9:a 6:Ben:9:hand        | 5:Ben:9:a=1                   | with-other-member
+        5:Ben:9:a 6:Ben:-9:hand 7:Anna:9:hand | 5:Anna:9:a!                   | replaced
         9:Ben:9:hand                  | 5:Ben:9:a=0 6:Ben:9:b=0       | refused
         9:Ben:1:hand                  | 5:Ben:9:a=0                   | refused
         9:Ben:90:hand                 | 5:Ben:9:a=0 6:Anna:4:b        | same waits

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Set;
 import org.kindling.cli.list.bank.BankFile;
 import org.kindling.cli.list.bank.BankRow;
+import org.kindling.club.BankMatching.Share;
 import org.kindling.peer.club.books.statement.format.JournalText;
 import org.kindling.peer.club.books.statement.format.JournalText.Account;
 import org.kindling.peer.club.books.statement.format.JournalText.AccountType;
@@ -29,7 +30,7 @@ final class BankJournal {
     private BankJournal() {}
 
     /** @param open the lines that wait for an answer or a signature */
-    static String of(BankFile file, Map<Integer, Booked> booked, Set<Integer> open, Unit unit) {
+    static String of(BankFile file, Map<Integer, Booked> booked, List<Share> offsets, Set<Integer> open, Unit unit) {
         JournalText journal = JournalText.ofClub(unit);
         List<BankRow> rows = file.rows().stream()
                 .filter(row -> row.transfer().isPresent())
@@ -59,6 +60,15 @@ final class BankJournal {
                 journal.begin(transfer.date().toString(), "(" + row.line() + ") " + row.subject(), "");
                 postings.forEach(journal::post);
             }
+        }
+        for (Share share : offsets) {
+            long units = Long.signum(share.entry().units()) * share.units();
+            journal.begin(
+                    share.entry().bankDate().orElseThrow().day().toString(),
+                    "Booking " + share.entry().name() + " was corrected by hand",
+                    "");
+            journal.post(JournalText.BANK, -units);
+            journal.post(JournalText.CASH, units);
         }
         return journal.text("Rows of the bank that the club's journal lacks", closing(file, unit));
     }

@@ -96,12 +96,12 @@ final class BankList {
                                     "deposit", read.date() + "\n" + read.units(), String.join("\n", read.texts()))));
         }
         if (!transfer.id().isEmpty()) {
-            all.add(
-                    0,
-                    BankMatching.markWithSource(
-                            marks.next("id", money, transfer.id()),
-                            new Marks().next("id", transfer.id()),
-                            new Marks().next("source", file.idSource())));
+            Hash ofRow = marks.next("id", money, transfer.id());
+            Hash ofId = new Marks().next("id", transfer.id());
+            Stream.of("", transfer.idKind())
+                    .distinct()
+                    .map(kind -> new Marks().next("source", file.idSource() + kind))
+                    .forEach(source -> all.add(0, BankMatching.markWithSource(ofRow, ofId, source)));
         }
         return all;
     }

@@ -239,13 +239,24 @@ final class ImportDepositsCommand implements Runnable {
                 .map(BookingRow::line)
                 .collect(Collectors.toSet());
         try (Draft draft = Draft.beside(target)) {
-            Files.writeString(draft.of(target), BankJournal.of(file, ledger.booked(), open, unit));
+            Files.writeString(draft.of(target), BankJournal.of(file, ledger.booked(), ledger.offsets(), open, unit));
             overwrite.publish(draft);
         } catch (IOException e) {
             throw CommandFailed.unwritable(target, e);
         }
+        List<String> differences = ledger.differences();
+        differences.forEach(dispatch.printer()::message);
+        if (!differences.isEmpty() && rows.stream().noneMatch(ledger::isOpen)) {
+            throw new CommandFailed(
+                            ExitCode.FAILED,
+                            "wrote '" + target
+                                    + "', but the journals differ from the bank by the bookings above; repeat the command with --overwrite, and for each"
+                                    + " --same LINE=ID if it is a row, --not-here ID (or 'all') if it belongs to another file or account, or --not-bank ID if it is cash or a corrected mistake")
+                    .because("journals-differ");
+        }
         dispatch.printer()
-                .message("wrote '" + target + "'; " + BankJournal.closing(file, unit)
+                .message("wrote '" + target + (differences.isEmpty() ? "'; " : "'; but for the bookings above, ")
+                        + BankJournal.closing(file, unit)
                         + "; join journals with 'include', because each -f of hledger counts its own opening balance"
                         + "; write it again if one of its rows is booked later");
     }

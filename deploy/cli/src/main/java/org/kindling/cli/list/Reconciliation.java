@@ -7,7 +7,6 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -29,6 +28,7 @@ import org.kindling.cli.transaction.Dispatch;
 import org.kindling.cli.transaction.PurposeOption;
 import org.kindling.club.Acts;
 import org.kindling.club.BankAnswer;
+import org.kindling.club.BankBalance;
 import org.kindling.club.BankDate;
 import org.kindling.club.BankEntry;
 import org.kindling.club.BankMatching;
@@ -61,7 +61,8 @@ final class Reconciliation {
     private final TreasuryTurn turn;
     private final BankMatching.Wish wish;
     private Map<Hash, List<BankEntry>> corrections = Map.of();
-    private BankMatching.Result result = new BankMatching.Result(Map.of(), List.of(), List.of(), List.of());
+    private BankMatching.Result result = new BankMatching.Result(
+            Map.of(), List.of(), List.of(), List.of(), new BankBalance(Set.of(), List.of(), List.of()));
 
     Reconciliation(Dispatch dispatch, Club club, Actor treasury, TreasuryTurn turn, BankMatching.Wish wish) {
         this.dispatch = dispatch;
@@ -244,7 +245,6 @@ final class Reconciliation {
         Optional<Address> holder = holder(transfer, match);
         String name = holder.map(this::name).orElse("");
         String assign = "--assign " + ShellWord.of(row.line() + "=" + name);
-        String id = match.entry().map(entry -> entry.id().hex()).orElse("");
         String booking = booking(match, name);
 
         String amount = club.text(match.units());
@@ -254,33 +254,21 @@ final class Reconciliation {
             case TO_REBOOK ->
                 marked(row, match, BankEntry.REBOOKED + new BankDate(transfer.date()).transferReference())
                         .to(transfer.member().orElseThrow(), name + " has paid it back");
-            case WITH_OTHER_MEMBER ->
-                BookingRow.without(
-                        row.line(),
-                        RowState.UNMATCHED,
-                        row.subject(),
-                        name + " got it; repeat the command after: kindling "
-                                + (canReverse() ? "treasury reverse" : "wallet pay-back") + " WALLET " + id);
+            case WITH_OTHER_MEMBER -> reopened(row, surplus(transfer, match, name));
             case IGNORED -> row.as(RowState.SKIPPED, "it concerns no member; --new " + row.line() + " ends that");
-            case TAKEN_BACK ->
-                row.as(
-                        RowState.UNMATCHED,
-                        "it is " + booking + ", so money is missing; --new " + row.line()
-                                + " books all of it again, and --same names other bookings; if the bank took it back, import that row, or add --not-here "
-                                + String.join(",", match.names()));
+            case TAKEN_BACK, PAID_BACK -> reopened(row, missing(transfer, match, booking));
             case SAME, IMPORTED ->
                 match.isBegun()
                         ? row.as(RowState.BEGUN, "it is " + booking + "; 'kindling request pay' agrees to that")
                         : row.as(
                                 transfer.units() > 0 ? RowState.BOOKED_BEFORE : RowState.SKIPPED,
                                 (transfer.units() > 0 ? "" : "outgoing; ") + "it is " + booking);
-            case CONTESTED ->
-                BookingRow.without(row.line(), RowState.UNMATCHED, row.subject(), question(row.line(), match, booking));
+            case CONTESTED, REPLACED -> reopened(row, question(transfer, match, booking));
             case MAYBE_SAME, WAITS ->
                 transfer.member()
                         .map(member -> row.to(member, ""))
                         .orElse(row)
-                        .as(RowState.UNMATCHED, question(row.line(), match, booking));
+                        .as(RowState.UNMATCHED, question(transfer, match, booking));
             case NO_MEMBER ->
                 transfer.units() < 0 && !questions.containsKey(row.line())
                         ? row
@@ -300,16 +288,57 @@ final class Reconciliation {
         };
     }
 
-    private String question(int line, Match match, String booking) {
+    /** Without its mark, by which the plan would call it booked. */
+    private static BookingRow reopened(BookingRow row, String note) {
+        return BookingRow.without(row.line(), RowState.UNMATCHED, row.subject(), note);
+    }
+
+    private String surplus(Transfer transfer, Match match, String name) {
+        BankEntry entry = match.entry().orElseThrow();
+        if (transfer.units() < 0) {
+            return "an import took it from " + name
+                    + "; if that was wrong, give it back with 'kindling treasury deposit', take it from the right member unless that is done, and add --same "
+                    + transfer.line() + "=CORRECTION --not-bank DEPOSIT," + entry.name();
+        }
+        long units = Math.min(match.units(), entry.units() - takenBack(entry));
+        if (units <= 0) {
+            return name + " got it, and it is being reversed or was returned; complete that, or leave out --assign";
+        }
+        // A deposit is reversed only once, and paid back only as a whole.
+        return units < entry.units()
+                ? name + " holds " + club.text(units) + " of it; if that is wrong, "
+                        + payment(entry.member(), units, "withdrawal", "Booked by mistake")
+                        + "; then name the right bookings with --same, or --ignore the line, and add --not-bank "
+                        + entry.name()
+                : name + " got it; repeat the command after: kindling "
+                        + (canReverse() ? "treasury reverse" : "wallet pay-back") + " WALLET "
+                        + entry.id().hex();
+    }
+
+    private static String missing(Transfer transfer, Match match, String booking) {
+        int line = transfer.line();
+        String names = String.join(",", match.names());
+        return "it is " + booking + ", so money is missing; "
+                + (match.finding() == Finding.PAID_BACK
+                        ? "answer only --same " + line + "=ID if it was booked again, --ignore " + line
+                                + " if it is no deposit, or else --new " + line + " with --assign " + line + "=MEMBER"
+                        : "once that is deposited for the right member or paid out in cash, add --not-bank " + names
+                                + ", and likewise that deposit")
+                + "; if the bank took it back, import that row, or add --not-here " + names;
+    }
+
+    private String question(Transfer transfer, Match match, String booking) {
+        int line = transfer.line();
         String same = "add --same " + line + "=" + String.join("+", match.names());
-        String otherwise = "; if not, --new " + line;
+        String otherwise = "; if not, --new " + line
+                + (transfer.member().isEmpty() ? " with --assign, or for a stranger --ignore " + line : "");
         if (match.shares().isEmpty()) {
             return "was it booked before the fork? If by an import, add --imported " + line + "; if by hand, " + same
                     + BankMatching.FORK + otherwise;
         }
         boolean isByHand = result.unexplained().stream()
                 .anyMatch(share -> match.names().contains(share.entry().name()));
-        if (isByHand && match.finding() != Finding.MAYBE_SAME) {
+        if (isByHand && match.finding() != Finding.MAYBE_SAME && match.finding() != Finding.REPLACED) {
             return "it waits until the bookings by hand are explained, such as "
                     + match.names().get(0);
         }
@@ -392,12 +421,16 @@ final class Reconciliation {
                                 : "a deposit of " + name + " that is yet to be booked");
     }
 
-    private String words(Share share) {
-        BankEntry entry = share.entry();
-        long back = corrections.getOrDefault(entry.id(), List.of()).stream()
+    private long takenBack(BankEntry entry) {
+        return corrections.getOrDefault(entry.id(), List.of()).stream()
                 .filter(each -> each.member().equals(entry.member()))
                 .mapToLong(each -> -each.units())
                 .sum();
+    }
+
+    private String words(Share share) {
+        BankEntry entry = share.entry();
+        long back = takenBack(entry);
         return (entry.begun().isPresent() ? "the begun " : "the ")
                 + Slug.of(entry.purpose().kind()) + " " + entry.name() + " of " + name(entry.member())
                 + " on " + entry.day() + " (" + club.text(share.units())
@@ -512,28 +545,34 @@ final class Reconciliation {
         refresh();
     }
 
+    List<Share> offsets() {
+        return result.balance().offsets();
+    }
+
+    /** Why the two journals together may not be the bank's file. */
+    List<String> differences() {
+        List<String> lines = new ArrayList<>();
+        result.balance()
+                .differences()
+                .forEach(share -> lines.add("in assets:bank, but no row of this file: " + words(share)));
+        if (transfers.values().stream().anyMatch(row -> row.units() > 0 && is(row.line(), Finding.NO_MEMBER))) {
+            result.unexplained().stream()
+                    .filter(share -> share.entry().units() > 0)
+                    .forEach(share -> lines.add("perhaps in income:other as well: " + words(share)));
+        }
+        return lines;
+    }
+
     /** What the ledger has of each line. */
     Map<Integer, BankJournal.Booked> booked() {
         Map<Integer, BankJournal.Booked> booked = new HashMap<>();
-        Set<Share> counted = new HashSet<>();
         result.matches().forEach((line, match) -> {
             Transfer transfer = Objects.requireNonNull(transfers.get(line));
-            boolean isBooked = switch (match.finding()) {
-                case MARKED, SAME, IMPORTED, TAKEN_BACK, WITH_OTHER_MEMBER, TO_REBOOK -> true;
-                case MAYBE_SAME ->
-                    match.entry()
-                                    .flatMap(BankEntry::bankDate)
-                                    .filter(date -> transfer.traces().days().contains(date.day()))
-                                    .isPresent()
-                            && counted.addAll(match.shares());
-                case NEW, IGNORED, WAITS, CONTESTED, NO_MEMBER, REFUND -> false;
-                case TO_REVERSE, MAYBE_RETURN, RETURN_WITHOUT_DEPOSIT, UNCLEAR_RETURN -> false;
-            };
             long inBank = match.shares().isEmpty() && match.finding() != Finding.SAME
                     ? match.units()
                     : Share.sum(match.shares().stream().filter(Share::isInBank).toList());
             int sign = Long.signum(transfer.units());
-            if (isBooked && !match.isBegun()) {
+            if (result.balance().booked().contains(line)) {
                 booked.put(line, new BankJournal.Booked(sign * match.units(), sign * inBank));
             }
         });

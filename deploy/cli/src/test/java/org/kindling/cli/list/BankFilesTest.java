@@ -137,6 +137,21 @@ final class BankFilesTest {
     }
 
     @Test
+    void anEntryItsTransactionAndThePartsOfABatchHaveIdsOfDifferentSources() {
+        String own = "<Refs><AcctSvcrRef>TX2002</AcctSvcrRef></Refs>";
+
+        assertThat(Stream.of(
+                                "",
+                                part(own, "Ben"),
+                                part("<Amt Ccy='EUR'>5</Amt>", "Ben").repeat(2))
+                        .map(parts -> entry("10", "CRDT", "BOOK", parts)
+                                .replace("<Ntry>", "<Ntry><AcctSvcrRef>AB1001</AcctSvcrRef>"))
+                        .map(entry -> BankList.read(Lists.bank(utf8(camt(entry, 1000)), Map.of()), ""))
+                        .map(rows -> rows.get(0).marks().get(0).hex().substring(56)))
+                .doesNotHaveDuplicates();
+    }
+
+    @Test
     void aPendingRowMayMoveTheBalanceAndIsNotBooked() {
         byte[] file = utf8("""
             Date;Name;Status;Amount;Balance

@@ -342,6 +342,9 @@ final class BankIT {
                 exit: 2
                 me$ %3$s
                 me$ %1$s --same 3 --journal ~/divided.journal
+                err: no row of this file: the deposit … --not-here
+                exit: 1
+                me$ %1$s --journal ~/divided.journal --overwrite --not-here all
                 me$ request list
                 no out: bank import
                 """.formatted(
@@ -368,6 +371,64 @@ final class BankIT {
             assertThat(List.of(own.exitCode(), other.get().exitCode())).containsExactlyInAnyOrder(0, 1);
             Clubs.awaitBalance(club, "Cleo", "7.00 EUR");
         }
+    }
+
+    @Test
+    @Tag("interop")
+    void mendedMistakesLeaveTheBanksBalance() throws Exception {
+        try (TestNetwork club = Clubs.found(directory, "")) {
+            Clubs.admit(club);
+            bank("Ben,Trip,33,,");
+            String first = booked(club, "");
+            bank("Ben,Trip to the hills,33,,");
+            String second = booked(club, " --new 2");
+            club.play("""
+                    %1$s
+                    err: no row of this file: the deposit %2$.12s
+                    exit: 1
+                    %1$s --same 2=%2$.12s
+                    out: Ben got it … treasury reverse WALLET %3$s
+                    exit: 1
+                    me$ treasury reverse ~/club/founder.wallet %3$s --wait available:1
+                    %1$s --same 2=%2$.12s
+                    me$ treasury reverse ~/club/founder.wallet %2$s --wait available:1
+                    %1$s
+                    out: money is missing … --ignore 2 … --new 2
+                    exit: 1
+                    %1$s --ignore 2
+                    %1$s --new 2 --assign 2=Anna
+                    err: 1 booked
+                    """.formatted(IMPORT + " --journal ~/bank.journal --overwrite", first, second));
+            aReturnIsTakenFromTheWrongMember(club);
+            club.play("me$ statement --since %s --file ~/club.journal", day);
+        }
+        Files.writeString(directory.resolve("all.journal"), "include club.journal\ninclude bank.journal\n");
+
+        assertThat(hledger("balance"))
+                .contains("assets:bank,33.00 EUR", "members:Anna,-33.00 EUR")
+                .doesNotContain("cash", "Ben", "Cleo");
+    }
+
+    private void aReturnIsTakenFromTheWrongMember(TestNetwork club) throws IOException {
+        bank("Cleo,Trip,33,,", "Ben,Trip to the hills,33,,", "Cleo,Returned debit,-33,,");
+        String deposit = booked(club, " --new 2,4 --assign 4=Anna");
+        String line = IMPORT.substring("me$ ".length()) + " --assign 4=Cleo";
+        String wrong = club.me().run(line).out().replaceAll("(?s).*--not-bank DEPOSIT,(\\w+).*", "$1");
+        String back = club.me()
+                .run("treasury deposit ~/club/founder.wallet --to Anna=33 --wait available:1")
+                .text();
+        club.play("me$ treasury reverse ~/club/founder.wallet %s --wait available:1", deposit);
+        String right = club.me().run(line).err().replaceAll("(?s).*the correction (\\w+) of Cleo.*", "$1");
+        club.play("me$ %s --same 4=%s --not-bank %.12s,%s --journal ~/bank.journal --overwrite"
+                .formatted(line, right, back, wrong));
+    }
+
+    private static String booked(TestNetwork club, String options) throws IOException {
+        return club.me()
+                .run(IMPORT.substring("me$ ".length()) + options + " --json")
+                .json()
+                .at("/rows/0/transaction")
+                .asText();
     }
 
     private void aDeclinedRowIsBegunAgain(TestNetwork club) throws IOException {

@@ -49,8 +49,13 @@ public record BankRow(int line, Texts texts, Optional<Transfer> transfer, String
      * @param fee what the bank has taken besides
      * @param id the bank's own; may be empty
      * @param isReturn whether it takes back an earlier one
+     * @param idKind what the id is made of, if a format has several ways; ids of two kinds cannot be compared
      */
-    public record Transfer(LocalDate date, long units, long fee, String id, boolean isReturn) {
+    public record Transfer(LocalDate date, long units, long fee, String id, boolean isReturn, String idKind) {
+        public Transfer(LocalDate date, long units, long fee, String id, boolean isReturn) {
+            this(date, units, fee, id, isReturn, "");
+        }
+
         /** What it does to the balance. */
         public long change() {
             return units - fee;

@@ -112,7 +112,7 @@ final class Camt {
             return List.of(BankRow.foreign(line, texts(entry, only, "Dbtr"), currency, terms));
         }
         if (parts.size() < 2) {
-            return List.of(row(line, entry, only, total.get(), 1));
+            return List.of(row(line, entry, only, total.get(), 0));
         }
         List<BankRow> batch = new ArrayList<>();
         Map<List<?>, Integer> alike = new HashMap<>();
@@ -141,7 +141,7 @@ final class Camt {
         return BankWords.id(entry.text("AcctSvcrRef")) + BankWords.id(part.text("Refs/AcctSvcrRef"));
     }
 
-    /** @param number among the parts of its batch with this id and amount */
+    /** @param number among the parts of its batch with this id and amount; 0 without a batch */
     private BankRow row(int line, XmlElement entry, XmlElement part, long units, int number) {
         boolean isReturn = List.of("true", "1").contains(entry.text("RvslInd"))
                 || !part.all("RtrInf").isEmpty()
@@ -152,13 +152,20 @@ final class Camt {
                 .map(original -> -units - original)
                 .orElse(0L);
         String id = id(entry, part);
+        String idKind = (number > 0 ? "/batch" : "")
+                + (id.equals(id(entry, entry)) ? "" : id(entry, entry).isEmpty() ? "/part" : "/both");
         String day = entry.text("BookgDt/Dt", "BookgDt/DtTm");
         LocalDate date = new DateColumn(List.of(), Optional.empty()).date(day.substring(0, Math.min(10, day.length())));
         return BankRow.of(
                 line,
                 texts,
                 new BankRow.Transfer(
-                        date, units + fee, fee, id.isEmpty() || number == 1 ? id : id + "/" + number, isReturn));
+                        date,
+                        units + fee,
+                        fee,
+                        id.isEmpty() || number <= 1 ? id : id + "/" + number,
+                        isReturn,
+                        idKind));
     }
 
     private static String names(XmlElement part, String side) {

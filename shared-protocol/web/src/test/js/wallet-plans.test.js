@@ -149,7 +149,8 @@ test('a removal names the members whose accounts need the key', () => {
     [{signers: ['Anna', 'Ben'], needed: 2}, {}, true],
     [{signers: ['new']}, {signers: ['new']}, true],
     [{signers: ['new']}, {}, false],
-    [{signers: ['Ben'], role: 'none'}, {}, false]
+    [{signers: ['Ben'], role: 'none'}, {}, true],
+    [{signers: ['Anna', 'Ben'], role: 'none'}, {}, false]
   ]) {
     const accounts = [
       {name: 'Anna', ...anna},

@@ -90,6 +90,12 @@ final class ClosingNoticeIT {
         club.play("""
                 admin@me$ member promote ~/b1.wallet --role member --wait available:1
                 me$ wallet send ~/b1.wallet --account Ben --to Cleo=1
+                me$ wallet set-keys ~/b1.wallet --account Ben --signer Cleo --wait available:1
+                admin@me$ member revoke Ben --wait available:1
+                admin@me$ member revoke Cleo --wait available:1
+                err: Ben then cannot pay
+                admin@me$ member promote ~/cleo.wallet --role member --wait available:1
+                me$ wallet set-keys ~/cleo.wallet --account Ben --signer ~/b1.wallet
                 """);
     }
 }

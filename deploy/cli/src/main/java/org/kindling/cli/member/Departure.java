@@ -21,7 +21,6 @@ import org.kindling.cli.transaction.Succession;
 import org.kindling.club.Plan;
 import org.kindling.club.RemovalPlan;
 import org.kindling.club.WriteOffPlan;
-import org.kindling.peer.core.chain.entry.PresentKeys;
 import org.kindling.peer.core.chain.entry.Preview;
 import org.kindling.peer.core.chain.entry.StoredTakeovers;
 import org.kindling.protocol.crypto.PublicKey;
@@ -182,9 +181,7 @@ record Departure(Club club, PublicKey member, boolean isWrittenOff, boolean isFo
             List<PublicKey> locked = Stream.concat(Stream.of(member), club.signers(member).keys().stream())
                     .flatMap(key -> club.signedBy(key).stream())
                     .distinct()
-                    .filter(other -> after.member(other).role().isPresent()
-                            && !club.isTreasury(other)
-                            && PresentKeys.needsBarred(after, other))
+                    .filter(other -> !other.equals(member) && Succession.isLocked(club, after, other))
                     .toList();
             locked.forEach(other -> printer.message(Succession.locked(club, other)));
             if (!locked.isEmpty()

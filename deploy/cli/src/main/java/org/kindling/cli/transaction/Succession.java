@@ -233,6 +233,13 @@ public final class Succession {
         return "kindling member promote " + key.hex() + " --role " + role.word() + " --admin-key FILE";
     }
 
+    /** Whether a member, or a former one with money, needs a barred key. */
+    public static boolean isLocked(Club club, StateView after, PublicKey account) {
+        return !club.isTreasury(account)
+                && PresentKeys.needsBarred(after, account)
+                && (club.role(account).isPresent() || club.account(account).net() > 0);
+    }
+
     /** What an upgrade to version 4 does to keys that were replaced before. */
     public static List<String> ofUpgrade(Club club) {
         StateView after = Preview.under(Feature.PRESENT_KEYS.firstVersion(), club.state());
@@ -242,7 +249,7 @@ public final class Succession {
                 role(club, key, after, club.signers(club.holder(key).orElse(key)))
                         .ifPresent(lines::add);
             }
-            if (club.role(key).isPresent() && !club.isTreasury(key) && PresentKeys.needsBarred(after, key)) {
+            if (isLocked(club, after, key)) {
                 lines.add(locked(club, key));
             }
             for (PresentKeys.Place place : PresentKeys.places(after, key)) {

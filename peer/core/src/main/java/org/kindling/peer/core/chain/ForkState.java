@@ -25,7 +25,6 @@ import org.kindling.peer.core.chain.trie.StateTrie;
 import org.kindling.protocol.Check;
 import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.internal.EntryKind;
-import org.kindling.protocol.internal.Feature;
 import org.kindling.protocol.internal.MemberEntry;
 import org.kindling.protocol.internal.PayloadKind;
 import org.kindling.protocol.internal.PostBatch;
@@ -231,6 +230,7 @@ public final class ForkState {
                     unexplained.add(address);
                 }
             });
+            known.forEach(this::takeKeys);
             for (EntryKind kind : EntryKind.values()) {
                 take(kind).forEach(unexplained::remove);
             }
@@ -255,10 +255,7 @@ public final class ForkState {
                     known.forEach(this::takeMember);
                     yield known.stream().map(kind::at);
                 }
-                case KEY_CHANGES -> {
-                    known.forEach(this::takeKeys);
-                    yield accounts().map(account -> kind.at(account, 0));
-                }
+                case KEY_CHANGES -> accounts().map(account -> kind.at(account, 0));
                 case STAKED, LEAVING -> takeStakes(kind);
                 case GUILT -> {
                     known.forEach(key -> loseIf(state.isGuilty(key), Fork.Loss.GUILT, key));
@@ -374,10 +371,8 @@ public final class ForkState {
 
         /** Tells a key that was barred by itself from a withdrawn invitation, which has the same entries. */
         private boolean isSigner(PublicKey key) {
-            return state.has(Feature.PRESENT_KEYS)
-                    && accounts()
-                            .flatMap(account -> state.keys(account).stream())
-                            .anyMatch(status -> status.keys().signers().keys().contains(key));
+            return keys.stream()
+                    .anyMatch(account -> account.keys().signers().keys().contains(key));
         }
 
         private void takeKeys(PublicKey key) {

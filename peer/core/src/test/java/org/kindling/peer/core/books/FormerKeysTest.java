@@ -325,6 +325,19 @@ final class FormerKeysTest {
     }
 
     @Test
+    void aForkOfVersionThreeKeepsASignerOfTheTreasuryBarred() {
+        ClubFixture old = new ClubFixture(THIRD, 1);
+        old.must(FOUNDER, keys(1, FOUNDER, TABLET));
+
+        old.remove(TABLET);
+
+        for (ClubFixture each : List.of(old, old.fork(), old.fork().fork())) {
+            assertThat(each.sendFor(FOUNDER, ClubFixture.transfer(ANNA, 1), TABLET))
+                    .contains(Fault.SIGNER_REMOVED);
+        }
+    }
+
+    @Test
     void aLaterKeyIsLinkedAlsoAfterADemotionOrAFork() {
         club.must(ANNA, keys(1, PHONE));
         club.must(EVE, role(club, PHONE, ADMIN, EVE));

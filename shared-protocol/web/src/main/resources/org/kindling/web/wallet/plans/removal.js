@@ -14,12 +14,12 @@ function locks(club, member, {signers, needed}) {
 }
 
 /**
- * The other members whose accounts need a key of this one.
+ * The other members, also former ones, whose accounts need a key of this one.
  * @type {(club: Club, member: string) => string[]}
  */
 export function lockedMembers(club, member) {
   return club.accounts
-    .filter(({key, role}) => key !== member && key !== club.treasury && role !== 'none')
+    .filter(({key}) => key !== member && key !== club.treasury)
     .filter(each => locks({...club, accounts: club.accounts.filter(other => other !== each)}, member, each))
     .map(({key}) => key);
 }

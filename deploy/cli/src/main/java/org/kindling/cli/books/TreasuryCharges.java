@@ -33,6 +33,7 @@ import org.kindling.protocol.Slug;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.internal.Feature;
+import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Amount;
 import org.kindling.protocol.ledger.Payload;
 import org.kindling.protocol.ledger.Purpose;
@@ -295,6 +296,8 @@ final class TreasuryCharges {
             }
             signer.charge(Feature.KEPT_ACCOUNTS, "a kept account", club -> {
                 ChargesAnswer account = club.charges(club.key(member), Optional.empty());
+                Charging.unknownDues(club, Address.of(club.key(member)), stated)
+                        .ifPresent(signer.dispatch.printer()::message);
                 return signer.confirmed(plan(club, account, stated), account, club);
             });
         }

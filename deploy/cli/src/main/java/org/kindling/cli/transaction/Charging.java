@@ -26,6 +26,7 @@ import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Charge;
 import org.kindling.protocol.ledger.Payload;
 import org.kindling.protocol.ledger.Progress;
+import org.kindling.protocol.ledger.Purpose;
 import org.kindling.protocol.ledger.Request;
 
 /** One signer of the treasury consents to requests in the payer's place. */
@@ -35,6 +36,22 @@ public record Charging(Dispatch dispatch, Club club, Actor treasury) {
         return Feature.KEPT_ACCOUNTS.isIn(network.versionOfRules())
                 ? peer.read(PeerRoutes.KEPT)
                 : new KeptAnswer(List.of());
+    }
+
+    /** A warning if a payment of dues names a category that none of the payer's dues has. */
+    public static Optional<String> unknownDues(Club club, Address payer, Purpose purpose) {
+        if (purpose.kind() != Purpose.Kind.DUES || purpose.category().isEmpty()) {
+            return Optional.empty();
+        }
+        List<String> choices = club.requests(payer, /* isOnlyAlive= */ false).stream()
+                .filter(dues -> dues.kind() == BookingKind.DUES && (dues.months() > 0 || dues.isAlive()))
+                .map(dues -> dues.category().map(name -> "'" + name + "'").orElse("no category"))
+                .distinct()
+                .toList();
+        String stated = "'" + purpose.category() + "'";
+        return Optional.of("warning: the payer has no dues of the category " + stated + ", so 'kindling dues list'"
+                        + " shows this payment as not assigned; the choices are: " + String.join(", ", choices))
+                .filter(any -> !choices.isEmpty() && choices.stream().noneMatch(stated::equalsIgnoreCase));
     }
 
     /** Returns once answers show all that the treasury and its signers have sent. */

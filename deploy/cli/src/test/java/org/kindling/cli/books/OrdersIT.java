@@ -99,7 +99,11 @@ final class OrdersIT {
                     me$ wallet send ~/dora --to treasury=25 --kind dues --wait available:1
                     err: counts for the next period
                     me$ dues list
-                    out: 10.00 EUR by hand, 15.00 EUR too much
+                    out: 10.00 EUR by hand, 15.00 EUR not assigned
+                    me$ wallet send ~/dora --to treasury=2 --kind dues --category baot --wait available:1
+                    err: no dues of the category 'baot' … the choices are: no category
+                    me$ dues list
+                    out: 17.00 EUR not assigned
                     """, claim.hex(), club.key("dora"));
         }
     }

@@ -27,7 +27,7 @@ import org.kindling.protocol.ledger.Request;
  * @param needsConsent true if it was agreed, but is not collected until the payer accepts it again: after a stop, or a
  *     change of its keys; otherwise absent
  * @param paidByHand the units of bookings that count for these dues; {@code paid} includes their whole periods
- * @param surplus the units of bookings beyond all periods, which no later dues have used yet
+ * @param surplus the units of bookings that pay no period, also those of an unknown category or before any dues
  */
 public record RequestAnswer(
         Hash id,

@@ -77,7 +77,7 @@ record Dues(Club club, List<RequestAnswer> all) {
         }
     }
 
-    /** The present members that have a person's name or were asked, then all others that can still pay. */
+    /** The present members that have a person's name or were asked, then all others that can pay or have a surplus. */
     List<PublicKey> payers() {
         return Stream.concat(
                         club.members().stream()
@@ -86,7 +86,7 @@ record Dues(Club club, List<RequestAnswer> all) {
                                         || !of(member.key()).isEmpty())
                                 .map(MemberAnswer::key),
                         all.stream()
-                                .filter(RequestAnswer::isAlive)
+                                .filter(each -> each.isAlive() || each.surplus().isPresent())
                                 .map(request -> Club.terms(request).payer()))
                 .distinct()
                 .toList();

@@ -133,7 +133,7 @@ public final class DuesCommand {
                                         .map(units -> ", " + club.text(units) + " by hand")
                                         .orElse("")
                                 + order.surplus()
-                                        .map(units -> ", " + club.text(units) + " too much")
+                                        .map(units -> ", " + club.text(units) + " not assigned")
                                         .orElse(""),
                         order.arrears() > 0 ? club.text(order.arrears()) : "-",
                         club.text(row.net()),

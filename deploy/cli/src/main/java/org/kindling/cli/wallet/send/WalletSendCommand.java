@@ -25,6 +25,7 @@ import org.kindling.cli.support.ShellWord;
 import org.kindling.cli.support.WriteReport;
 import org.kindling.cli.transaction.Actor;
 import org.kindling.cli.transaction.ActorOption;
+import org.kindling.cli.transaction.Charging;
 import org.kindling.cli.transaction.Club;
 import org.kindling.cli.transaction.Dispatch;
 import org.kindling.cli.transaction.IdOption;
@@ -377,23 +378,25 @@ public final class WalletSendCommand implements Runnable, IgnoredOption.Source {
 
     private void check(Payload.Booking booking, Club club) {
         club.requireCertain(booking);
-        if (kind == Purpose.Kind.DUES && mayBeCollected(club)) {
-            dispatch.printer()
-                    .message("warning: agreed dues are collected when they are due; if that comes first,"
-                            + " this payment counts for the next period, as 'kindling dues list' shows");
+        if (kind != Purpose.Kind.DUES) {
+            return;
         }
-    }
-
-    private boolean mayBeCollected(Club club) {
+        boolean mayBeCollected;
         try {
-            return club.requests(payer().address(), /* isOnlyAlive= */ false).stream()
+            Charging.unknownDues(club, payer().address(), booking.purpose()).ifPresent(dispatch.printer()::message);
+            mayBeCollected = club.requests(payer().address(), /* isOnlyAlive= */ false).stream()
                     .filter(dues -> dues.kind() == BookingKind.DUES && dues.months() > 0)
                     .filter(dues -> category == null
                             || category.equalsIgnoreCase(dues.category().orElse("")))
                     .limit(1)
                     .anyMatch(dues -> dues.isAlive() ? !dues.isPayable() : dues.paid() > 0);
         } catch (CommandFailed unlisted) {
-            return true;
+            mayBeCollected = true;
+        }
+        if (mayBeCollected) {
+            dispatch.printer()
+                    .message("warning: agreed dues are collected when they are due; if that comes first,"
+                            + " this payment counts for the next period, as 'kindling dues list' shows");
         }
     }
 

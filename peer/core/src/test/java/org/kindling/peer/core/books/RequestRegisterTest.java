@@ -13,10 +13,13 @@ import static org.kindling.peer.core.books.ClubFixture.transfer;
 import java.time.Duration;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.kindling.protocol.ledger.Amount;
 import org.kindling.protocol.ledger.Movement;
 import org.kindling.protocol.ledger.Payload;
@@ -140,6 +143,105 @@ final class RequestRegisterTest {
 
         assertThat(paid(next)).isOne();
         assertThat(entry(next).byHand().surplus(club.state(), next)).isZero();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"60, 0, 1", "10, 1, 0", "70, 1, 1", "140, 2, 2"})
+    void aPaymentWithoutACategoryPaysTheOldestPeriodsAndStaysThere(long units, int lockers, int boats) {
+        Request locker = quarter("Locker", 10, 0, 0);
+        Request boat = quarter("Boat", 60, 0, 0);
+        club.must(FOUNDER, transfer(BEN, 500));
+        club.must(FOUNDER, ask(locker));
+        club.must(BEN, new Payload.Answer(boat, Action.ACCEPT));
+
+        club.must(BEN, booking(FOUNDER, units, Kind.DUES));
+
+        assertThat(List.of(paid(locker), paid(boat))).containsExactly(lockers, boats);
+        assertThat(club.collect(boat, 0, 1)).isEmpty();
+        assertThat(List.of(paid(locker), paid(boat))).containsExactly(lockers, boats + 1);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, false, 1, 0", "true, true, 1, 0", "false, false, 0, 40", "false, true, 0, 40"})
+    void onlyASurplusOfRunningDuesPaysThoseAfterAGap(boolean hadDues, boolean forks, int periods, long surplus) {
+        Request next = quarter("", 10, 24, 0);
+        club.must(FOUNDER, transfer(BEN, 40));
+        if (hadDues) {
+            club.must(FOUNDER, ask(quarter("", 10, 0, 0)));
+        }
+        club.must(BEN, booking(FOUNDER, 40, Kind.DUES));
+
+        club = forks ? club.fork() : club;
+        club.must(FOUNDER, ask(next));
+
+        assertThat(paid(next)).isEqualTo(periods);
+        assertThat(entry(next).byHand().surplus(club.state(), next)).isEqualTo(surplus);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12})
+    void eachUnitPaysAPeriodOrIsASurplus(int seed) {
+        Random random = new Random(seed);
+        List<Request> all = new ArrayList<>();
+        long sum = 0;
+        club.must(FOUNDER, transfer(BEN, 50_000));
+        for (int step = 0; step < 40; step++) {
+            String category = List.of("", "Boat", "Locker").get(random.nextInt(3));
+            int event = random.nextInt(all.isEmpty() ? 5 : 10);
+            if (event < 3) {
+                Amount amount = Amount.of(1 + random.nextInt(150));
+                club.must(
+                        BEN,
+                        Payload.Booking.to(
+                                address(FOUNDER), amount, new Purpose(Kind.DUES, event == 0 ? "Baot" : category, "")));
+                sum += amount.units();
+            } else if (event < 5) {
+                Request dues = quarter(category, 10 + random.nextInt(50), random.nextInt(8) - 3, step);
+                Request asked =
+                        step % 5 == 0 ? Request.of(BEN.publicKey(), booking(FOUNDER, 20, Kind.DUES), step) : dues;
+                club.must(FOUNDER, ask(asked));
+                all.add(asked);
+            } else {
+                disturb(all.get(random.nextInt(all.size())), random);
+            }
+
+            assertThat(counted()).as("after step %d", step).isEqualTo(all.isEmpty() ? 0 : sum);
+        }
+    }
+
+    private void disturb(Request dues, Random random) {
+        switch (random.nextInt(6)) {
+            case 0 -> club = club.fork();
+            case 1 -> club.skip(Duration.ofDays(40));
+            case 2 -> club.answer(FOUNDER, dues, Action.WITHDRAW);
+            case 3 -> club.answer(BEN, dues, Action.DECLINE);
+            default -> {
+                club.answer(BEN, dues, Action.ACCEPT);
+                if (club.state().progress(dues).isAlive()) {
+                    club.collect(dues, club.state().progress(dues).paid(), 1);
+                }
+            }
+        }
+    }
+
+    private long counted() {
+        RequestRegister register = new RequestRegister();
+        club.chain().blocks().forEach(register::add);
+        return register.entries().stream()
+                .mapToLong(each -> each.byHand().units(club.state(), each.request())
+                        + each.byHand().surplus(club.state(), each.request()))
+                .sum();
+    }
+
+    private static Request quarter(String category, long units, int month, int serial) {
+        LocalDate first = ClubFixture.FOUNDED.plusMonths(month);
+        return new Request(
+                BEN.publicKey(),
+                DUES.payee(),
+                Amount.of(units),
+                new Purpose(Kind.DUES, category, ""),
+                Schedule.every(1, first, first.plusMonths(2), ZoneOffset.UTC),
+                serial);
     }
 
     private static Request yearly(LocalDate day) {

@@ -2051,7 +2051,7 @@ components:
         cosigned: {type: array, items: {$ref: "#/components/schemas/Hash"}, description: "while it waits: the signers of the payer that have voted for it"}
         needsConsent: {type: boolean, description: "it was agreed, but is not collected until the payer accepts it again: after a stop, or a change of its keys"}
         paidByHand: {type: integer, minimum: 1, description: "the units of bookings that count for these dues; paid includes their whole periods"}
-        surplus: {type: integer, minimum: 1, description: "the units of bookings beyond all periods, which no later dues have used yet"}
+        surplus: {type: integer, minimum: 1, description: "the units of bookings that pay no period, also those of an unknown category or before any dues"}
         made: {$ref: "#/components/schemas/Time"}
         transaction: {type: string, pattern: "^[0-9a-f]{64}$", description: "the one that made it"}
         termsHex: {type: string, description: "its encoding, whose hash is the id; an answer to it needs that"}

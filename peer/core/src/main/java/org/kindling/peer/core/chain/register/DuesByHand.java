@@ -2,6 +2,7 @@ package org.kindling.peer.core.chain.register;
 
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -27,7 +28,8 @@ import org.kindling.protocol.ledger.Transaction;
 
 /**
  * Counts bookings of the kind dues as payments of the dues that were asked for. A booking names no request, so the
- * state does not know this; it follows from the transactions, oldest first.
+ * state does not know this; it follows from the transactions, oldest first. Each unit that a payer with dues has paid
+ * and not got back is in the {@link Payer#units} or the {@link Payer#surplus} of exactly one request.
  */
 public final class DuesByHand {
     /** A position at which no dues had ended. */
@@ -36,8 +38,8 @@ public final class DuesByHand {
     private static final long MONTH_MILLIS = 31 * 86_400_000L;
     private static final long NO_CATEGORY = code("");
 
-    /** That of an inherited rest which pays any dues. No category has a line break. */
-    private static final long ANY_CATEGORY = code("\n");
+    /** The time of a payment that is for all later dues. An entry can hold it. */
+    private static final long FOR_EVER = 1L << 47;
 
     private final Map<Address, Payer> payers = new TreeMap<>();
 
@@ -48,11 +50,28 @@ public final class DuesByHand {
     private long position;
 
     /** @param endedAt the position of its stop, refusal or withdrawal; 0 if there was none */
-    private record Asked(Request request, long position, long endedAt, boolean isInherited, long category) {}
+    private record Asked(
+            Request request, long position, long endedAt, boolean isInherited, long category, List<Claim> claims) {
+        boolean takes(long paidFor) {
+            return paidFor == NO_CATEGORY || paidFor == category;
+        }
+
+        /** The begin of the first period that was open at a payment. Later collections do not change it. */
+        long openSinceMillis(StateView state, Paid payment, long share) {
+            int collected = claims.stream()
+                    .filter(claim -> claim.position() > payment.position())
+                    .mapToInt(Claim::first)
+                    .reduce(state.progress(request).paid(), Math::min);
+            return request.schedule()
+                    .beginMillis(collected + (int) (share / request.amount().units()));
+        }
+    }
+
+    private record Claim(long position, int first) {}
 
     /**
      * @param position 0 if it is inherited
-     * @param timeMillis at least the end of the dues that ran then, so that a surplus pays those that follow
+     * @param timeMillis {@link #FOR_EVER} if its dues ran then, so that a surplus pays those that follow
      */
     private record Paid(Hash transaction, long category, long units, long position, long timeMillis) {}
 
@@ -86,58 +105,91 @@ public final class DuesByHand {
             return !asked.isEmpty();
         }
 
-        /** What was paid since these dues began and has found no room; 0 unless they are the last of their category. */
+        /** What has found no room. It is listed with the last dues of its category, or else with the last of all. */
         public long surplus(StateView state, Request request) {
-            if (!hasDues() || !request.schedule().isRecurring()) {
+            if (!hasDues()) {
                 return 0;
             }
-            long category = code(request.purpose().category());
-            return asked.stream()
-                    .filter(dues -> dues.category() == category)
-                    .reduce((earlier, later) -> later)
-                    .filter(last -> last.request().equals(request))
-                    .stream()
-                    .flatMap(last -> share(state, request.from(), new LinkedHashMap<>()).stream())
-                    .filter(rest ->
-                            rest.category() == category && request.schedule().dueAt(rest.timeMillis()) > 0)
+            return share(state, request.from(), new LinkedHashMap<>()).stream()
+                    .filter(rest -> asked.stream()
+                            .filter(dues -> dues.takes(rest.category()))
+                            .reduce(asked.get(asked.size() - 1), (earlier, later) -> later)
+                            .request()
+                            .equals(request))
                     .mapToLong(Paid::units)
                     .sum();
         }
 
         /** Fills in the shares, and returns what is left of the payments. */
         private List<Paid> share(StateView state, Address account, Map<Request, Long> shares) {
+            List<Paid> payments = inherited(state, account);
             for (Asked dues : asked) {
                 if (dues.isInherited()) {
-                    spread(state, state.number(inheritedEntry(dues.request())), List.of(dues), BEFORE_FORK, shares);
+                    long units = state.number(inheritedEntry(dues.request()));
+                    addRest(payments, dues, units - spread(state, units, List.of(dues), BEFORE_FORK, shares));
                 }
             }
             List<Paid> rests = new ArrayList<>();
-            for (Paid payment : Stream.concat(inherited(state, account).stream(), paid.stream())
-                    .toList()) {
+            payments.addAll(paid);
+            for (Paid payment : payments) {
                 List<Asked> meant = meantBy(payment);
-                long units = payment.units() - returned(state, payment);
+                long units = payOldest(state, payment, meant, shares);
                 long left = units - spread(state, units, meant, payment.position(), shares);
                 if (left > 0 || payment.position() == 0) {
-                    long category = isForAny(payment) ? ANY_CATEGORY : payment.category();
-                    rests.add(new Paid(Hash.ZERO, category, left, 0, payment.timeMillis()));
+                    rests.add(new Paid(Hash.ZERO, payment.category(), left, 0, payment.timeMillis()));
                 }
             }
-            asked.forEach(dues -> passOn(state, dues, shares));
+            asked.forEach(dues -> addRest(rests, dues, passOn(state, dues, shares)));
             return rests;
         }
 
-        /** Dues that have ended keep whole periods. A part of one that is no longer owed goes to later dues. */
-        private void passOn(StateView state, Asked dues, Map<Request, Long> shares) {
+        private static void addRest(List<Paid> rests, Asked dues, long units) {
+            if (units > 0) {
+                rests.add(new Paid(Hash.ZERO, dues.category(), units, 0, FOR_EVER));
+            }
+        }
+
+        /** Among several categories, pays period by period, on a tie that of the same amount. Returns what is left. */
+        private long payOldest(StateView state, Paid payment, List<Asked> meant, Map<Request, Long> shares) {
+            long left = payment.units() - returned(state, payment);
+            List<Asked> open = new ArrayList<>(meant);
+            while (left > 0) {
+                open.removeIf(dues -> dues.position() > payment.position()
+                        || room(state, dues, payment.position(), /* takesDeclined= */ false)
+                                <= shares.getOrDefault(dues.request(), 0L));
+                if (open.stream().map(Asked::category).distinct().count() < 2) {
+                    break;
+                }
+                Request oldest = open.stream()
+                        .min(Comparator.comparingLong((Asked dues) ->
+                                        dues.openSinceMillis(state, payment, shares.getOrDefault(dues.request(), 0L)))
+                                .thenComparing(dues -> dues.request().amount().units() != payment.units()))
+                        .orElseThrow()
+                        .request();
+                long amount = oldest.amount().units();
+                long share = Math.min(left, amount - shares.getOrDefault(oldest, 0L) % amount);
+                shares.merge(oldest, share, Long::sum);
+                left -= share;
+            }
+            return left;
+        }
+
+        /** Ended dues keep whole periods. A part of one that is no longer owed goes to later dues, or is returned. */
+        private long passOn(StateView state, Asked dues, Map<Request, Long> shares) {
             Request request = dues.request();
             long share = shares.getOrDefault(request, 0L);
             long part = share % request.amount().units();
             if (part > 0 && share > room(state, dues, dues.endedAt(), /* takesDeclined= */ false)) {
                 List<Asked> later = asked.stream()
                         .skip(asked.indexOf(dues) + 1L)
-                        .filter(next -> next.category() == dues.category())
+                        .filter(next -> next.takes(dues.category()))
                         .toList();
-                shares.put(request, share - spread(state, part, later, dues.endedAt(), shares));
+                long left = part - spread(state, part, later, dues.endedAt(), shares);
+                long kept = state.progress(request).stage() == Progress.Stage.DECLINED ? left : 0;
+                shares.put(request, share - part + kept);
+                return left - kept;
             }
+            return 0;
         }
 
         /** Adds units to the shares of these dues as of a position, and returns how many have found room. */
@@ -179,24 +231,13 @@ public final class DuesByHand {
 
         /** Dues that were asked for before the payment, or that had begun by then; yearly ones within a month. */
         private List<Asked> meantBy(Paid payment) {
-            List<Asked> timely = asked.stream()
+            return asked.stream()
+                    .filter(dues -> dues.takes(payment.category()))
                     .filter(dues -> payment.position() > 0 || !dues.isInherited())
                     .filter(dues -> dues.position() < payment.position()
                             || (dues.request().schedule().isRecurring()
                                     && dues.request().schedule().dueAt(payment.timeMillis() + earlyMillis(dues)) > 0))
                     .toList();
-
-            return timely.stream()
-                    .filter(dues -> isForAny(payment) || dues.category() == payment.category())
-                    .toList();
-        }
-
-        /** Without a category and before any dues, it is for those that follow, in their order. */
-        private boolean isForAny(Paid payment) {
-            return payment.category() == ANY_CATEGORY
-                    || (payment.category() == NO_CATEGORY
-                            && asked.stream()
-                                    .noneMatch(dues -> dues.isInherited() || dues.position() < payment.position()));
         }
 
         private static long earlyMillis(Asked dues) {
@@ -318,10 +359,19 @@ public final class DuesByHand {
                     position,
                     0,
                     PayloadKind.of(transaction) == PayloadKind.INHERIT,
-                    code(request.purpose().category())));
+                    code(request.purpose().category()),
+                    List.of()));
         }
-        all.replaceAll(dues -> ends && dues.endedAt() == 0 && dues.request().equals(request)
-                ? new Asked(request, dues.position(), position, dues.isInherited(), dues.category())
+        all.replaceAll(dues -> dues.request().equals(request)
+                ? new Asked(
+                        request,
+                        dues.position(),
+                        ends && dues.endedAt() == 0 ? position : dues.endedAt(),
+                        dues.isInherited(),
+                        dues.category(),
+                        transaction.body().payload() instanceof Payload.Collect claim
+                                ? with(dues.claims(), new Claim(position, claim.first()))
+                                : dues.claims())
                 : dues);
         payers.put(request.from(), new Payer(all, payer.paid, payer.paidBack));
     }
@@ -339,7 +389,7 @@ public final class DuesByHand {
         }
     }
 
-    /** A payment without a category is for the payer's only one. A vote moves nothing. */
+    /** A vote moves nothing. */
     private void addPaid(Transaction transaction, Purpose purpose, long timeMillis) {
         List<Movement> moved = Movement.of(transaction.body());
         if (moved.isEmpty()) {
@@ -347,21 +397,15 @@ public final class DuesByHand {
         }
         Address from = moved.get(0).from();
         Payer payer = payer(from);
-        List<String> known = payer.asked.stream()
-                .map(dues -> dues.request().purpose().category())
-                .distinct()
-                .toList();
-        String stated = purpose.category();
-        String category = stated.isEmpty() && known.size() == 1 ? known.get(0) : stated;
+        long category = code(purpose.category());
         treasury = Optional.of(moved.get(0).to());
         long units = moved.stream().mapToLong(each -> each.amount().units()).sum();
-        long until = payer.asked.stream()
-                .filter(dues -> dues.endedAt() == 0 && dues.category() == code(category))
+        boolean duesRun = payer.asked.stream()
+                .filter(dues -> dues.endedAt() == 0 && dues.takes(category))
                 .map(dues -> dues.request().schedule())
                 .filter(Schedule::isRecurring)
-                .mapToLong(schedule -> schedule.beginMillis(schedule.periods()))
-                .reduce(timeMillis, Math::max);
-        Paid payment = new Paid(transaction.id(), code(category), units, position, until);
+                .anyMatch(schedule -> schedule.beginMillis(schedule.periods()) > timeMillis);
+        Paid payment = new Paid(transaction.id(), category, units, position, duesRun ? FOR_EVER : timeMillis);
         payers.put(from, new Payer(payer.asked, with(payer.paid, payment), payer.paidBack));
     }
 

@@ -258,9 +258,7 @@ public final class HistoryLines {
         public Map<Address, Flow> collect(Payload.Collect payload) {
             flows.merge(payload.order().from(), new Flow(payload.amount(), Amount.ZERO), Flow::plus);
             credit(List.of(new Payment(payload.order().payee(), payload.amount())));
-            return DuesByHand.reads(payload) && !payload.order().schedule().isRecurring()
-                    ? concern(EntryKind.REQUESTS.at())
-                    : flows;
+            return DuesByHand.reads(payload) ? concern(EntryKind.REQUESTS.at()) : flows;
         }
 
         @Override

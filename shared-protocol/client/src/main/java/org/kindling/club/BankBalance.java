@@ -60,11 +60,10 @@ public record BankBalance(Set<Integer> booked, List<Share> offsets, List<Share> 
                                     && Math.abs(row.daysAfter(day)) <= BankMatching.DAYS_SHIFTED_MAX);
             // Only one journal may offset it, and that of another account or month might.
             boolean isOurs = isTied
-                    || isCovered && hasTwin && !sharesDays
-                    || (isCovered || hasTwin) && wish.notBank().contains(item.name);
+                    || isCovered && (hasTwin && !sharesDays || wish.notBank().contains(item.name));
             if (isCorrected && isOurs) {
                 balance.offsets.add(new Share(entry, rest, /* isInBank= */ true));
-            } else if (hasTwin || isCovered && (isCorrected || !sharesDays)) {
+            } else if (isCovered ? isCorrected || !sharesDays : hasTwin && !sharesDays && !book.isAnswered(item)) {
                 balance.differences.add(new Share(entry, rest, /* isInBank= */ true));
             }
         }

@@ -177,6 +177,14 @@ final class BankBook {
         return shares;
     }
 
+    /** Whether an answer ties a booking to a row, whose file then accounts for it. */
+    boolean isAnswered(Item item) {
+        return answers.values().stream()
+                .anyMatch(answer -> item.mark.equals(Optional.of(answer.subject()))
+                        || item.mark.equals(Optional.of(BankEntry.ofSerial(Acts.serial(answer.subject()))))
+                        || answer.choice() == Choice.SAME && answer.parts().containsKey(item.name));
+    }
+
     Item item(String name) {
         return Objects.requireNonNull(named.get(name));
     }

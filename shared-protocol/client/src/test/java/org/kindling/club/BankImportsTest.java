@@ -128,6 +128,36 @@ final class BankImportsTest {
         }
     }
 
+    @Test
+    void onlyTheFileWithItsRowOffsetsACorrectedBooking() {
+        World.Mistakes first = new World(1).new Mistakes();
+        BankEntry wrong = first.held().get(0);
+        first.takeBack(wrong, 40);
+        List<String> name = List.of(wrong.name());
+        BankBalance silent = new BankBalance(Set.of(), List.of(), List.of());
+
+        assertThat(first.nextFile(List.of(), List.of()).differences()).hasSize(1);
+        assertThat(first.nextFile(name, List.of()).offsets()).isEmpty();
+        assertThat(first.nextFile(List.of(), List.of(BankMatching.ALL))).isEqualTo(silent);
+        assertThat(first.run(Choice.IGNORED).balance().offsets()).hasSize(1);
+        assertThat(first.nextFile(List.of(), List.of())).isEqualTo(silent);
+        assertThat(first.nextFile(name, List.of())).isEqualTo(silent);
+    }
+
+    @Test
+    void aRowThatAnotherFormatDatesLaterOffsetsTheBookingThatItNames() {
+        World.Mistakes row = new World(1).new Mistakes();
+        BankEntry wrong = row.held().get(0);
+        row.takeBack(wrong, 40);
+        row.format = Format.BY_VALUE_DAY;
+        row.day = START.plusDays(2);
+        row.run(Choice.NEW);
+
+        assertThat(row.run(Choice.NONE).balance().differences()).hasSize(1);
+        row.run(Choice.SAME, wrong.name());
+        row.check(row.run(Choice.NONE), 40);
+    }
+
     private static boolean isSettled(Result result) {
         return result.unexplained().isEmpty()
                 && result.answers().isEmpty()
@@ -404,6 +434,7 @@ final class BankImportsTest {
             private Format format = Format.CSV;
             private List<String> notBank = List.of();
             private String member = "Ben";
+            private LocalDate day = START;
 
             Mistakes() {
                 run(Choice.NONE);
@@ -435,6 +466,15 @@ final class BankImportsTest {
                 }
                 format = any(List.of(Format.values()));
                 follow();
+            }
+
+            /** It has a stranger's equal transfer, two days later. */
+            BankBalance nextFile(List<String> corrected, List<String> notHere) {
+                return BankMatching.of(
+                                List.of(plain(0, START.plusDays(2), 40, Hash.ZERO, Optional.empty())),
+                                new BankMatching.Ledger(ledger, BankAnswer.in(notes), any -> false, forkDay),
+                                new BankMatching.Wish(corrected, notHere, /* isStrict= */ true))
+                        .balance();
             }
 
             /** Takes each offer. */
@@ -508,10 +548,10 @@ final class BankImportsTest {
 
             private Result run(Choice choice, String... names) {
                 Address to = ExampleClub.address(member);
-                Transfer plain = plain(0, START, 40, mark(format, event), Optional.of(to));
+                Transfer plain = plain(0, day, 40, mark(format, event), Optional.of(to));
                 Transfer row = new Transfer(
                         0,
-                        START,
+                        day,
                         40,
                         /* isReturn= */ false,
                         plain.traces(),
@@ -526,7 +566,7 @@ final class BankImportsTest {
                 Match match = result.matches().get(0);
                 if (match.finding() == Finding.NEW || match.finding() == Finding.TO_REBOOK) {
                     String reference = (match.finding() == Finding.NEW ? "" : BankEntry.REBOOKED)
-                            + new BankDate(START).transferReference();
+                            + new BankDate(day).transferReference();
                     Payload.Booking booking =
                             Payload.Booking.to(to, Amount.of(40), Purpose.of(Purpose.Kind.DEPOSIT, reference));
                     begin(Request.of(ExampleClub.CLUB, booking.onlyOnce(match.mark()), serial++), START, List.of());

@@ -64,6 +64,10 @@ final class Assignments {
         return assigned.containsKey(Integer.toString(line));
     }
 
+    boolean has(BankRow row) {
+        return assigned.keySet().stream().anyMatch(rows -> isMeant(rows, row));
+    }
+
     BankMatching.Party party(BankRow row, Assignment chosen) {
         Assignment named =
                 assigned.isEmpty() ? chosen : byName(row, row.transfer().orElseThrow());

@@ -156,6 +156,14 @@ final class ImportDepositsCommand implements Runnable {
                                                 + "; do what the note of each row says, or add --skip or --ignore; a repetition books nothing twice")
                                 .because("rows-left-out");
                     }
+                    if (!ledger.repeats().isEmpty()) {
+                        throw new CommandFailed(
+                                        ExitCode.FAILED,
+                                        "perhaps booked twice, by an import and by hand: "
+                                                + String.join("; ", ledger.repeats())
+                                                + "; if so, take it back with 'kindling treasury reverse WALLET TRANSACTION MEMBER', or else a correction by its member; then, or if it is cash, add --not-bank ID; if it is a transfer of another file, --not-here ID")
+                                .because("booked-twice");
+                    }
                 });
     }
 
@@ -251,7 +259,7 @@ final class ImportDepositsCommand implements Runnable {
                             ExitCode.FAILED,
                             "wrote '" + target
                                     + "', but the journals differ from the bank by the bookings above; repeat the command with --overwrite, and for each"
-                                    + " --same LINE=ID if it is a row, --not-here ID (or 'all') if it belongs to another file or account, or --not-bank ID if it is cash or a corrected mistake")
+                                    + " --same LINE=ID if it is a row, --not-here ID (or 'all') if it belongs to another file or account, or --not-bank ID if it is cash, or a corrected mistake of this account and these days")
                     .because("journals-differ");
         }
         dispatch.printer()

@@ -14,6 +14,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.kindling.api.books.BookingKind;
 import org.kindling.api.books.RequestAnswer;
 import org.kindling.cli.list.bank.BankRow;
@@ -58,6 +59,7 @@ final class Reconciliation {
     private final Actor treasury;
     private final Map<Integer, Transfer> transfers = new LinkedHashMap<>();
     private final Map<Integer, String> questions = new HashMap<>();
+    private final Map<Integer, Address> byWords = new HashMap<>();
     private final TreasuryTurn turn;
     private final BankMatching.Wish wish;
     private Map<Hash, List<BankEntry>> corrections = Map.of();
@@ -93,6 +95,9 @@ final class Reconciliation {
             transfers.put(
                     line,
                     new Transfer(line, money.date(), money.units(), money.isReturn(), entry.traces(), party, reply));
+            if (money.units() > 0 && !party.isAssigned() && members.has(entry.bank())) {
+                party.member().ifPresent(member -> byWords.put(line, member));
+            }
             if (!assignment.question().isEmpty()) {
                 questions.put(line, assignment.question());
             }
@@ -246,8 +251,15 @@ final class Reconciliation {
         String name = holder.map(this::name).orElse("");
         String assign = "--assign " + ShellWord.of(row.line() + "=" + name);
         String booking = booking(match, name);
-
-        String amount = club.text(match.units());
+        Address meant = byWords.get(row.line());
+        List<Address> holders = held(match).map(share -> share.entry().member()).toList();
+        if (meant != null && !holders.isEmpty() && !holders.contains(meant)) {
+            String note = surplus(transfer, match, name) + "; add --assign "
+                    + ShellWord.of(row.line() + "=" + name(meant)) + " then; or leave it there with " + assign;
+            return wish.isStrict()
+                    ? reopened(row, note)
+                    : known(row, transfer, match).as(RowState.BOOKED_BEFORE, note);
+        }
         return switch (match.finding()) {
             case NEW -> row.to(holder.orElseThrow(), transfer.party().isAssigned() ? "assigned" : "");
             case MARKED -> known(row, transfer, match);
@@ -277,7 +289,7 @@ final class Reconciliation {
             case MAYBE_RETURN ->
                 row.as(
                         RowState.UNMATCHED,
-                        "does it return " + amount + ", " + booking + "? If so, add " + assign
+                        "does it return " + club.text(match.units()) + ", " + booking + "? If so, add " + assign
                                 + "; if another member got that debit, name that member there");
             case RETURN_WITHOUT_DEPOSIT ->
                 row.as(
@@ -286,6 +298,11 @@ final class Reconciliation {
             case UNCLEAR_RETURN -> unclear(row, transfer, match, name);
             case REFUND -> refund(row, transfer, match, name);
         };
+    }
+
+    private static Stream<Share> held(Match match) {
+        boolean isBooked = List.of(Finding.MARKED, Finding.SAME).contains(match.finding()) && !match.isBegun();
+        return isBooked ? match.shares().stream() : Stream.empty();
     }
 
     /** Without its mark, by which the plan would call it booked. */
@@ -561,6 +578,22 @@ final class Reconciliation {
                     .forEach(share -> lines.add("perhaps in income:other as well: " + words(share)));
         }
         return lines;
+    }
+
+    /** The unexplained deposits by hand with the member and amount of an imported row that is not called new. */
+    List<String> repeats() {
+        List<Map.Entry<Address, Long>> imported = transfers.values().stream()
+                .filter(row -> wish.isStrict() && row.units() > 0 && row.reply().choice() != BankAnswer.Choice.NEW)
+                .flatMap(row -> held(Objects.requireNonNull(result.matches().get(row.line()))))
+                .filter(share -> share.entry().isImported()
+                        || share.entry().purpose().reference().startsWith(BankEntry.REBOOKED))
+                .map(share -> Map.entry(share.entry().member(), share.units()))
+                .toList();
+        return result.unexplained().stream()
+                .filter(hand -> hand.entry().units() > 0
+                        && imported.contains(Map.entry(hand.entry().member(), hand.units() - takenBack(hand.entry()))))
+                .map(hand -> words(hand) + ", transaction " + hand.entry().id().hex())
+                .toList();
     }
 
     /** What the ledger has of each line. */

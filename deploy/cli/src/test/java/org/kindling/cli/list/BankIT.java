@@ -423,6 +423,44 @@ final class BankIT {
                 .formatted(line, right, back, wrong));
     }
 
+    @Test
+    void moneyThatMayCountTwiceOrForAnotherMemberIsNamed() throws IOException {
+        try (TestNetwork club = Clubs.found(directory, "")) {
+            Clubs.admit(club);
+            bank("Eva Kern,Trip,45,,", "Shop,Gift,8,,");
+            String imported = booked(club, " --assign Kern=Ben");
+            club.play("""
+                    %1$s --assign Kern=Anna
+                    out: booked before … Ben got it … treasury reverse WALLET %2$s … 2=Anna … 2=Ben
+                    %1$s --assign Kern=Anna --reconcile
+                    out: unmatched … Ben got it
+                    exit: 1
+                    %1$s --assign Kern=Anna --reconcile --assign 2=Ben
+                    me$ treasury reverse ~/club/founder.wallet %2$s --wait available:1
+                    %1$s --assign Kern=Anna --reconcile --assign 2=Anna
+                    err: 1 booked
+                    """.formatted(IMPORT, imported));
+            String byHand = club.me()
+                    .run("treasury deposit ~/club/founder.wallet --to Anna=45 --wait available:1")
+                    .text();
+
+            club.play("""
+                    %1$s
+                    %1$s --reconcile
+                    err: perhaps booked twice … transaction %2$s
+                    exit: 1
+                    %1$s --not-here %2$.12s
+                    %1$s --journal ~/bank.journal
+                    err: perhaps in income:other as well: the deposit %2$.12s … journals differ
+                    exit: 1
+                    me$ treasury reverse ~/club/founder.wallet %2$s Anna --wait available:1
+                    %1$s --reconcile
+                    %1$s --journal ~/bank.journal --overwrite --not-bank %2$.12s
+                    """.formatted(IMPORT + " --assign Kern=Anna", byHand));
+            Clubs.awaitBalance(club, "Anna", "45.00 EUR");
+        }
+    }
+
     private static String booked(TestNetwork club, String options) throws IOException {
         return club.me()
                 .run(IMPORT.substring("me$ ".length()) + options + " --json")

@@ -16,8 +16,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
+import org.kindling.cli.example.ExampleNetwork;
 import org.kindling.localnet.LocalNetwork;
-import org.kindling.localnet.example.ExampleNetwork;
 import org.kindling.tracker.Patience;
 
 /** The programs in {@code deploy/examples}. Each is killed halfway and run again, and pays once. */

@@ -1,4 +1,4 @@
-package org.kindling.localnet.example;
+package org.kindling.cli.example;
 
 import java.io.IOException;
 import java.nio.file.Path;

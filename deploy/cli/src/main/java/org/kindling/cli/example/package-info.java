@@ -1,5 +1,5 @@
 /** The network on which the programs in {@code deploy/examples} run. */
 @NullMarked
-package org.kindling.localnet.example;
+package org.kindling.cli.example;
 
 import org.jspecify.annotations.NullMarked;

@@ -56,9 +56,10 @@ final class ShowPageIT {
             Locator headline = page.getByRole(AriaRole.STATUS);
             assertThat(headline).containsText("The same payments in three networks");
 
-            press(page, "Take the tour");
+            page.locator("#tour button").evaluate("button => { button.click(); button.click(); }");
             assertThat(headline).containsText("Hybrid is ahead");
             pure.shows("They know no member, and there is no tracker to ask");
+            assertThat(pure.panel().getByRole(AriaRole.BUTTON)).hasCount(0);
             server.shows("joined: 3 of 3 who asked");
             hybrid.shows("joined: 3 of 3 who asked");
             pure.shows("joined: 0 of 3 who asked");
@@ -124,7 +125,7 @@ final class ShowPageIT {
             press(page, "Lying tracker");
             pure.shows("✓ 3 of 3 joined");
             assertThat(headline).containsText("got false addresses");
-            hybrid.shows("✕ 0 of 3 joined");
+            assertThat(hybrid.panel().locator(".verdict")).hasText("✕ 0 of 3 joined");
             hybrid.shows("They know only the tracker, which names false peers");
 
             press(page, "Kill servers");

@@ -26,6 +26,7 @@ final class Show implements AutoCloseable {
     private static final long TICK_MILLIS = 250;
 
     private static final int TICKS_A_FRAME = 2;
+    private static final int LAST_ACTION_SECONDS = 10;
     /** Ticks between two lines about a file. */
     private static final int TICKS_A_LINE = 8;
     /** Ticks between two updates of a network of another command while no page is open and no payment is timed. */
@@ -159,6 +160,12 @@ final class Show implements AutoCloseable {
         stopper.stop();
         clock.shutdownNow();
         actions.shutdownNow();
+        // A newcomer that is still starting would not be stopped with its network.
+        try {
+            actions.awaitTermination(LAST_ACTION_SECONDS, TimeUnit.SECONDS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
         run.close();
         workers.shutdownNow();
     }

@@ -14,7 +14,7 @@
   };
   const TOUR = [
     {action: 'newcomers', lesson: 'Hybrid is ahead: its tracker admits people who know no member.'},
-    {action: 'lying-tracker', lesson: 'Pure P2P is ahead: it has no tracker that could mislead newcomers.'},
+    {action: 'lying-tracker', lesson: 'Now hybrid needs invitations too, as pure P2P always does.'},
     {action: 'kill-servers', lesson: 'Without its tracker, hybrid is pure P2P: the members of both go on.'},
     {action: 'invite', lesson: 'Both grow by invitation. The tracker only adds a way in.'}
   ];

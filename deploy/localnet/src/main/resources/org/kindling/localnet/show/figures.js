@@ -158,7 +158,7 @@
     const isLiedTo = event.action === 'lying-tracker' && misled > 0;
     const way = event.action === 'lying-tracker' && network.kind === 'pure' ? ' by invitation' : '';
     return {
-      text: joined + ' of ' + event.members + ' joined' + way + (isLiedTo ? ', ' + misled + ' misled' : ''),
+      text: joined + ' of ' + event.members + ' joined' + way,
       tone: joined === event.members && !isLiedTo ? 'good' : joinObstacle(network, event) ? 'bad' : ''
     };
   }

@@ -70,6 +70,10 @@ class TopicNetwork extends Network {
     return replaced instanceof Response ? replaced : Response.json(page);
   }
 
+  forget() {
+    this.#topics.boats = {posts: [], leaves: []};
+  }
+
   topic(options) {
     return new Topic(this.client(key(1)), 'boats', options);
   }
@@ -167,6 +171,16 @@ test('following outlasts the loss of all peers, and ends on its signal', async c
 
   assert.deepEqual(seen, [...TEXTS, 'f']);
   await assert.rejects(textsOf(network.topic().read({signal: stop.signal})), {code: 'aborted'});
+});
+
+test('following fails if numbers are used anew', async context => {
+  const network = new TopicNetwork(context);
+  network.add(['lost']);
+  const posts = network.topic().follow();
+  await posts.next();
+  network.forget();
+  network.add(TEXTS);
+  await assert.rejects(withTimers(context, posts.next()), {code: 'forged', message: /Post 1 has changed/});
 });
 
 test('posts share batches and keep their order, although one is lost and then loses its nonce', async context => {

@@ -28,6 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.kindling.api.topic.FinalPost;
 import org.kindling.client.KindlingClient;
+import org.kindling.client.RefusedException;
 import org.kindling.client.http.ProblemException;
 import org.kindling.client.internal.ClientThreads;
 import org.kindling.client.light.VerifiedClient;
@@ -154,6 +155,36 @@ final class TopicsIT {
         }
     }
 
+    @Test
+    void aFollowerWaitsForALaggingPeerAndFailsAtAnotherHistory() throws Exception {
+        try (TestNetwork club = Networks.withOneValidator(directory, "--profile community")) {
+            KindlingClient client = KindlingClient.connect(club.me().directory());
+            Wallet founder = Wallet.open(Path.of(club.founder()));
+            post(client.topic("boats", founder), "a");
+            post(client.topic("restored", founder), "b", "c");
+            assertThat(club.me().run("topic read boats --after 1").ok().err()).doesNotContain("no post");
+            assertThat(club.me().run("topic read boats --after 2").ok().err()).contains("no post 2 yet");
+            AtomicInteger pages = new AtomicInteger();
+            List<String> histories = List.of("boats", "lagging", "restored");
+            try (ForwardingProxy proxy = new ForwardingProxy(
+                    client.peer().url(),
+                    path -> path.contains("/posts")
+                            ? path.replace("boats", histories.get(Math.min(2, pages.getAndIncrement())))
+                            : path)) {
+                Topic boats = KindlingClient.connect(proxy.url(), "").topic("boats");
+                assertThatThrownBy(() -> boats.follow(0, post -> post.number() == 1))
+                        .hasMessageContaining("post 1 has changed");
+                String id = client.network().id().hex();
+                proxy.change("/v1/network", json -> json.replace(id, "1".repeat(id.length())));
+                assertThatThrownBy(() -> boats.follow(0, post -> false))
+                        .isInstanceOfSatisfying(
+                                RefusedException.class,
+                                refused ->
+                                        assertThat(refused.reason()).isEqualTo(RefusedException.Reason.OTHER_NETWORK));
+            }
+        }
+    }
+
     private static CommandOutput pipe(TestNetwork club, String input, String arguments) {
         InputStream before = System.in;
         System.setIn(new ByteArrayInputStream(input.getBytes(StandardCharsets.UTF_8)));
@@ -183,6 +214,8 @@ final class TopicsIT {
                     .extracting(post -> post.number() + post.text())
                     .containsExactly("1a", "2b", "3c", "4d", "6e");
             WalletLink link = link(club);
+            assertThat(VerifiedClient.connect(link, founder).topic("old").follow(1, post -> post.number() < 6))
+                    .isEqualTo(6);
 
             AtomicInteger denials = new AtomicInteger();
             // A refusal, as private debts have it for a topic without posts.

@@ -11,6 +11,7 @@ import java.util.concurrent.CompletableFuture;
 import org.kindling.api.chain.NetworkAnswer;
 import org.kindling.api.ledger.AccountAnswer;
 import org.kindling.api.ledger.TransactionAnswer;
+import org.kindling.api.topic.PostsAnswer;
 import org.kindling.client.file.FileSigner;
 import org.kindling.client.file.SharedFiles;
 import org.kindling.client.http.ProblemException;
@@ -180,7 +181,17 @@ public final class KindlingClient {
     }
 
     private Topic topicWith(String name, PostQueue.Submission submission) {
-        PagedTopic.Pages pages = (after, max) -> access().read(PagedTopic.target(name, after, max));
+        PagedTopic.Pages pages = (after, max) -> {
+            PostsAnswer page = access().read(PagedTopic.target(name, after, max));
+            // After each page, because retries hide a restart of the peer.
+            if (!read(peer::network).id().equals(network.id())) {
+                throw new RefusedException(
+                        RefusedException.Reason.OTHER_NETWORK,
+                        "the peer at " + peer.url()
+                                + " now belongs to another network; connect again, and read from 0");
+            }
+            return page;
+        };
         return new PagedTopic(name, access(), () -> pages, new PostQueue(name, submission, this::awaitFinal));
     }
 

@@ -76,6 +76,14 @@ final class TopicReadCommand implements Runnable {
         KindlingClient client = KindlingClient.connect(api).withRetryTimeout(RETRY_TIMEOUT);
         LedgerWords words = LedgerWords.of(api, client.network());
         Topic topic = client.topic(name);
+        try {
+            if (after > 0 && topic.count() < after) {
+                printer.message("warning: this peer has no post " + after
+                        + " yet; it lags, or the number is from before a fork or a restore: then read from 0");
+            }
+        } catch (IOException e) {
+            // The reading reports it, or waits for the peer.
+        }
         long start = last == null ? after : Math.max(after, topic.count() - last);
         return follows
                 ? topic.follow(

@@ -70,6 +70,8 @@ export class TopicReader {
   /** @type {TopicReader | undefined} */
   #directory;
   #isListed = false;
+  /** The last post that was read, if it is in the tree. @type {Post | undefined} */
+  #last;
 
   /** @param {Client} client @param {string} name @param {number} after */
   constructor(client, name, after) {
@@ -94,11 +96,18 @@ export class TopicReader {
    */
   async *pages() {
     const head = await this.#head();
+    if (this.#last && this.#after < present(this.#earlier) + head.size) {
+      const [{post}] = (await this.#page(head, 1, this.#after - 1)).lines;
+      const message = `Post ${post.number} has changed, as after a restore from a backup. Read from 0.`;
+      const {transaction, timeMillis} = this.#last;
+      check(post.transaction === transaction && post.timeMillis === timeMillis, 'forged', message);
+    }
     for (let end = (this.#earlier ?? Infinity) + head.size; this.#after < end;) {
       const {earlier, lines} = await this.#page(head, PAGE_POSTS_MAX);
       end = Math.min(end, earlier + head.size);
       if (head.size) this.#earlier = earlier;
       this.#after += lines.length;
+      if (this.#after > earlier) this.#last = lines.at(-1)?.post;
       yield lines.filter(line => !line.repeats).map(line => line.post);
     }
   }
@@ -117,9 +126,8 @@ export class TopicReader {
     return this.#isListed ? this.#head() : {size: 0, root: new Uint8Array()};
   }
 
-  /** @type {(head: Head, count: number) => Promise<Page>} */
-  #page(head, count) {
-    const after = this.#after;
+  /** @type {(head: Head, count: number, after?: number) => Promise<Page>} */
+  #page(head, count, after = this.#after) {
     const path = `/v1/topics/${this.#name}/posts?after=${after}&count=${count}&size=${head.size}`;
     return this.#client.ask(async peer => {
       const page = pageOf(await peer.json(path).catch(explainOldPeer), after);

@@ -69,7 +69,7 @@ public record PagedTopic(String name, LedgerAccess access, Supplier<Pages> readi
 
     @Override
     public long follow(long after, Topic.Reader reader, Consumer<IOException> outages) throws IOException {
-        Pages pages = readings.get();
+        Pages pages = new ContinuedPages(readings);
         return pass((number, max) -> awaitPosts(pages, number, outages), after, reader, /* isEndless= */ true);
     }
 

@@ -368,7 +368,10 @@ final class BankIT {
                     () -> club.me().run("import deposits ~/other.csv ~/anna.wallet --yes"));
             CommandOutput own = club.me().run("import deposits ~/bank.csv ~/ben.wallet --yes");
 
-            assertThat(List.of(own.exitCode(), other.get().exitCode())).containsExactlyInAnyOrder(0, 1);
+            // Each asks about the rows that the other has booked; both do if they took turns.
+            assertThat(List.of(own.exitCode(), other.get().exitCode()))
+                    .isSubsetOf(0, 1)
+                    .contains(1);
             Clubs.awaitBalance(club, "Cleo", "7.00 EUR");
         }
     }

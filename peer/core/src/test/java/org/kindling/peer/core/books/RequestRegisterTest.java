@@ -27,6 +27,7 @@ import org.kindling.protocol.ledger.Payload.Answer.Action;
 import org.kindling.protocol.ledger.Purpose;
 import org.kindling.protocol.ledger.Purpose.Kind;
 import org.kindling.protocol.ledger.Request;
+import org.kindling.protocol.ledger.RuleSet;
 import org.kindling.protocol.ledger.Schedule;
 import org.kindling.protocol.ledger.Signers;
 import org.kindling.protocol.ledger.Transaction;
@@ -252,6 +253,36 @@ final class RequestRegisterTest {
                 DUES.purpose(),
                 Schedule.every(12, day, day, ZoneOffset.UTC),
                 0);
+    }
+
+    @Test
+    void aPaymentWithoutACategoryFirstPaysTheDuesWithoutOne() {
+        Request main = quarter("", 10, 0, 0);
+        Request boat = quarter("Boat", 10, 0, 0);
+        club.must(FOUNDER, transfer(BEN, 30));
+        club.must(FOUNDER, ask(main));
+        club.must(FOUNDER, ask(boat));
+        club.must(BEN, booking(FOUNDER, 30, Kind.DUES));
+
+        assertThat(List.of(paid(main), paid(boat))).containsExactly(3, 0);
+    }
+
+    @Test
+    void aPaymentOfArrearsStaysThereWhenTheirRestIsWaived() {
+        Request old = quarter("", 10, 0, 0);
+        Request next = quarter("", 20, 3, 0);
+        club.upgrade(new RuleSet(RuleSet.LATEST_VERSION, ClubFixture.THIRD.idleMillis()));
+        club.must(FOUNDER, transfer(BEN, 20));
+        club.must(BEN, new Payload.Answer(old, Action.ACCEPT));
+        club.skip(Duration.ofDays(70));
+        club.must(FOUNDER, transfer(ANNA, 1));
+        assertThat(club.answer(FOUNDER, old, Action.STOP)).isEmpty();
+        club.must(FOUNDER, ask(next));
+        club.must(BEN, booking(FOUNDER, 20, Kind.DUES));
+        assertThat(club.answer(FOUNDER, old, Action.WITHDRAW)).isEmpty();
+
+        assertThat(entry(old).byHand().units(club.state(), old)).isEqualTo(20);
+        assertThat(paid(next)).isZero();
     }
 
     @Test

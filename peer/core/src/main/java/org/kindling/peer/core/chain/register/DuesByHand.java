@@ -51,7 +51,13 @@ public final class DuesByHand {
 
     /** @param endedAt the position of its stop, refusal or withdrawal; 0 if there was none */
     private record Asked(
-            Request request, long position, long endedAt, boolean isInherited, long category, List<Claim> claims) {
+            Request request,
+            long position,
+            long endedAt,
+            boolean isInherited,
+            long category,
+            List<Claim> claims,
+            List<End> ends) {
         boolean takes(long paidFor) {
             return paidFor == NO_CATEGORY || paidFor == category;
         }
@@ -66,6 +72,9 @@ public final class DuesByHand {
                     .beginMillis(collected + (int) (share / request.amount().units()));
         }
     }
+
+    /** A stop, or the withdrawal that waives its arrears; with the periods that were due by then. */
+    private record End(long position, int due) {}
 
     private record Claim(long position, int first) {}
 
@@ -152,6 +161,16 @@ public final class DuesByHand {
         /** Among several categories, pays period by period, on a tie that of the same amount. Returns what is left. */
         private long payOldest(StateView state, Paid payment, List<Asked> meant, Map<Request, Long> shares) {
             long left = payment.units() - returned(state, payment);
+            // No category is also a category: dues without one come first.
+            if (meant.stream()
+                    .anyMatch(dues -> dues.category() != payment.category() && dues.position() < payment.position())) {
+                List<Asked> own = meant.stream()
+                        .filter(dues -> dues.category() == NO_CATEGORY && dues.position() < payment.position())
+                        .filter(dues -> dues.request().amount().units() == payment.units()
+                                || room(state, dues, payment.position(), /* takesDeclined= */ false) > 0)
+                        .toList();
+                left -= spread(state, left, own, payment.position(), shares);
+            }
             List<Asked> open = new ArrayList<>(meant);
             while (left > 0) {
                 open.removeIf(dues -> dues.position() > payment.position()
@@ -248,7 +267,10 @@ public final class DuesByHand {
             Request request = dues.request();
             Progress stored = state.progress(request);
             boolean isWhole = dues.endedAt() > position || (takesDeclined && stored.stage() == Progress.Stage.DECLINED);
-            return request.times((isWhole ? request.schedule().periods() : stored.periods()) - stored.paid())
+            int owed = dues.ends().size() > 1 && dues.ends().get(1).position() > position
+                    ? Math.max(stored.periods(), dues.ends().get(0).due())
+                    : stored.periods();
+            return request.times((isWhole ? request.schedule().periods() : owed) - stored.paid())
                     .units();
         }
 
@@ -360,6 +382,7 @@ public final class DuesByHand {
                     0,
                     PayloadKind.of(transaction) == PayloadKind.INHERIT,
                     code(request.purpose().category()),
+                    List.of(),
                     List.of()));
         }
         all.replaceAll(dues -> dues.request().equals(request)
@@ -371,7 +394,12 @@ public final class DuesByHand {
                         dues.category(),
                         transaction.body().payload() instanceof Payload.Collect claim
                                 ? with(dues.claims(), new Claim(position, claim.first()))
-                                : dues.claims())
+                                : dues.claims(),
+                        ends
+                                ? with(
+                                        dues.ends(),
+                                        new End(position, request.schedule().dueAt(timeMillis)))
+                                : dues.ends())
                 : dues);
         payers.put(request.from(), new Payer(all, payer.paid, payer.paidBack));
     }

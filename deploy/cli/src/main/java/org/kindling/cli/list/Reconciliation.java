@@ -85,7 +85,7 @@ final class Reconciliation {
             int line = entry.row().line();
             Assignments.Assignment assignment = members.of(entry.bank());
             BankMatching.Party party = members.party(entry.bank(), assignment);
-            // To a34d8bc, a line that is assigned to the member whom it names is a second transfer.
+            // To a34d8bc, a line that is assigned to the member that it names is a second transfer.
             boolean isSecond = !wish.isStrict()
                     && money.units() > 0
                     && party.isAssigned()

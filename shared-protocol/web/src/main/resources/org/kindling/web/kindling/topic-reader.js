@@ -107,7 +107,7 @@ export class TopicReader {
       end = Math.min(end, earlier + head.size);
       if (head.size) this.#earlier = earlier;
       this.#after += lines.length;
-      if (this.#after > earlier) this.#last = lines.at(-1)?.post;
+      if (this.#after > earlier) this.#last = lines[lines.length - 1]?.post;
       yield lines.filter(line => !line.repeats).map(line => line.post);
     }
   }

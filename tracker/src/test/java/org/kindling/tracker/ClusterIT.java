@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
@@ -131,6 +132,7 @@ final class ClusterIT {
             assertThat(carol.open().register()).containsExactlyInAnyOrder(alice.node(), bob.node());
 
             terminateMember(0);
+            FutureResult.now(trackers.get(0).close());
             Patience.until(
                     "the others have taken over",
                     () -> member(1).getCluster().getMembers().size() == 2
@@ -200,7 +202,7 @@ final class ClusterIT {
     }
 
     @Test
-    void aTrackerThatLostItsMemberContinuesAlone() {
+    void aTrackerThatLostItsMemberKeepsAnsweringAndJoinsAgain() {
         List<Throwable> exceptions = new CopyOnWriteArrayList<>();
         vertx.exceptionHandler(exceptions::add);
         Tracker first = cluster.start(vertx, 0);
@@ -208,14 +210,22 @@ final class ClusterIT {
         Patience.until(
                 "both members have joined", () -> metrics(first).contains("kindling_tracker_cluster_members 2.0"));
 
+        HazelcastInstance other = member(1);
+        UUID lost = member(0).getCluster().getLocalMember().getUuid();
         terminateMember(0);
 
-        Patience.until("the loss is noticed", () -> metrics(first).contains("kindling_tracker_cluster_members 1.0"));
         Caller alice = Caller.of(first.url(), 1);
         for (int port = 8_000; port < 8_200; port++) {
             alice.get(swarmQuery(port, "left=0"));
         }
         assertThat(FutureResult.now(first.stats()).barePeers()).isEqualTo(200);
+        Patience.until(
+                "a new member has joined",
+                () -> other.getCluster().getMembers().stream()
+                                        .filter(one -> !one.getUuid().equals(lost))
+                                        .count()
+                                == 2
+                        && metrics(first).contains("kindling_tracker_cluster_members 2.0"));
         FutureResult.now(first.close());
         assertThat(exceptions).isEmpty();
     }

@@ -40,7 +40,7 @@ final class TrackerMemoryTest {
         long heapBytes = 40L << 20;
         DirectoryLimits limits = TrackerMemory.fit(ALONE, heapBytes).directoryLimits();
         DirectoryFixture fixture = new DirectoryFixture(limits.with(QueueLimits.none()));
-        long before = Heap.used();
+        long before = Heap.usedWithBuffers();
 
         for (int i = 0; i < limits.leasesMax(); i++) {
             fixture.announce(
@@ -54,7 +54,7 @@ final class TrackerMemoryTest {
                     .announce(SwarmEvent.COMPLETED, fixture);
         }
 
-        assertThat(Heap.used() - before).isLessThan(heapBytes / 2);
+        assertThat(Heap.usedWithBuffers() - before).isLessThan(heapBytes / 2);
         assertThat(fixture.peersListed()).isEqualTo(limits.leasesMax());
     }
 }

@@ -15,7 +15,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Keeps this tracker in its cluster while names and addresses change: resolves the members at each heartbeat, and
- * starts a new {@link Replica} when its own name appears or moves. Until then the tracker answers alone.
+ * starts a new {@link Replica} when its own name appears or moves, or its member has ended. Until then the tracker
+ * answers alone.
  *
  * <p>Joined, used and closed on one Vert.x context, whose event loop owns the directory.
  */
@@ -100,7 +101,7 @@ public final class Cluster {
     /** Gives the member the present addresses of the others; blocks. Returns whether it can stay where it is. */
     private boolean refresh(ClusterMember member) {
         if (!member.isRunning()) {
-            return true; // it has ended for good, which the replica reports
+            return false;
         }
         MemberListener own = member.memberListener();
         MemberAddresses addresses = MemberAddresses.resolve(options.members());

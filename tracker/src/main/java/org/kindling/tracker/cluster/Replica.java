@@ -193,7 +193,7 @@ final class Replica {
             meters.members(1);
             meters.batches(0);
             LOG.warn(
-                    "lost the place in the cluster at={} for good; continuing alone, restart the tracker to join again",
+                    "lost the place in the cluster at={}; answering alone until it has joined again",
                     clusterMember.memberListener());
         }
     }

@@ -13,7 +13,7 @@ import org.kindling.protocol.ledger.RuleSet;
 public final class OwnBuild {
     public static final StatusAnswer.Build ANSWER = read();
 
-    /** The version with the start of the commit, such as {@code 0.1.0+3fa9c1d}; 0 outside a jar. */
+    /** The version with the start of the commit, such as {@code 1.0.0+3fa9c1d}; 0 outside a jar. */
     public static final String VERSION = Objects.requireNonNullElse(
                     OwnBuild.class.getPackage().getImplementationVersion(), "0")
             + ANSWER.commit().map(commit -> "+" + commit.substring(0, 7)).orElse("");

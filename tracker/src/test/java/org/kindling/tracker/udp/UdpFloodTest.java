@@ -88,9 +88,9 @@ final class UdpFloodTest {
 
         try {
             arrive(handler, 3 * clients / 4, swarms);
-            long full = Heap.used();
+            long full = Heap.usedWithBuffers();
             arrive(handler, clients / 4, swarms);
-            long after = Heap.used();
+            long after = Heap.usedWithBuffers();
 
             assertThat(after - full).isLessThan(SLACK_BYTES);
             assertThat(directory.directoryCounts(0, nowMillis).barePeers()).isEqualTo(ROOM);

@@ -1,97 +1,61 @@
 package org.kindling.tracker.directory.lease;
 
-/**
- * A compact multiset of address keys for a million peers: two arrays with open addressing (linear probing).
- *
- * <p>The hash has a random seed. Rationale: an attacker who chooses addresses must not be able to cause collisions.
- *
- * <p>A key must not be 0, which marks an empty slot.
- */
+import org.kindling.tracker.directory.lease.PackedRows.Field;
+
+/** A compact multiset of address keys: 15 bytes for each key, with room for a million. */
 public final class HostTally {
-    private static final int SLOTS_MIN = 16;
+    private static final Field KEY = Field.START.then(Long.SIZE);
 
     private final long seed;
-    private long[] keys = new long[SLOTS_MIN];
-    private int[] counts = new int[SLOTS_MIN];
-    private int size;
+    private final Field count;
+    private final HashedRows rows;
 
-    public HostTally(long seed) {
+    /** @param totalMax of all counts together */
+    public HostTally(int totalMax, long seed) {
         this.seed = seed;
+        this.count = KEY.thenUpTo(totalMax);
+        this.rows = new HashedRows(totalMax, count, row -> HashMixer.of(seed ^ key(row)));
     }
 
     public int count(long key) {
-        return counts[slot(key)];
+        return countIn(row(key));
     }
 
     /** The number of distinct keys. */
     public int size() {
-        return size;
+        return rows.size();
     }
 
     public void add(long key) {
-        int slot = slot(key);
-        if (keys[slot] == 0) {
-            if (4L * (size + 1) > 3L * keys.length) {
-                grow();
-                slot = slot(key);
-            }
-            keys[slot] = key;
-            size++;
+        int row = row(key);
+        long before = countIn(row);
+        if (row == PackedRows.NONE) {
+            row = rows.add();
+            rows.write(row, KEY, key);
+            rows.index(row);
         }
-        counts[slot]++;
+        rows.write(row, count, before + 1);
     }
 
     public void remove(long key) {
-        int slot = slot(key);
-        if (counts[slot] > 1) {
-            counts[slot]--;
-        } else if (counts[slot] == 1) {
-            size--;
-            close(slot);
+        int row = row(key);
+        long before = countIn(row);
+        if (before > 1) {
+            rows.write(row, count, before - 1);
+        } else if (before == 1) {
+            rows.remove(row);
         }
     }
 
-    /** Moves back later entries of the probe sequence to close the gap (Knuth, vol. 3, §6.4, algorithm R). */
-    private void close(int freed) {
-        int gap = freed;
-        int mask = keys.length - 1;
-        for (int slot = (gap + 1) & mask; keys[slot] != 0; slot = (slot + 1) & mask) {
-            int fromPreferred = (slot - preferredSlot(keys[slot])) & mask;
-            int fromGap = (slot - gap) & mask;
-            if (fromPreferred >= fromGap) {
-                keys[gap] = keys[slot];
-                counts[gap] = counts[slot];
-                gap = slot;
-            }
-        }
-        keys[gap] = 0;
-        counts[gap] = 0;
+    private int row(long key) {
+        return rows.find(HashMixer.of(seed ^ key), row -> key(row) == key);
     }
 
-    private void grow() {
-        long[] oldKeys = keys;
-        int[] oldCounts = counts;
-        keys = new long[2 * oldKeys.length];
-        counts = new int[2 * oldKeys.length];
-        for (int i = 0; i < oldKeys.length; i++) {
-            if (oldKeys[i] != 0) {
-                int slot = slot(oldKeys[i]);
-                keys[slot] = oldKeys[i];
-                counts[slot] = oldCounts[i];
-            }
-        }
+    private long key(int row) {
+        return rows.read(row, KEY);
     }
 
-    /** The slot of the key, or the empty slot where it belongs. */
-    private int slot(long key) {
-        int slot = preferredSlot(key);
-        while (keys[slot] != key && keys[slot] != 0) {
-            slot = (slot + 1) & (keys.length - 1);
-        }
-        return slot;
-    }
-
-    private int preferredSlot(long key) {
-        return (int) HashMixer.of(seed ^ key) & (keys.length - 1);
+    private int countIn(int row) {
+        return row == PackedRows.NONE ? 0 : (int) rows.read(row, count);
     }
 }

@@ -41,9 +41,9 @@ public final class AddressOnlyPeers {
         this.groups = groups;
         this.random = random;
         this.slots = new PeerSlots(limits.peersMax(), random.nextLong());
-        this.swarms = new AddressOnlySwarms(random.nextLong());
-        this.hosts = new HostTally(random.nextLong());
-        this.subnets = new HostTally(random.nextLong());
+        this.swarms = new AddressOnlySwarms(limits.peersMax(), random.nextLong());
+        this.hosts = new HostTally(limits.peersMax(), random.nextLong());
+        this.subnets = new HostTally(limits.peersMax(), random.nextLong());
         this.completedOfEmpty = new BoundedMap<>(limits.emptySwarmsMax());
     }
 
@@ -81,7 +81,7 @@ public final class AddressOnlyPeers {
     void countFirstAnnounce(SwarmRequest ask) {
         int slot = slot(ask);
         if (slot != PeerSlots.NONE) {
-            slots.swarm(slot).complete();
+            swarms.at(slots.swarm(slot)).complete();
         }
     }
 
@@ -106,7 +106,7 @@ public final class AddressOnlyPeers {
 
     private int slot(SwarmRequest ask) {
         return swarms.find(ask.announce().infoHash())
-                .map(known -> slots.find(known, ask.address()))
+                .map(known -> slots.find(known.number, ask.address()))
                 .orElse(PeerSlots.NONE);
     }
 
@@ -147,11 +147,12 @@ public final class AddressOnlyPeers {
     }
 
     List<SwarmPeer> sample(AddressOnlySwarm swarm, SwarmRequest ask, int want) {
-        SwarmRequest.PeerFilter peerFilter = ask.peerFilter();
+        int own = slots.find(swarm.number, ask.address());
+        Zone zone = ask.zone();
         int[] named = AddressOnlySample.of(
                 slots,
                 countMax -> swarm.draw(fromKind(ask), toKind(ask), countMax, random),
-                slot -> peerFilter.accepts(slots.address(slot), slots.zone(slot)),
+                slot -> slot != own && zone.reaches(slots.zone(slot)),
                 want,
                 random);
         if (!ask.isNamingIds() && ask.reach() != SwarmRequest.Reach.BOTH) {
@@ -185,7 +186,7 @@ public final class AddressOnlyPeers {
         InfoHash hash = ask.announce().infoHash();
         AddressOnlySwarm swarm = swarms.find(hash).orElseGet(() -> addSwarm(hash));
         int group = groups.groupOf(ask.seen()).hashCode();
-        int slot = slots.add(swarm, address, group, seconds(nowMillis));
+        int slot = slots.add(swarm.number, address, group, seconds(nowMillis));
         slots.describe(slot, ask.announce().peerId(), zone, ask.isSeeder());
         swarm.add(slot, Kind.of(address.isIpv4(), ask.isSeeder()), slots);
         if (zone == Zone.PUBLIC) {
@@ -212,7 +213,7 @@ public final class AddressOnlyPeers {
     }
 
     private void renew(int slot, SwarmRequest ask, long nowMillis) {
-        AddressOnlySwarm swarm = slots.swarm(slot);
+        AddressOnlySwarm swarm = swarms.at(slots.swarm(slot));
         if (ask.announce().event() == SwarmEvent.COMPLETED && !slots.isSeeder(slot)) {
             swarm.complete();
         }
@@ -229,7 +230,7 @@ public final class AddressOnlyPeers {
         if (slot == PeerSlots.NONE) {
             return;
         }
-        AddressOnlySwarm swarm = slots.swarm(slot);
+        AddressOnlySwarm swarm = swarms.at(slots.swarm(slot));
         swarm.remove(slot, kind(slot), slots);
         if (swarm.size() == 0) {
             swarms.remove(swarm);

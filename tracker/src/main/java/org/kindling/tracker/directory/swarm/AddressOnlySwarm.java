@@ -3,7 +3,6 @@ package org.kindling.tracker.directory.swarm;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.random.RandomGenerator;
-import org.jspecify.annotations.Nullable;
 import org.kindling.protocol.Bytes;
 import org.kindling.protocol.bittorrent.InfoHash;
 import org.kindling.tracker.directory.lease.FastRandom;
@@ -21,16 +20,14 @@ final class AddressOnlySwarm {
     final long first;
     final long second;
     final int third;
-
-    /** The next swarm in the same bucket. */
-    @Nullable
-    AddressOnlySwarm next;
+    final int number;
 
     private int[] members = new int[CAPACITY_MIN];
     private final int[] ends = new int[Kind.COUNT];
     private int completed;
 
-    AddressOnlySwarm(long first, long second, int third) {
+    AddressOnlySwarm(int number, long first, long second, int third) {
+        this.number = number;
         this.first = first;
         this.second = second;
         this.third = third;

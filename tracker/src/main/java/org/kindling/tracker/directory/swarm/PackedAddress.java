@@ -17,8 +17,12 @@ record PackedAddress(long high, long low, int port) {
     static PackedAddress of(IpAddress ip, int port) {
         Bytes bytes = ip.bytes();
         return ip.isIpv4()
-                ? new PackedAddress(0, MAPPED_IPV4 << Integer.SIZE | Integer.toUnsignedLong(bytes.intAt(0)), port)
+                ? new PackedAddress(0, mapped(bytes.intAt(0)), port)
                 : new PackedAddress(bytes.longAt(0), bytes.longAt(Long.BYTES), port);
+    }
+
+    static long mapped(int ipv4) {
+        return MAPPED_IPV4 << Integer.SIZE | Integer.toUnsignedLong(ipv4);
     }
 
     IpAddress ip() {
@@ -45,8 +49,8 @@ record PackedAddress(long high, long low, int port) {
     }
 
     /**
-     * A key that is equal for addresses of one {@link SeenHost#host}. For public addresses it is never 0, and IPv4 keys
-     * differ from IPv6 keys.
+     * A key that is equal for addresses of one {@link SeenHost#host}. For public addresses IPv4 keys differ from
+     * IPv6 keys.
      */
     long hostKey() {
         return isIpv4() ? low : high;

@@ -1,71 +1,71 @@
 package org.kindling.tracker.directory.swarm;
 
 import java.nio.ByteBuffer;
-import java.util.Arrays;
-import org.jspecify.annotations.Nullable;
 import org.kindling.protocol.Bytes;
-import org.kindling.protocol.InvariantBroken;
 import org.kindling.protocol.bittorrent.PeerId;
 import org.kindling.tracker.directory.lease.HashMixer;
+import org.kindling.tracker.directory.lease.HashedRows;
+import org.kindling.tracker.directory.lease.PackedRows;
+import org.kindling.tracker.directory.lease.PackedRows.Field;
 
 /**
- * The storage of all address-only peers: each peer is an index (slot) into parallel arrays.
+ * The storage of all address-only peers. Each is a row (slot), of 45 bytes with room for a million; an IPv6 address
+ * takes 16 more.
  *
- * <p>Rationale: this takes 80 bytes per peer. A million objects would take five times as much, and every garbage
- * collection would visit them.
- *
- * <p>Peers are found by swarm and address through a hash table with a random seed, and linked in the order of their
- * last announce.
+ * <p>Peers are found by swarm and address, and linked in the order of their last announce.
  */
 final class PeerSlots {
-    static final int NONE = -1;
+    static final int NONE = PackedRows.NONE;
 
-    private static final int CAPACITY_MIN = 64;
-    private static final int ROW = 3;
-    private static final int GROUP_BIT = 32;
-    private static final int PORT_BIT = 16;
-    private static final long TRAITS = 0xffff;
+    /** The first bytes of a row: of a peer id, of an IPv6 address, or a whole contact. */
+    private static final Field HIGH = Field.START.then(Long.SIZE);
+
+    private static final Field LOW = HIGH.then(Long.SIZE);
+    private static final Field ID_END = LOW.then(Integer.SIZE);
+    private static final Field SEEN_SECONDS = ID_END.then(Integer.SIZE);
+    private static final Field IS_SEEDER = SEEN_SECONDS.then(1);
+
+    /** The IPv4 address, or the row of the IPv6 address. From here on, the fields of {@link #contacts}. */
+    private static final Field HOST = Field.START.then(Integer.SIZE);
+
+    private static final Field PORT = HOST.then(Short.SIZE);
+    private static final Field IS_IPV4 = PORT.then(1);
+    private static final Field ZONE = IS_IPV4.then(2);
+    private static final Field GROUP = ZONE.then(13);
 
     private final int peersMax;
     private final long seed;
-    private int capacity;
-    private int used;
-    private int size;
-    private int freed = NONE;
+    private final Field swarmNumber;
+    private final Field position;
+    private final Field older;
+    private final Field newer;
+    private final HashedRows rows;
+
+    /** The eight bytes of each slot that a reply reads, apart from the rest so that more fit into a cache. */
+    private final PackedRows contacts;
+
+    private final PackedRows ipv6;
     private int oldest = NONE;
     private int newest = NONE;
-
-    private @Nullable AddressOnlySwarm[] swarms = {};
-
-    /**
-     * Three numbers per peer, next to each other so that a lookup reads one cache line: both halves of the address,
-     * then group, port and flags.
-     */
-    private long[] rows = {};
-
-    private byte[] id = {};
-    private int[] lastSeenSeconds = {};
-    private int[] position = {};
-    private int[] older = {};
-    private int[] newer = {};
-
-    /** The next slot in the same bucket, or the next free slot. */
-    private int[] next = {};
-
-    private int[] table = {};
 
     PeerSlots(int peersMax, long seed) {
         this.peersMax = peersMax;
         this.seed = seed;
-        grow();
+        this.swarmNumber = IS_SEEDER.thenUpTo(peersMax);
+        this.position = swarmNumber.thenUpTo(peersMax);
+        this.older = position.thenUpTo(peersMax);
+        this.newer = older.thenUpTo(peersMax);
+        this.rows = new HashedRows(peersMax, newer, slot -> hash(swarm(slot), address(slot)));
+        this.contacts = new PackedRows(peersMax, GROUP);
+        this.ipv6 = new PackedRows(peersMax, LOW);
     }
 
     int size() {
-        return size;
+        return rows.size();
     }
 
     boolean isFull() {
-        return size >= peersMax;
+        return size() >= peersMax;
     }
 
     /** The peer with the oldest announce, or {@link #NONE}. */
@@ -73,186 +73,129 @@ final class PeerSlots {
         return oldest;
     }
 
-    int find(AddressOnlySwarm swarm, PackedAddress address) {
-        int slot = table[bucket(swarm, address.high(), address.low(), address.port())];
-        while (slot != NONE && !isAt(slot, swarm, address)) {
-            slot = next[slot];
-        }
-        return slot;
+    int find(int swarm, PackedAddress address) {
+        return rows.find(
+                hash(swarm, address),
+                slot -> swarm(slot) == swarm && address(slot).equals(address));
     }
 
     /** Takes a free slot and makes it the newest. There must be room, and the peer must not be in the table yet. */
-    int add(AddressOnlySwarm swarm, PackedAddress address, int group, int atSeconds) {
-        int slot = takeFree();
-        swarms[slot] = swarm;
-        rows[ROW * slot] = address.high();
-        rows[ROW * slot + 1] = address.low();
-        rows[ROW * slot + 2] = (long) group << GROUP_BIT | (long) address.port() << PORT_BIT;
-        chain(slot);
-        size++;
+    int add(int swarm, PackedAddress address, int group, int atSeconds) {
+        int host = address.isIpv4() ? (int) address.low() : ipv6.add();
+        if (!address.isIpv4()) {
+            ipv6.write(host, HIGH, address.high());
+            ipv6.write(host, LOW, address.low());
+        }
+        int slot = rows.add();
+        contacts.add(); // the same number
+        rows.write(slot, swarmNumber, swarm);
+        contacts.write(slot, IS_IPV4, address.isIpv4() ? 1 : 0);
+        contacts.write(slot, HOST, host);
+        contacts.write(slot, PORT, address.port());
+        contacts.write(slot, GROUP, HashMixer.of(seed ^ group));
+        rows.index(slot);
         append(slot, atSeconds);
         return slot;
     }
 
     /** Sets the properties that can change with each announce. */
     void describe(int slot, PeerId peerId, Zone zone, boolean isSeeder) {
-        peerId.bytes().writeTo(ByteBuffer.wrap(id, slot * PeerId.SIZE, PeerId.SIZE));
-        long traits = (long) zone.depth() << 1 | (isSeeder ? 1 : 0);
-        rows[ROW * slot + 2] = rows[ROW * slot + 2] & ~TRAITS | traits;
+        rows.write(slot, HIGH, peerId.bytes().longAt(0));
+        rows.write(slot, LOW, peerId.bytes().longAt(Long.BYTES));
+        rows.write(slot, ID_END, peerId.bytes().intAt(2 * Long.BYTES));
+        contacts.write(slot, ZONE, zone.depth());
+        rows.write(slot, IS_SEEDER, isSeeder ? 1 : 0);
     }
 
     /** Makes the peer the newest. */
     void renew(int slot, int atSeconds) {
-        unlink(slot);
+        join(rows.link(slot, older), rows.link(slot, newer));
         append(slot, atSeconds);
     }
 
     void remove(int slot) {
-        unchain(slot);
-        unlink(slot);
-        swarms[slot] = null;
-        next[slot] = freed;
-        freed = slot;
-        size--;
+        int host = (int) contacts.read(slot, IS_IPV4) == 1 ? NONE : (int) contacts.read(slot, HOST);
+        join(rows.link(slot, older), rows.link(slot, newer));
+        rows.remove(slot);
+        contacts.remove(slot);
+        if (host != NONE) {
+            ipv6.remove(host);
+        }
     }
 
-    AddressOnlySwarm swarm(int slot) {
-        AddressOnlySwarm swarm = swarms[slot];
-        if (swarm == null) {
-            throw new InvariantBroken("slot " + slot + " is empty");
-        }
-        return swarm;
+    /** Its number in {@link AddressOnlySwarms}. */
+    int swarm(int slot) {
+        return number(slot, swarmNumber);
     }
 
     PackedAddress address(int slot) {
-        return new PackedAddress(rows[ROW * slot], rows[ROW * slot + 1], port(slot));
+        long endpoint = contacts.read(slot, HIGH);
+        int host = (int) endpoint;
+        boolean isIpv4 = (endpoint >> IS_IPV4.firstBit() & 1) == 1;
+        long high = isIpv4 ? 0 : ipv6.read(host, HIGH);
+        long low = isIpv4 ? PackedAddress.mapped(host) : ipv6.read(host, LOW);
+        return new PackedAddress(high, low, (char) (endpoint >> PORT.firstBit()));
     }
 
     Bytes id(int slot) {
-        return Bytes.wrap(Arrays.copyOfRange(id, slot * PeerId.SIZE, (slot + 1) * PeerId.SIZE));
+        return Bytes.wrap(ByteBuffer.allocate(PeerId.SIZE)
+                .putLong(rows.read(slot, HIGH))
+                .putLong(rows.read(slot, LOW))
+                .putInt(number(slot, ID_END))
+                .array());
     }
 
     boolean isSeeder(int slot) {
-        return (rows[ROW * slot + 2] & 1) != 0;
+        return number(slot, IS_SEEDER) == 1;
     }
 
     Zone zone(int slot) {
-        return Zone.atDepth((int) (rows[ROW * slot + 2] & TRAITS) >> 1);
+        return Zone.atDepth((int) contacts.read(slot, ZONE));
     }
 
     /** A hash of the address group. */
     int group(int slot) {
-        return (int) (rows[ROW * slot + 2] >> GROUP_BIT);
+        return (int) contacts.read(slot, GROUP);
     }
 
     int lastSeenSeconds(int slot) {
-        return lastSeenSeconds[slot];
+        return number(slot, SEEN_SECONDS);
     }
 
     /** The position in the member array of the swarm. */
     int position(int slot) {
-        return position[slot];
+        return number(slot, position);
     }
 
     void position(int slot, int newPosition) {
-        position[slot] = newPosition;
+        rows.write(slot, position, newPosition);
     }
 
-    private boolean isAt(int slot, AddressOnlySwarm swarm, PackedAddress address) {
-        return swarms[slot] == swarm
-                && rows[ROW * slot] == address.high()
-                && rows[ROW * slot + 1] == address.low()
-                && port(slot) == address.port();
-    }
-
-    private int port(int slot) {
-        return (char) (rows[ROW * slot + 2] >> PORT_BIT);
-    }
-
-    private int takeFree() {
-        if (freed != NONE) {
-            int slot = freed;
-            freed = next[slot];
-            return slot;
-        }
-        if (used == capacity) {
-            grow();
-        }
-        return used++;
+    private int number(int slot, Field field) {
+        return (int) rows.read(slot, field);
     }
 
     private void append(int slot, int atSeconds) {
-        lastSeenSeconds[slot] = atSeconds;
-        older[slot] = newest;
-        newer[slot] = NONE;
-        if (newest == NONE) {
-            oldest = slot;
+        rows.write(slot, SEEN_SECONDS, atSeconds);
+        join(newest, slot);
+        join(slot, NONE);
+    }
+
+    /** Makes two slots neighbours in the order of announces; {@link #NONE} is an end. */
+    private void join(int before, int after) {
+        if (before == NONE) {
+            oldest = after;
         } else {
-            newer[newest] = slot;
+            rows.link(before, newer, after);
         }
-        newest = slot;
-    }
-
-    private void unlink(int slot) {
-        if (older[slot] == NONE) {
-            oldest = newer[slot];
+        if (after == NONE) {
+            newest = before;
         } else {
-            newer[older[slot]] = newer[slot];
-        }
-        if (newer[slot] == NONE) {
-            newest = older[slot];
-        } else {
-            older[newer[slot]] = older[slot];
+            rows.link(after, older, before);
         }
     }
 
-    private void chain(int slot) {
-        int bucket = bucket(slot);
-        next[slot] = table[bucket];
-        table[bucket] = slot;
-    }
-
-    private void unchain(int slot) {
-        int bucket = bucket(slot);
-        if (table[bucket] == slot) {
-            table[bucket] = next[slot];
-            return;
-        }
-        int before = table[bucket];
-        while (next[before] != slot) {
-            before = next[before];
-        }
-        next[before] = next[slot];
-    }
-
-    private int bucket(int slot) {
-        return bucket(swarm(slot), rows[ROW * slot], rows[ROW * slot + 1], port(slot));
-    }
-
-    private int bucket(AddressOnlySwarm swarm, long addressHigh, long addressLow, int addressPort) {
-        long hash = AddressOnlySwarm.hash(seed, swarm.first, swarm.second, swarm.third);
-        hash = HashMixer.of(hash ^ addressHigh);
-        hash = HashMixer.of(hash ^ addressLow);
-        return (int) HashMixer.of(hash + addressPort) & (table.length - 1);
-    }
-
-    /**
-     * Grows by half to limit unused space, and copies one array after another so that only one exists twice at a time.
-     */
-    private void grow() {
-        capacity = Math.min(peersMax, Math.max(CAPACITY_MIN, capacity + capacity / 2));
-        swarms = Arrays.copyOf(swarms, capacity);
-        rows = Arrays.copyOf(rows, ROW * capacity);
-        id = Arrays.copyOf(id, capacity * PeerId.SIZE);
-        lastSeenSeconds = Arrays.copyOf(lastSeenSeconds, capacity);
-        position = Arrays.copyOf(position, capacity);
-        older = Arrays.copyOf(older, capacity);
-        newer = Arrays.copyOf(newer, capacity);
-        next = Arrays.copyOf(next, capacity);
-        table = new int[Integer.highestOneBit(capacity)];
-        Arrays.fill(table, NONE);
-        for (int slot = 0; slot < used; slot++) {
-            chain(slot);
-        }
+    private long hash(int swarm, PackedAddress address) {
+        return AddressOnlySwarm.hash(HashMixer.of(seed ^ swarm), address.high(), address.low(), address.port());
     }
 }

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 final class HostTallyTest {
     @Test
     void countsLikeAMap() {
-        HostTally tally = new HostTally(42);
+        HostTally tally = new HostTally(200_000, 42);
         Map<Long, Integer> map = new TreeMap<>();
         SplittableRandom random = new SplittableRandom(1);
 
@@ -33,7 +33,7 @@ final class HostTallyTest {
 
     @Test
     void isEmptyAfterRemovingEverything() {
-        HostTally tally = new HostTally(7);
+        HostTally tally = new HostTally(20_000, 7);
         for (long key = 1; key <= 10_000; key++) {
             tally.add(key << 32);
             tally.add(key << 32);

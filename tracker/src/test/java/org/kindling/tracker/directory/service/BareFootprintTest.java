@@ -20,27 +20,37 @@ final class BareFootprintTest {
     private static final int PEERS = 200_000;
 
     @Test
-    void aPeerOfALargeSwarmTakesLessThanTwoHundredBytes() {
-        assertThat(bytesEach(number -> 0)).isBetween(50L, 200L);
+    void aPeerWhoseAddressIsNotCountedTakesLessThanFiftyFiveBytes() {
+        assertThat(bytesEach(number -> number % 200, number -> (10 << 24) + number + 1))
+                .isBetween(26L, 54L);
     }
 
     @Test
-    void aPeerWithASwarmOfItsOwnTakesLessThanThreeHundredAndTwentyBytes() {
-        assertThat(bytesEach(number -> number)).isBetween(100L, 320L);
+    void aPeerOfALargeSwarmTakesLessThanEightyBytes() {
+        assertThat(bytesEach(number -> 0)).isBetween(50L, 79L);
+    }
+
+    @Test
+    void aPeerWithASwarmOfItsOwnTakesLessThanTwoHundredBytes() {
+        assertThat(bytesEach(number -> number)).isBetween(100L, 199L);
     }
 
     private static long bytesEach(IntUnaryOperator swarmOf) {
-        long before = Heap.used();
-        AddressOnlyPeers peers = filled(swarmOf);
+        return bytesEach(swarmOf, number -> (20 << 24) + (number << 7));
+    }
+
+    private static long bytesEach(IntUnaryOperator swarmOf, IntUnaryOperator addressOf) {
+        long before = Heap.usedWithBuffers();
+        AddressOnlyPeers peers = filled(swarmOf, addressOf);
         try {
             assertThat(peers.size()).isEqualTo(PEERS);
-            return (Heap.used() - before) / PEERS;
+            return (Heap.usedWithBuffers() - before) / PEERS;
         } finally {
             Reference.reachabilityFence(peers);
         }
     }
 
-    private static AddressOnlyPeers filled(IntUnaryOperator swarmOf) {
+    private static AddressOnlyPeers filled(IntUnaryOperator swarmOf, IntUnaryOperator addressOf) {
         BareLimits standard = BareLimits.standard();
         BareLimits limits = new BareLimits(
                 standard.rhythm(),
@@ -53,7 +63,7 @@ final class BareFootprintTest {
         AddressOnlyPeers peers = new AddressOnlyPeers(limits, GroupRule.byNetwork(), new SplittableRandom(1));
         for (int i = 0; i < PEERS; i++) {
             byte[] address =
-                    ByteBuffer.allocate(4).putInt((20 << 24) + (i << 7)).array();
+                    ByteBuffer.allocate(4).putInt(addressOf.applyAsInt(i)).array();
             SwarmClient client =
                     SwarmClient.at(new SeenHost(Bytes.wrap(address))).in(SwarmClient.swarm(swarmOf.applyAsInt(i)));
             peers.announce(client.ask(SwarmEvent.STARTED, 0), 0);

@@ -3,6 +3,7 @@ package org.kindling.api;
 import static org.kindling.api.ApiRoute.change;
 import static org.kindling.api.ApiRoute.get;
 
+import java.util.List;
 import org.kindling.api.ApiRoute.Method;
 import org.kindling.api.books.BooksAnswer;
 import org.kindling.api.books.ChargesAnswer;
@@ -47,10 +48,12 @@ import org.kindling.api.link.PeersAnswer;
 import org.kindling.api.member.ForecastAnswer;
 import org.kindling.api.member.MemberAnswer;
 import org.kindling.api.member.MembersAnswer;
+import org.kindling.api.pledge.ChildAccountsAnswer;
 import org.kindling.api.pledge.ExitChoice;
 import org.kindling.api.pledge.ForeignMemberAnswer;
 import org.kindling.api.pledge.ForeignPaymentsAnswer;
 import org.kindling.api.pledge.PartnerAnswer;
+import org.kindling.api.pledge.PartnerPassword;
 import org.kindling.api.pledge.PartnersAnswer;
 import org.kindling.api.pledge.TabAnswer;
 import org.kindling.api.pledge.TabsAnswer;
@@ -159,6 +162,9 @@ public final class PeerRoutes {
     public static final ApiRoute<Void, ForeignPaymentsAnswer> PARTNER_PAYMENTS =
             get("/v1/partners/{name}/payments", ForeignPaymentsAnswer.class, "account", "transaction", "count");
 
+    public static final ApiRoute<Void, ChildAccountsAnswer> CHILD_ACCOUNTS =
+            get("/v1/partners/{name}/accounts", ChildAccountsAnswer.class, "owner");
+
     /** An encoded {@link org.kindling.protocol.proof.Letter} to carry by hand; it needs no earlier letter. */
     public static final ApiRoute<Void, byte[]> PARTNER_LETTER = get("/v1/partners/{name}/letter", byte[].class)
             .answering("application/octet-stream")
@@ -176,6 +182,16 @@ public final class PeerRoutes {
     /** For a peer of another ledger, with the password of the partnership as its bearer token: a member of this one. */
     public static final ApiRoute<Void, ForeignMemberAnswer> LETTERS_MEMBER =
             get("/v1/letters/member", ForeignMemberAnswer.class, "called");
+
+    /** The form in which this ledger stores a password, so that no proof shows it. It changes nothing. */
+    public static final ApiRoute<PartnerPassword, PartnerPassword> SEAL_PASSWORD = new ApiRoute<>(
+            Method.POST,
+            "/v1/sealed-passwords",
+            List.of(),
+            PartnerPassword.class,
+            PartnerPassword.class,
+            ApiRoute.JSON,
+            /* needsToken= */ false);
 
     /** In a child ledger: keeps a choice, and passes it to the parent once that pays. */
     public static final ApiRoute<ExitChoice, ExitChoice> EXIT_CHOICE =

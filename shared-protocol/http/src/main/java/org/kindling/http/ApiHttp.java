@@ -26,11 +26,15 @@ public final class ApiHttp {
     /** Buffer of the operating system for each connection, small enough that {@link UnreadAnswer} sees progress. */
     public static final int SEND_BUFFER_BYTES = UnreadAnswer.SEND_BUFFER_BYTES;
 
+    /** One read of a socket. Rationale: an upload would pass through all handlers in parts of 8 KiB. */
+    private static final int CHUNK_BYTES_MAX = 64 * 1024;
+
     private ApiHttp() {}
 
     public static HttpServerOptions options() {
         return new HttpServerOptions()
                 .setSendBufferSize(SEND_BUFFER_BYTES)
+                .setMaxChunkSize(CHUNK_BYTES_MAX)
                 .setMaxHeaderSize(HEADER_BYTES_MAX)
                 .setMaxInitialLineLength(LINE_BYTES_MAX)
                 .setHttp2ClearTextEnabled(false)

@@ -112,8 +112,8 @@ public final class Bytes implements Comparable<Bytes> {
         return copy(value);
     }
 
-    /** The internal array, for encoders of this module that only read it. */
-    byte[] shared() {
+    /** The array itself, without a copy; the caller must not modify it. */
+    public byte[] unwrap() {
         return value;
     }
 

@@ -111,7 +111,7 @@ public final class CanonicalForm<M extends Message, T> {
 
     /** The bytes as a protobuf {@code ByteString}, sharing the array. */
     public static ByteString schema(Bytes bytes) {
-        return UnsafeByteOperations.unsafeWrap(bytes.shared());
+        return UnsafeByteOperations.unsafeWrap(bytes.unwrap());
     }
 
     /**

@@ -171,6 +171,8 @@ public enum Fault {
     PARTNER_LIMIT(Blame.NONE, "a payment beyond the limit of a partnership"),
     CHILD_LEDGER(Blame.NONE, "credit, a tab or a partnership in a child ledger, or a child with units of its own"),
     CHILD_ENDED(Blame.NONE, "a payment in a child ledger that has ended"),
+    CHECKED_CHILD(
+            Blame.NONE, "a fee, key change, standing order, reversal or payout to the same key in a checked child"),
 
     // snapshots
     BLOCK_NOT_VOUCHED(Blame.NONE, "a chain without the block that the invitation names"),
@@ -253,6 +255,8 @@ public enum Fault {
             case PARTNER_WAITING -> "'kindling partner list' shows what is missing";
             case PARTNER_LIMIT ->
                 "pay less, or wait until the clubs have settled; 'kindling partner list' shows what can be sent";
+            case CHECKED_CHILD ->
+                "its parent accepts only single payments without a fee, signed by the first key; name a payee there as NAME@PARENT";
             case CHILD_ENDED -> "the balances are paid in the parent ledger: 'kindling child exit'";
             case INHERITANCE_OPEN -> "wait until the founder's peer has sent them";
             case BLOCK_NOT_VOUCHED -> "ask for a new invitation, and start the peer with it";

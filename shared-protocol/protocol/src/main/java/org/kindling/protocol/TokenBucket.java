@@ -15,6 +15,11 @@ public final class TokenBucket {
         this.filledAtMillis = nowMillis;
     }
 
+    /** Returns tokens that were taken. */
+    public void refund(double count) {
+        tokens = Math.min(burst, tokens + count);
+    }
+
     /** @return whether enough tokens were available; if not, none is taken */
     public boolean take(double count, long nowMillis) {
         tokens = Math.min(burst, tokens + Math.max(0, nowMillis - filledAtMillis) * perMilli);

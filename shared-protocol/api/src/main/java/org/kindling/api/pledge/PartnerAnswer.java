@@ -24,6 +24,10 @@ import org.kindling.protocol.crypto.Hash;
  * @param runsUntil of a child that is not frozen: until when this peer takes its validators for alive
  * @param problem why this peer's latest exchange failed, as a sentence
  * @param termsHex the encoding of the terms, whose hash is the id
+ * @param checked true for a checked child, and for its parent
+ * @param payments of a checked child: how many it has made; in its parent, how many are reported
+ * @param diverged true while the two ledgers disagree about past payments, for partners also after the end;
+ *     {@code problem} has the remedy
  */
 public record PartnerAnswer(
         Hash id,
@@ -51,7 +55,83 @@ public record PartnerAnswer(
         Optional<Instant> runsUntil,
         Optional<String> problem,
         Instant made,
-        String termsHex) {
+        String termsHex,
+        Optional<Boolean> checked,
+        Optional<Long> payments,
+        Optional<Boolean> diverged) {
+    /** Of a ledger that is not checked. */
+    public PartnerAnswer(
+            Hash id,
+            String name,
+            Relation relation,
+            State state,
+            String network,
+            Hash fingerprint,
+            String addressPrefix,
+            String treasury,
+            String address,
+            long limit,
+            long owed,
+            long underWay,
+            long sendable,
+            long held,
+            long sent,
+            long received,
+            long returned,
+            long noticeMillis,
+            Optional<Instant> noticeEnds,
+            Optional<Instant> endsByAnyone,
+            List<String> urls,
+            Optional<Instant> lastContact,
+            Optional<Instant> runsUntil,
+            Optional<String> problem,
+            Instant made,
+            String termsHex) {
+        this(
+                id,
+                name,
+                relation,
+                state,
+                network,
+                fingerprint,
+                addressPrefix,
+                treasury,
+                address,
+                limit,
+                owed,
+                underWay,
+                sendable,
+                held,
+                sent,
+                received,
+                returned,
+                noticeMillis,
+                noticeEnds,
+                endsByAnyone,
+                urls,
+                lastContact,
+                runsUntil,
+                problem,
+                made,
+                termsHex,
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty());
+    }
+
+    /** The problem, if it forbids payments to that ledger, and inside a checked child. */
+    public Optional<String> divergence() {
+        return problem.filter(any -> diverged.orElse(false) && !hasEnded());
+    }
+
+    /** The problem, if the partnership has ended while the two ledgers disagreed, so that the debt may be wrong. */
+    public Optional<String> doubt() {
+        return problem.filter(any -> diverged.orElse(false) && hasEnded());
+    }
+
+    public boolean isChecked() {
+        return checked.orElse(false);
+    }
 
     /** The part of {@link #owed} that comes from bank transfers which only this ledger has booked. */
     public long banked() {

@@ -8,7 +8,8 @@ import org.kindling.protocol.crypto.Hash;
  * An act of a tab or a partnership.
  *
  * @param act {@code open-tab}, {@code notice}, {@code settle}, {@code close-tab}, {@code open}, {@code locate}, {@code
- *     send}, {@code follow}, {@code report}, {@code end}, {@code return}, {@code exit} or {@code release}
+ *     send}, {@code follow}, {@code report}, {@code end}, {@code return}, {@code exit}, {@code release}, {@code
+ *     leave} or {@code withdraw}
  * @param id of the tab or the partnership
  * @param address where its units are
  */

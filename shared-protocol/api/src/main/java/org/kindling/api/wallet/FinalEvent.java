@@ -76,7 +76,7 @@ public record FinalEvent(
         }
 
         private static Kind of(PledgeAct act) {
-            if (!act.deposit().isZero() || !act.payouts().isEmpty()) {
+            if (!act.deposit().isZero() || !act.payouts().isEmpty() || act instanceof PledgeAct.Withdraw) {
                 return PAYMENT;
             }
             return act.tabConcerned().isPresent() ? REQUEST : ADMINISTRATION;

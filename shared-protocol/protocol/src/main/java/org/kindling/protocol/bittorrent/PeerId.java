@@ -21,8 +21,11 @@ public record PeerId(Bytes bytes) {
     /** The length of every peer id, in bytes. */
     public static final int SIZE = 20;
 
-    /** The prefix of Kindling's peer ids (BEP 20, Azureus style): Kindling 0.1. */
-    public static final String PREFIX = "-KD0100-";
+    /**
+     * The prefix of Kindling's peer ids (BEP 20, Azureus style), which names the major version. A tracker derives ids
+     * from signed records with its own prefix; no peer compares them.
+     */
+    public static final String PREFIX = "-KD1000-";
 
     private static final byte[] LABEL = "peer-id".getBytes(US_ASCII);
     private static final int PROGRAM_CHARACTERS_MAX = 12;

@@ -84,6 +84,8 @@ public enum Domain {
     FINGERPRINT("kindling/fingerprint"),
     /** What a wallet signs to read a private network. */
     SIGN_IN("kindling/sign-in"),
+    /** The checksum of a text that is shown as several QR codes. */
+    WALLET_FRAMES("kindling/wallet-frames"),
     /** The checksum of a wallet link. */
     WALLET_LINK("kindling/wallet-link"),
     /** The id of a request, and the entries of the state that hold a club's books. */
@@ -97,7 +99,9 @@ public enum Domain {
     /** Tabs and partnerships: their ids, signatures and entries of the state. */
     PLEDGE("kindling/pledge"),
     /** Topics: their posts and entries of the state. */
-    TOPIC("kindling/topic");
+    TOPIC("kindling/topic"),
+    /** What the secret of a network hides in proofs: leaves (0), transactions (1 and 2) and passwords (3). */
+    MASK("kindling/mask");
 
     private static final int TAG_LENGTH_MAX = 255;
 

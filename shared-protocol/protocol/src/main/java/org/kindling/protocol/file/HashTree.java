@@ -40,9 +40,14 @@ public final class HashTree {
 
     /** The tree of a slice of this level, whose bytes are the first of the array. */
     public static HashTree ofSlice(byte[] bytes, int length, int level) {
+        return ofSlice(bytes, 0, length, level);
+    }
+
+    /** The same for the bytes from {@code start} (inclusive) to {@code end} (exclusive). */
+    public static HashTree ofSlice(byte[] bytes, int start, int end, int level) {
         List<Hash> leaves = new ArrayList<>();
-        for (int from = 0; from < length; from += Content.BLOCK_BYTES) {
-            leaves.add(Hash.sha256(bytes, from, Math.min(length, from + Content.BLOCK_BYTES)));
+        for (int from = start; from < end; from += Content.BLOCK_BYTES) {
+            leaves.add(Hash.sha256(bytes, from, Math.min(end, from + Content.BLOCK_BYTES)));
         }
         return new HashTree(leaves, 0, level);
     }
@@ -93,6 +98,6 @@ public final class HashTree {
     }
 
     private static Hash parent(Hash left, Hash right) {
-        return Hash.sha256(left.toArray(), right.toArray());
+        return Hash.sha256(left.bytes().unwrap(), right.bytes().unwrap());
     }
 }

@@ -3,11 +3,14 @@ package org.kindling.protocol.internal;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import org.kindling.protocol.Bytes;
 import org.kindling.protocol.crypto.Domain;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.PublicKey;
+import org.kindling.protocol.identity.NetworkId;
 import org.kindling.protocol.ledger.Address;
+import org.kindling.protocol.ledger.Pledge;
 import org.kindling.protocol.ledger.Progress;
 import org.kindling.protocol.ledger.Request;
 
@@ -144,6 +147,8 @@ public enum EntryKind {
     TAKEOVER(Domain.BOOKS, 65, Scope.ACCOUNT),
     /** When an invitation to a kept account expires. */
     TAKEOVER_UNTIL(Domain.BOOKS, 66, Scope.KEY),
+    /** The two words of the {@link Blinding}, from the first masked state on. */
+    BLINDING(Domain.BOOKS, 67, Scope.NETWORK_WORDS),
     /** The {@link org.kindling.protocol.ledger.Progress} of a request, by its id. */
     REQUEST(Domain.BOOKS, 23, Scope.MARK),
     /** 1 for a mark that an account has used in a booking. */
@@ -175,7 +180,7 @@ public enum EntryKind {
     PLEDGE_DUE(Domain.PLEDGE, 19, Scope.ACCOUNT),
     /** The stored status of a partnership, which the other ledger reads. */
     PARTNER(Domain.PLEDGE, 20, Scope.ACCOUNT),
-    /** The code of this ledger's role, the limit, the notice and the silence, one in each word. */
+    /** The code of this ledger's role, the limit, the notice, the silence, and 1 if checked; one in each word. */
     PARTNER_TERMS(Domain.PLEDGE, 21, Scope.ACCOUNT),
     /** The running totals of what was sent, confirmed, returned, and paid by exits, one in each word. */
     PARTNER_TOTALS(Domain.PLEDGE, 22, Scope.ACCOUNT),
@@ -199,6 +204,20 @@ public enum EntryKind {
     PARTNER_NAME(Domain.PLEDGE, 31, Scope.MARK),
     /** The free claims of a partnership that moved no units: the day in the upper half, their number in the lower. */
     IDLE_CLAIMS(Domain.PLEDGE, 32, Scope.ACCOUNT),
+    /** Of an account of a checked child: balance, total spent, next nonce and the total of its notice. */
+    CHECKED_TOTALS(Domain.PLEDGE, 33, Scope.ACCOUNT),
+    /** The account of the parent to which it belongs, in words. */
+    CHECKED_OWNER(Domain.PLEDGE, 34, Scope.ACCOUNT),
+    /** In a checked child: the id of its partnership, in words. */
+    CHECKED_BY(Domain.PLEDGE, 35, Scope.NETWORK_WORDS),
+    /** 1 for the first 20 bytes of the network id of a checked child. */
+    CHECKED_NETWORK(Domain.PLEDGE, 36, Scope.ACCOUNT),
+    /** The length of a journal, how much of the other ledger's was taken, a day, its room, and the taken digest. */
+    JOURNAL(Domain.PLEDGE, 37, Scope.ACCOUNT),
+    /** The digest of the journal, in words. */
+    JOURNAL_DIGEST(Domain.PLEDGE, 38, Scope.ACCOUNT),
+    /** The length of the journal when it had this digest, which the other ledger reads. */
+    JOURNAL_MARK(Domain.PLEDGE, 39, Scope.MARK),
 
     /** The {@link TopicTree#words} of a topic, by its address. */
     TOPIC(Domain.TOPIC, 16, Scope.ACCOUNT),
@@ -214,6 +233,11 @@ public enum EntryKind {
     private static final Address[] OF_NETWORK = Arrays.stream(values())
             .map(kind -> kind.address(kind.scope, new byte[] {kind.code}))
             .toArray(Address[]::new);
+
+    /** A direct-mapped cache, without a lock: a stale element is only a miss. A full one takes less than 1 MiB. */
+    private static final @Nullable Recent[] RECENT = new Recent[4_096];
+
+    private record Recent(EntryKind kind, Bytes owner, int word, Address address) {}
 
     /** What an entry belongs to, which decides the method that gives its address. */
     public enum Scope {
@@ -244,6 +268,14 @@ public enum EntryKind {
         return transaction.bytes().longAt(0) >>> Short.SIZE;
     }
 
+    /** What the entries of an account of a checked child belong to. */
+    public static Address inChild(Pledge child, Address account) {
+        return new Address(Pledge.Tag.CHECKED_ACCOUNT
+                .of(child.id().toArray(), account.bytes().toArray())
+                .bytes()
+                .slice(0, Address.SIZE));
+    }
+
     /** The mark of the vote of a signer for a request. */
     public static Hash vote(Hash request, PublicKey signer) {
         return Hash.tagged(Domain.BOOKS, new byte[] {(byte) 253}, request.toArray(), signer.toArray());
@@ -271,17 +303,17 @@ public enum EntryKind {
 
     /** The entry of a member or an invitation. */
     public Address at(PublicKey key) {
-        return address(Scope.KEY, new byte[] {code}, key.toArray());
+        return recent(Scope.KEY, key.bytes(), 0);
     }
 
     /** One word of a value of the whole network. */
     public Address at(int word) {
-        return address(Scope.NETWORK_WORDS, new byte[] {code, (byte) word});
+        return recent(Scope.NETWORK_WORDS, Bytes.EMPTY, word);
     }
 
     /** One word of a value of an account. */
     public Address at(Address account, int word) {
-        return address(Scope.ACCOUNT, new byte[] {code}, account.bytes().toArray(), new byte[] {(byte) word});
+        return recent(Scope.ACCOUNT, account.bytes(), word);
     }
 
     /** The entry of a request to an account, or of a mark that it has used. */
@@ -289,11 +321,30 @@ public enum EntryKind {
         return address(Scope.MARK, new byte[] {code}, account.bytes().toArray(), mark.toArray());
     }
 
+    /** The entry of another network. */
+    public Address ofNetwork(NetworkId network) {
+        return at(new Address(network.hash().bytes().slice(0, Address.SIZE)), 0);
+    }
+
     /** The entry of a bond. */
     public Address at(Bytes owner, PublicKey validator, long height) {
         byte[] end =
                 ByteBuffer.allocate(1 + Long.BYTES).put(code).putLong(height).array();
         return address(Scope.BOND, owner.toArray(), validator.toArray(), end);
+    }
+
+    /** Rationale: the keys of one account take twenty entries, and the rules read them again and again. */
+    @SuppressWarnings("EnumOrdinal")
+    private Address recent(Scope asked, Bytes owner, int word) {
+        require(asked);
+        int place = ((owner.isEmpty() ? 0 : owner.lastInt()) + 31 * ordinal() + word) & (RECENT.length - 1);
+        Recent known = RECENT[place];
+        if (known == null || known.kind != this || known.word != word || !known.owner.equals(owner)) {
+            byte[] end = asked == Scope.KEY ? new byte[0] : new byte[] {(byte) word};
+            known = new Recent(this, owner, word, address(asked, new byte[] {code}, owner.toArray(), end));
+            RECENT[place] = known;
+        }
+        return known.address;
     }
 
     private void require(Scope asked) {

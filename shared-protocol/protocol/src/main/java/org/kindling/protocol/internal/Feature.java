@@ -68,8 +68,12 @@ public enum Feature {
     REVERSALS(4),
     /** The signers of the treasury can keep a member's account. */
     KEPT_ACCOUNTS(4),
+    /** In a private network, proofs hide the passwords of partnerships, and under private debts other amounts. */
+    MASKS(4),
     /** A partner's bank transfer can be booked at any time. */
     BANK_TRANSFERS(4),
+    /** A parent can repeat the signed payments of a child, and keep its balances. */
+    CHECKED_CHILDREN(4),
     /** The state commits to the posts of each topic, and to their order. */
     TOPICS(4);
 

@@ -142,7 +142,7 @@ public enum PayloadKind {
     };
 
     public static PayloadKind of(Payload payload) {
-        return payload.fold(KINDS);
+        return payload instanceof Payload.Transfer ? TRANSFER : payload.fold(KINDS);
     }
 
     public static PayloadKind of(Transaction transaction) {

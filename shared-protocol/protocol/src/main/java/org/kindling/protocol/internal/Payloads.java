@@ -134,4 +134,9 @@ public final class Payloads {
                 ? inherit.part().books().pledges()
                 : List.of();
     }
+
+    /** Whether this transaction of a block only hides its neighbour. No other inscription can have the expiry 0. */
+    public static boolean isSalt(Transaction transaction) {
+        return transaction.body().expiry().isGenesis() && transaction.body().payload() instanceof Payload.Inscription;
+    }
 }

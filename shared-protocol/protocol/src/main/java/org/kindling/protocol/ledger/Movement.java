@@ -173,6 +173,13 @@ public record Movement(Address from, Address to, Amount amount, Purpose purpose,
         public List<Movement> pledging(Payload.Pledging payload) {
             PledgeAct act = payload.act();
             Address pledge = act.pledge().address();
+            if (act instanceof PledgeAct.Withdraw taken) {
+                return List.of(new Movement(
+                        Kind.PAYMENT,
+                        taken.payment().payer(),
+                        pledge,
+                        taken.payment().amount()));
+            }
             if (!act.deposit().isZero()) {
                 String reference =
                         act instanceof PledgeAct.Send send ? send.payment().reference() : "";

@@ -264,25 +264,30 @@ public record NetworkSpec(
 
     /** The same rules with other members. */
     public NetworkSpec with(MembershipRules others) {
-        return with(others, firstRules, unit);
+        return with(branch, others, firstRules, unit);
     }
 
     /** The same network with other rules at its genesis. */
     public NetworkSpec with(RuleSet others) {
-        return with(membership, others, unit);
+        return with(branch, membership, others, unit);
     }
 
     /** The same rules with another unit. */
     public NetworkSpec with(Unit other) {
-        return with(membership, firstRules, other);
+        return with(branch, membership, firstRules, other);
     }
 
-    private NetworkSpec with(MembershipRules otherMembership, RuleSet otherRules, Unit otherUnit) {
+    /** The same rules under another number. */
+    public NetworkSpec withRulesId(int other) {
+        return with(other, membership, firstRules, unit);
+    }
+
+    private NetworkSpec with(int rulesId, MembershipRules otherMembership, RuleSet otherRules, Unit otherUnit) {
         return new NetworkSpec(
                 name,
                 genesisTimeMillis,
                 addressPrefix,
-                branch,
+                rulesId,
                 rules,
                 blockReward,
                 feePerKibMin,

@@ -30,6 +30,9 @@ public record Pledge(Hash id) {
         EXIT(5),
         NAME(6),
         INTRODUCTION(7),
+        CHECKED_ACCOUNT(9),
+        JOURNAL(10),
+        CHILD_KEY(253),
         ADDRESS(254),
         COLLECTOR(255);
 

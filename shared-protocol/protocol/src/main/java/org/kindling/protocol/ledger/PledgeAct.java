@@ -7,6 +7,7 @@ import org.kindling.protocol.Bytes;
 import org.kindling.protocol.Check;
 import org.kindling.protocol.ExactNumber;
 import org.kindling.protocol.crypto.Hash;
+import org.kindling.protocol.crypto.KeyPair;
 import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.crypto.SignatureRule;
 import org.kindling.protocol.identity.WalletUrl;
@@ -189,7 +190,7 @@ public sealed interface PledgeAct {
      *
      * @param name under which members know the other ledger
      * @param treasury that of the other ledger
-     * @param password the same on both sides; peers ask for it before they show what the ledgers pay each other
+     * @param password peers ask for it before they show what the ledgers pay each other; it may be sealed
      * @param evidence the charter of the other ledger, and the validators to trust at first
      */
     record Open(
@@ -203,6 +204,10 @@ public sealed interface PledgeAct {
             implements PledgeAct {
         public Open {
             Partnership.requireName(name);
+        }
+
+        public Open withPassword(Hash other) {
+            return new Open(terms, role, name, treasury, contact, other, evidence);
         }
 
         @Override
@@ -436,6 +441,13 @@ public sealed interface PledgeAct {
             return new Choice(account, Address.of(account), List.of());
         }
 
+        /** The choice of an account whose first key signs alone. */
+        public static Choice signed(Pledge pledge, KeyPair key, Address payee) {
+            PublicKey account = key.publicKey();
+            return new Choice(
+                    account, payee, List.of(new Recovery.Approval(account, key.sign(digest(pledge, account, payee)))));
+        }
+
         /** What the signers sign. */
         public static Hash digest(Pledge pledge, PublicKey account, Address payee) {
             return Pledge.Tag.EXIT.of(
@@ -532,7 +544,69 @@ public sealed interface PledgeAct {
         }
     }
 
-    /** One method for each act. */
+    /**
+     * In the parent of a checked child: names the owner of an account, and may give notice. The owner sends it, or the
+     * account's key without a fee.
+     *
+     * @param choice its payee is the owner
+     * @param total the child must report that the account has spent so much; 0 gives no notice
+     */
+    record Leave(Pledge pledge, Choice choice, long total) implements PledgeAct {
+        public Leave {
+            ExactNumber.require(total, "total");
+            Check.argument(
+                    choice.approvals().size() <= 1
+                            && choice.approvals().stream()
+                                    .allMatch(each -> each.operator().equals(choice.account())),
+                    "only the key of an account names its owner");
+        }
+
+        @Override
+        public Sender sender() {
+            return Sender.ANY;
+        }
+
+        @Override
+        public String word() {
+            return "leave";
+        }
+
+        @Override
+        public <R> R fold(Cases<R> cases) {
+            return cases.leave(this);
+        }
+    }
+
+    /** In a checked child: serves a notice, as if the account had sent this payment to its owner. */
+    record Withdraw(Pledge pledge, Remittance payment) implements PledgeAct {
+        public Withdraw {
+            Check.argument(
+                    payment.payerName().isEmpty() && payment.reference().isEmpty(),
+                    "a text that the payer has not signed");
+        }
+
+        @Override
+        public Sender sender() {
+            return Sender.ANY;
+        }
+
+        @Override
+        public String word() {
+            return "withdraw";
+        }
+
+        @Override
+        public Optional<Foreigner> foreigner(int index) {
+            return Optional.of(new Foreigner(payment.payee(), ""));
+        }
+
+        @Override
+        public <R> R fold(Cases<R> cases) {
+            return cases.withdraw(this);
+        }
+    }
+
+    /** One method for each act. Those of version 4 are encoded as reports without payments, which is their default. */
     interface Cases<R> {
         R openTab(OpenTab act);
 
@@ -557,5 +631,13 @@ public sealed interface PledgeAct {
         R exit(Exit act);
 
         R release(Release act);
+
+        default R leave(Leave act) {
+            return report(PledgeCodec.asReport(act));
+        }
+
+        default R withdraw(Withdraw act) {
+            return report(PledgeCodec.asReport(act));
+        }
     }
 }

@@ -6,7 +6,9 @@ import static org.kindling.protocol.CanonicalForm.schema;
 import com.google.protobuf.ByteString;
 import java.util.List;
 import java.util.Optional;
+import org.kindling.protocol.Bytes;
 import org.kindling.protocol.CanonicalForm;
+import org.kindling.protocol.MalformedException;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.crypto.Signature;
@@ -33,6 +35,15 @@ import org.kindling.protocol.schema.TabMessage;
 public final class PledgeCodec {
     static final CanonicalForm<TabMessage, Tab> TAB =
             new CanonicalForm<>("tab", 256, TabMessage.getDefaultInstance(), PledgeCodec::tab, Tab::encoded);
+
+    // The status of a report that stands for another act. Rationale: released clients refuse an unknown field.
+    private static final long LEAVE = 1;
+    private static final long WITHDRAW = 2;
+
+    private static final CanonicalForm<ExitBalanceMessage, ExitBalanceMessage> NOTICE = new CanonicalForm<>(
+            "notice", 256, ExitBalanceMessage.getDefaultInstance(), in -> in, ExitBalanceMessage::toByteArray);
+    private static final CanonicalForm<RemittanceMessage, Remittance> WITHDRAWAL = new CanonicalForm<>(
+            "withdrawal", 256, RemittanceMessage.getDefaultInstance(), PledgeCodec::remittance, Remittance::encoded);
 
     private PledgeCodec() {}
 
@@ -201,7 +212,37 @@ public final class PledgeCodec {
         return new Partnership.Anchor(hash(in.getValidators()), Slot.of(in.getSlot()));
     }
 
+    static PledgeAct.Report asReport(PledgeAct.Leave act) {
+        return asReport(act, LEAVE, toSchema(act.choice(), act.total()).toByteArray());
+    }
+
+    static PledgeAct.Report asReport(PledgeAct.Withdraw act) {
+        return asReport(act, WITHDRAW, act.payment().encoded());
+    }
+
+    private static PledgeAct.Report asReport(PledgeAct act, long kind, byte[] content) {
+        PledgeAct.Sighting none = new PledgeAct.Sighting(Hash.ZERO, Optional.empty(), 0, Partnership.Status.of(kind));
+        return new PledgeAct.Report(act.pledge(), none, Hash.ZERO, Remittance.Batch.NONE, Bytes.wrap(content));
+    }
+
+    /** Any other field or status makes the encoding differ from the canonical one. */
+    private static PledgeAct ofCheckedChild(Pledge pledge, ReportMessage in) {
+        byte[] content = in.getEvidence().toByteArray();
+        try {
+            if (in.getStatus() == WITHDRAW) {
+                return new PledgeAct.Withdraw(pledge, WITHDRAWAL.decode(content));
+            }
+            ExitBalanceMessage notice = NOTICE.decode(content);
+            return new PledgeAct.Leave(pledge, choice(notice), notice.getAmount());
+        } catch (MalformedException e) {
+            throw new IllegalArgumentException(e.getMessage(), e);
+        }
+    }
+
     private static PledgeAct report(Pledge pledge, ReportMessage in) {
+        if (!in.hasSigned() && hash(in.getRoot()).equals(Hash.ZERO)) {
+            return ofCheckedChild(pledge, in);
+        }
         return new PledgeAct.Report(
                 pledge,
                 new PledgeAct.Sighting(
@@ -215,11 +256,14 @@ public final class PledgeCodec {
     }
 
     public static ExitBalanceMessage toSchema(PledgeAct.Balance balance) {
-        PledgeAct.Choice choice = balance.choice();
+        return toSchema(balance.choice(), balance.amount().units());
+    }
+
+    private static ExitBalanceMessage toSchema(PledgeAct.Choice choice, long units) {
         ExitBalanceMessage.Builder out = ExitBalanceMessage.newBuilder()
                 .setAccount(schema(choice.account().bytes()))
                 .setPayee(schema(choice.payee().bytes()))
-                .setAmount(balance.amount().units());
+                .setAmount(units);
         for (Recovery.Approval approval : choice.approvals()) {
             out.addApprovals(ApprovalMessage.newBuilder()
                     .setOperator(schema(approval.operator().bytes()))
@@ -229,13 +273,15 @@ public final class PledgeCodec {
     }
 
     public static PledgeAct.Balance balance(ExitBalanceMessage in) {
+        return new PledgeAct.Balance(choice(in), Amount.of(in.getAmount()));
+    }
+
+    private static PledgeAct.Choice choice(ExitBalanceMessage in) {
         List<Recovery.Approval> approvals = in.getApprovalsList().stream()
                 .map(each -> new Recovery.Approval(
                         new PublicKey(bytes(each.getOperator())), new Signature(bytes(each.getSignature()))))
                 .toList();
-        return new PledgeAct.Balance(
-                new PledgeAct.Choice(new PublicKey(bytes(in.getAccount())), address(in.getPayee()), approvals),
-                Amount.of(in.getAmount()));
+        return new PledgeAct.Choice(new PublicKey(bytes(in.getAccount())), address(in.getPayee()), approvals);
     }
 
     private static Pledge pledge(PledgeActMessage in) {

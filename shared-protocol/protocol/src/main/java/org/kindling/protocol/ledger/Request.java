@@ -49,6 +49,10 @@ public record Request(
         this(payer, payee, amount, purpose, schedule, serial, Optional.empty(), Optional.empty());
     }
 
+    public Request withSerial(long other) {
+        return new Request(payer, payee, amount, purpose, schedule, other, corrects, once);
+    }
+
     /** The request with which one of several signers begins a booking that has one payment. */
     public static Request of(PublicKey payer, Payload.Booking booking, long serial) {
         Check.argument(booking.payments().size() == 1, "a request has one payee");

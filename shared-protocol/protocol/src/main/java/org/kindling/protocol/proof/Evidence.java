@@ -4,6 +4,7 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
 import org.kindling.protocol.Bytes;
+import org.kindling.protocol.Check;
 import org.kindling.protocol.MalformedException;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.SignatureRule;
@@ -18,6 +19,7 @@ import org.kindling.protocol.ledger.Pledge;
 import org.kindling.protocol.ledger.PledgeAct;
 import org.kindling.protocol.ledger.Remittance;
 import org.kindling.protocol.ledger.Slot;
+import org.kindling.protocol.ledger.Transaction;
 import org.kindling.protocol.ledger.Vote;
 
 /**
@@ -31,20 +33,63 @@ import org.kindling.protocol.ledger.Vote;
  *   <tr><td>report<td>a certificate with its final header; the path of the status, and with payments that of their end
  *   <tr><td>exit<td>paths
  * </table>
+ *
+ * @param isChecked whether it opens a checked child, or is a report between one and its parent. Such a report also has
+ *     the path of the journal's length, and may have one page, whose end replaces that of the payments
  */
 @SuppressWarnings("OptionalUsedAsFieldOrParameterType")
 public record Evidence(
         Optional<Charter> charter,
         List<ValidatorStep> steps,
         Optional<BlockHeader> header,
-        List<AccountPath> accounts) {
+        List<AccountPath> accounts,
+        boolean isChecked,
+        List<JournalPage> pages) {
 
     /** The only version that version 3 of the rules accepts. */
     public static final int VERSION = 1;
 
+    static final int CHECKED_VERSION = 2;
+
     public Evidence {
         steps = List.copyOf(steps);
         accounts = List.copyOf(accounts);
+        pages = List.copyOf(pages);
+        Check.argument(isChecked || pages.isEmpty(), "only a checked child and its parent have journals");
+    }
+
+    /** Without a journal. */
+    public Evidence(
+            Optional<Charter> charter,
+            List<ValidatorStep> steps,
+            Optional<BlockHeader> header,
+            List<AccountPath> accounts) {
+        this(charter, steps, header, accounts, /* isChecked= */ false, List.of());
+    }
+
+    /** The same opening for a checked child; both sides need it. */
+    public static PledgeAct.Open checked(PledgeAct.Open open) {
+        Evidence plain = decode(open.evidence()).orElseThrow();
+        Bytes marked = new Evidence(
+                        plain.charter, plain.steps, plain.header, plain.accounts, /* isChecked= */ true, List.of())
+                .encoded();
+        return new PledgeAct.Open(
+                open.terms(), open.role(), open.name(), open.treasury(), open.contact(), open.password(), marked);
+    }
+
+    /** The same as {@link #isChecked()} for a valid encoding, which begins with its version. */
+    public static boolean isChecked(Bytes encoded) {
+        return encoded.size() > 1 && encoded.at(1) == CHECKED_VERSION;
+    }
+
+    /** The transactions of the other ledger that a valid act carries. */
+    public static List<Transaction> journal(PledgeAct act) {
+        return act instanceof PledgeAct.Report report && isChecked(report.evidence())
+                ? decode(report.evidence()).stream()
+                        .flatMap(given -> given.pages.stream())
+                        .flatMap(page -> page.transactions().stream())
+                        .toList()
+                : List.of();
     }
 
     /** Names a ledger and the validators of a certificate, or else its founders. */
@@ -138,6 +183,7 @@ public record Evidence(
         return charter.filter(named -> named.rules().voting().isOn()).isPresent()
                 && header.isEmpty()
                 && accounts.isEmpty()
+                && pages.isEmpty()
                 && (steps.isEmpty()
                         || steps.size() == 1 && finality().map(Evidence::anchor).equals(Optional.of(anchor(trust()))));
     }
@@ -149,7 +195,7 @@ public record Evidence(
 
     private boolean leads(PledgeAct.Follow act, SignatureRule rule) {
         Optional<ValidatorStep.Certified> last = finality();
-        if (last.isEmpty() || header.isPresent() || !accounts.isEmpty()) {
+        if (last.isEmpty() || header.isPresent() || !accounts.isEmpty() || isChecked) {
             return false;
         }
         int named = act.from().slot().equals(Slot.GENESIS) ? 0 : 1;
@@ -176,16 +222,33 @@ public record Evidence(
     private boolean contains(PledgeAct.Report act) {
         Hash root = act.seen().root();
         Remittance.Batch batch = act.batch();
-        return accounts.size() == (batch.payments().isEmpty() ? 1 : 2)
+        boolean pays = !batch.payments().isEmpty();
+        boolean hasEnd = pages.isEmpty()
+                ? !pays || number(endOf(act.pledge(), batch), root).equals(Optional.of(batch.after()))
+                : pages.size() == 1
+                        && has(pages.get(0), act.pledge(), root)
+                        && pages.get(0).remittances().equals(batch.payments());
+        return hasEnd
+                && accounts.size() == (isChecked ? 2 : 1) + (pays || !pages.isEmpty() ? 1 : 0)
                 && number(statusOf(act.pledge()), root)
                         .equals(Optional.of(act.seen().status().stored()))
-                && (batch.payments().isEmpty()
-                        || number(endOf(act.pledge(), batch), root).equals(Optional.of(batch.after())));
+                && (!isChecked
+                        || number(JournalPage.lengthOf(act.pledge()), root).isPresent());
+    }
+
+    /** Whether it has the transaction that follows this length of a journal. */
+    public boolean hasPageAfter(long length) {
+        return pages.stream().anyMatch(page -> page.before() <= length && length < page.after());
+    }
+
+    /** Whether a path proves this page in the state with this root. */
+    public boolean has(JournalPage page, Pledge pledge, Hash root) {
+        return number(page.endOf(pledge), root).equals(Optional.of(page.after()));
     }
 
     private boolean certifies(PledgeAct.Sighting seen, SignatureRule rule) {
         if (seen.signed().isEmpty()) {
-            return steps.isEmpty() && header.isEmpty();
+            return steps.isEmpty() && header.isEmpty() && !isChecked;
         }
         Optional<ValidatorStep.Certified> step = finality();
         return steps.size() == 1
@@ -194,6 +257,9 @@ public record Evidence(
                         .map(BlockHeader::id)
                         .equals(step.map(
                                 given -> given.certificate().content().source().block()))
-                && step.orElseThrow().isTrulySigned(rule);
+                && step.orElseThrow().isTrulySigned(rule)
+                && pages.stream()
+                        .allMatch(page -> page.isTrulySigned(
+                                step.orElseThrow().certificate().content(), rule));
     }
 }

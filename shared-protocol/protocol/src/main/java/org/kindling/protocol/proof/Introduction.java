@@ -9,6 +9,7 @@ import org.kindling.protocol.Fault;
 import org.kindling.protocol.MailedText;
 import org.kindling.protocol.MalformedException;
 import org.kindling.protocol.crypto.Hash;
+import org.kindling.protocol.internal.SealedPasswords;
 import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Amount;
 import org.kindling.protocol.ledger.Partnership;
@@ -35,7 +36,7 @@ public record Introduction(
     private static final int CHECKSUM_BYTES = 4;
 
     public Introduction {
-        Check.argument(evidence.isIntroduction(), "it names no ledger with validators");
+        Check.argument(evidence.isIntroduction() && !evidence.isChecked(), "it names no ledger with validators");
     }
 
     public Charter charter() {
@@ -66,7 +67,7 @@ public record Introduction(
     }
 
     private long serial() {
-        return Pledge.Tag.INTRODUCTION.of(password.toArray()).bytes().longAt(0) >>> Short.SIZE;
+        return SealedPasswords.serial(password);
     }
 
     public String text() {

@@ -42,11 +42,18 @@ public record Letter(
      * @param electorate the root that is trusted
      * @param received the running total that has arrived
      * @param decided from a parent that pays its child's accounts: the root of that state
+     * @param taken the number of transactions that have arrived from the receiver's journal
      */
     @SuppressWarnings("OptionalUsedAsFieldOrParameterType")
-    public record Wish(Slot since, Hash electorate, long received, Optional<Hash> decided) {
+    public record Wish(Slot since, Hash electorate, long received, Optional<Hash> decided, long taken) {
         public Wish {
             ExactNumber.require(received, "total");
+            ExactNumber.require(taken, "position");
+        }
+
+        /** Without a journal. */
+        public Wish(Slot since, Hash electorate, long received, Optional<Hash> decided) {
+            this(since, electorate, received, decided, 0);
         }
 
         public ProofRequest request() {

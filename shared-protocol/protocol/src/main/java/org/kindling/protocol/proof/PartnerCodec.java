@@ -3,6 +3,7 @@ package org.kindling.protocol.proof;
 import static org.kindling.protocol.CanonicalForm.bytes;
 import static org.kindling.protocol.CanonicalForm.schema;
 
+import com.google.protobuf.ByteString;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -19,6 +20,7 @@ import org.kindling.protocol.ledger.Slot;
 import org.kindling.protocol.ledger.Transaction;
 import org.kindling.protocol.schema.EvidenceMessage;
 import org.kindling.protocol.schema.IntroductionMessage;
+import org.kindling.protocol.schema.JournalPageMessage;
 import org.kindling.protocol.schema.LetterMessage;
 import org.kindling.protocol.schema.StepMessage;
 
@@ -42,7 +44,15 @@ final class PartnerCodec {
     private PartnerCodec() {}
 
     static EvidenceMessage toSchema(Evidence evidence) {
-        EvidenceMessage.Builder out = EvidenceMessage.newBuilder().setVersion(Evidence.VERSION);
+        EvidenceMessage.Builder out = EvidenceMessage.newBuilder()
+                .setVersion(evidence.isChecked() ? Evidence.CHECKED_VERSION : Evidence.VERSION);
+        for (JournalPage page : evidence.pages()) {
+            JournalPageMessage.Builder written = JournalPageMessage.newBuilder()
+                    .setPrevious(schema(page.previous().bytes()))
+                    .setBefore(page.before());
+            page.transactions().forEach(each -> written.addTransactions(schema(each.encoded())));
+            out.addPages(written);
+        }
         evidence.charter().map(ProofCodec::toSchema).ifPresent(out::setCharter);
         evidence.steps().forEach(step -> out.addSteps(ProofCodec.toSchema(step)));
         evidence.header().map(ProofCodec::toSchema).ifPresent(out::setHeader);
@@ -51,7 +61,16 @@ final class PartnerCodec {
     }
 
     private static Evidence evidence(EvidenceMessage in) throws MalformedException {
-        Check.argument(in.getVersion() == Evidence.VERSION, "evidence of version %s", in.getVersion());
+        boolean isChecked = in.getVersion() == Evidence.CHECKED_VERSION;
+        Check.argument(isChecked || in.getVersion() == Evidence.VERSION, "evidence of version %s", in.getVersion());
+        List<JournalPage> pages = new ArrayList<>();
+        for (JournalPageMessage page : in.getPagesList()) {
+            List<Transaction> transactions = new ArrayList<>();
+            for (ByteString each : page.getTransactionsList()) {
+                transactions.add(LedgerReader.transaction(each.toByteArray()));
+            }
+            pages.add(new JournalPage(new Hash(bytes(page.getPrevious())), page.getBefore(), transactions));
+        }
         List<ValidatorStep> steps = new ArrayList<>();
         for (StepMessage step : in.getStepsList()) {
             steps.add(ProofCodec.step(step));
@@ -60,7 +79,9 @@ final class PartnerCodec {
                 in.hasCharter() ? Optional.of(ProofCodec.charter(in.getCharter())) : Optional.empty(),
                 steps,
                 in.hasHeader() ? Optional.of(LedgerReader.header(in.getHeader())) : Optional.empty(),
-                in.getAccountsList().stream().map(ProofCodec::path).toList());
+                in.getAccountsList().stream().map(ProofCodec::path).toList(),
+                isChecked,
+                pages);
     }
 
     static LetterMessage toSchema(Letter letter) {
@@ -70,6 +91,7 @@ final class PartnerCodec {
                 .setSince(letter.wish().since().value())
                 .setElectorate(schema(letter.wish().electorate().bytes()))
                 .setReceived(letter.wish().received())
+                .setTaken(letter.wish().taken())
                 .setEvidence(toSchema(letter.evidence()));
         letter.batches().forEach(batch -> out.addBatches(PledgeCodec.toSchema(batch)));
         letter.wish().decided().ifPresent(root -> out.setDecided(schema(root.bytes())));
@@ -87,7 +109,8 @@ final class PartnerCodec {
                         in.getReceived(),
                         Optional.of(bytes(in.getDecided()))
                                 .filter(root -> !root.isEmpty())
-                                .map(Hash::new)),
+                                .map(Hash::new),
+                        in.getTaken()),
                 evidence(in.getEvidence()),
                 in.getBatchesList().stream().map(PledgeCodec::batch).toList(),
                 in.getBalancesList().stream().map(PledgeCodec::balance).toList());

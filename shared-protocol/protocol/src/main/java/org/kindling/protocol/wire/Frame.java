@@ -26,14 +26,6 @@ public final class Frame {
      * @param magic {@link org.kindling.protocol.identity.NetworkId#magic()} of the link's network
      */
     public static byte[] of(int magic, Message message) {
-        if (message instanceof Message.Files files) {
-            // A slice is copied only once. It has a quarter of the longest payload.
-            byte[] frame = LedgerMessages.encodeAfter(HEADER_BYTES, files);
-            return ByteBuffer.wrap(frame)
-                    .putInt(magic)
-                    .putInt(frame.length - HEADER_BYTES)
-                    .array();
-        }
         return of(magic, MessageCodec.encode(message));
     }
 

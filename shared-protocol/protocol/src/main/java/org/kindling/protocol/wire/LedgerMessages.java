@@ -138,7 +138,7 @@ final class LedgerMessages {
                     EncodedBlock.write(BlockTransactionsMessage.TRANSACTIONS_FIELD_NUMBER, answer.transactions(), out));
         }
         if (message instanceof Message.Files files) {
-            return Optional.of(encodeAfter(0, files));
+            return Optional.of(files(files));
         }
         if (message instanceof Message.FullBlock answer) {
             EncodedBlock block = EncodedBlock.of(answer.block());
@@ -150,12 +150,10 @@ final class LedgerMessages {
         return Optional.empty();
     }
 
-    /** A new array that ends with the message, after so many zeros. */
-    static byte[] encodeAfter(int headerBytes, Message.Files files) {
+    private static byte[] files(Message.Files files) {
         int size = FileStepCodec.size(files.step());
         int startBytes = CanonicalWriter.size(EnvelopeMessage.FILES_FIELD_NUMBER, size) - size;
-        return new CanonicalWriter(
-                        FileStepCodec.encodeAfter(headerBytes + startBytes, files.step()), headerBytes, startBytes)
+        return new CanonicalWriter(FileStepCodec.encodeAfter(startBytes, files.step()), 0, startBytes)
                 .start(EnvelopeMessage.FILES_FIELD_NUMBER, size)
                 .array();
     }

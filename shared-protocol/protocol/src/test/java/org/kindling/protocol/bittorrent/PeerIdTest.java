@@ -29,8 +29,8 @@ class PeerIdTest {
         PeerId elsewhere = PeerId.of(new NetworkId(Samples.hash(1)), NODE);
 
         assertThat(id).isEqualTo(PeerId.of(NETWORK, NODE));
-        assertThat(id.program()).contains("KD0100");
-        assertThat(elsewhere.program()).contains("KD0100");
+        assertThat(id.program()).contains("KD1000");
+        assertThat(elsewhere.program()).contains("KD1000");
         assertThat(elsewhere.bytes().slice(8, 20)).isNotEqualTo(id.bytes().slice(8, 20));
         assertThat(id).isNotEqualTo(PeerId.of(NETWORK, NodeId.of(Samples.key(2).publicKey())));
     }

@@ -1,5 +1,6 @@
 package org.kindling.protocol.bittorrent;
 
+import java.nio.charset.StandardCharsets;
 import org.kindling.protocol.Bytes;
 import org.kindling.protocol.Samples;
 import org.kindling.protocol.identity.IpAddress;
@@ -9,8 +10,10 @@ import org.kindling.protocol.identity.NodeId;
 final class SampleAnnounces {
     static final InfoHash SWARM = InfoHash.of(Samples.spec().id());
     static final InfoHash OTHER_SWARM = new InfoHash(Samples.hash(2).bytes().slice(0, InfoHash.SIZE));
-    static final PeerId SELF =
-            PeerId.of(Samples.spec().id(), NodeId.of(Samples.key(1).publicKey()));
+    static final PeerId SELF = new PeerId(Bytes.wrap("-KD0100-".getBytes(StandardCharsets.US_ASCII))
+            .concat(PeerId.of(Samples.spec().id(), NodeId.of(Samples.key(1).publicKey()))
+                    .bytes()
+                    .slice(8, PeerId.SIZE)));
 
     /** The torrent used to record existing programs. */
     static final InfoHash RECORDED = new InfoHash(Bytes.fromHex("1ebbf553c1b42b594a912b088e6a8ec0415445d0"));

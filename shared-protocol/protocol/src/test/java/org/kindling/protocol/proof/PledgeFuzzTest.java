@@ -118,11 +118,13 @@ class PledgeFuzzTest {
         byte[] introduction =
                 PartnerCodec.toSchema(PledgeSamples.introduction()).toByteArray();
         byte[] letter = PledgeSamples.letter().encoded();
+        byte[] checked = PledgeSamples.checkedLetter().encoded();
         for (int run = 0; run < 1_000; run++) {
             tab(changed(PledgeSamples.TAB.encoded(), random));
             cheque(changed(PledgeSamples.CHEQUE.text().getBytes(ISO_8859_1), random));
             introduction(changed(introduction, random));
             letter(changed(letter, random));
+            letter(changed(checked, random));
         }
     }
 

@@ -94,6 +94,28 @@ public final class PledgeSamples {
                 List.of(balance()));
     }
 
+    /** The same from a checked child, with a payment and a withdrawal. */
+    public static Letter checkedLetter() {
+        Evidence plain = letter().evidence();
+        JournalPage page = new JournalPage(
+                Samples.hash(36),
+                7,
+                List.of(Samples.signed(3, Payload.Transfer.to(TAB.payee(), Amount.of(250))), acts().get("withdraw")));
+        return new Letter(
+                open().pledge(),
+                open().password(),
+                new Letter.Wish(Slot.of(9), Samples.hash(33), 500, Optional.empty(), 2),
+                new Evidence(
+                        plain.charter(),
+                        plain.steps(),
+                        plain.header(),
+                        plain.accounts(),
+                        /* isChecked= */ true,
+                        List.of(page)),
+                List.of(),
+                List.of());
+    }
+
     /** One transaction of each act, by its word. */
     public static Map<String, Transaction> acts() {
         Pledge pledge = open().pledge();
@@ -119,7 +141,10 @@ public final class PledgeSamples {
                         pledge,
                         List.of(balance()),
                         Evidence.of(evidence.accounts()).encoded()),
-                new PledgeAct.Release(pledge, Samples.address(1), Amount.of(49_000)))) {
+                new PledgeAct.Release(pledge, Samples.address(1), Amount.of(49_000)),
+                new PledgeAct.Leave(pledge, balance().choice(), 2_550),
+                new PledgeAct.Withdraw(
+                        pledge, new Remittance(Samples.address(1), "", TAB.payee(), Amount.of(2_550), "")))) {
             all.put(act.word(), Samples.signed(21 + all.size(), Payload.Pledging.of(act)));
         }
         KeyPair collector = TAB.pledge().collector();

@@ -32,6 +32,11 @@ class DecodersFuzzTest {
     }
 
     @FuzzTest(maxDuration = "60s")
+    void splitFrame(byte[] bytes) {
+        SplitFrameTest.compare(bytes);
+    }
+
+    @FuzzTest(maxDuration = "60s")
     void transaction(byte[] bytes) {
         assertRefusedOrItself(given -> LedgerCodec.encode(LedgerReader.transaction(given)), bytes);
     }

@@ -36,6 +36,7 @@ import org.kindling.protocol.ledger.Transaction;
 import org.kindling.protocol.ledger.TwoVotes;
 import org.kindling.protocol.membership.KeysCodec;
 import org.kindling.protocol.membership.MembershipSamples;
+import org.kindling.protocol.proof.JournalPage;
 import org.kindling.protocol.proof.LedgerProof;
 import org.kindling.protocol.proof.Letter;
 import org.kindling.protocol.proof.PledgeSamples;
@@ -113,6 +114,13 @@ final class SampleValues {
                         bytes -> Letter.decode(bytes).encoded())
                 .with("partnership", PledgeSamples.open().pledge().id().hex())
                 .with("introduction", PledgeSamples.introduction().text()));
+        JournalPage page = PledgeSamples.checkedLetter().evidence().pages().get(0);
+        values.add(new EncodedValue(
+                        "letter-checked",
+                        "proof.proto LetterMessage of a checked child",
+                        PledgeSamples.checkedLetter().encoded(),
+                        bytes -> Letter.decode(bytes).encoded())
+                .with("end", page.endOf(PledgeSamples.open().pledge()).bytes().hex()));
         return values;
     }
 

@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import {test} from 'node:test';
 import {Key, Outbox, addressOf, fromHex, hex} from 'kindling-client';
 import nacl from 'tweetnacl';
+import {holdsEquation} from '../../main/resources/org/kindling/web/kindling/curve.js';
 import {key} from '../support/ledger.js';
 import {Network} from '../support/network.js';
 
@@ -56,4 +57,19 @@ test('a payment waits while its signature is wrong, and is made once it is right
   await outbox.flush();
 
   assert.deepEqual([...network.waiting.keys()], [entries[0].id]);
+});
+
+test('a key that is used often accepts and refuses the same signatures with its table', async context => {
+  const signer = new Key(SEED);
+  const fallback = context.mock.method(nacl.sign, 'detached');
+
+  for (let round = 0; round < 200; round++) {
+    const digest = new Uint8Array(32).fill(round);
+    const signature = await signer.signAsync(digest);
+    signature[round % 64] ^= 128 >> Math.floor(round / 64);
+    assert.ok(!holdsEquation(signer.publicKey, digest, signature), `round ${round}`);
+  }
+
+  assert.equal(fallback.mock.callCount(), 0);
+  assert.throws(() => signer.sign(DIGEST), {code: 'faulty-signature'});
 });

@@ -257,6 +257,28 @@ test('a payment that lost its place is sent again, also if its rival is far back
   assert.deepEqual([made(network), phone.read()], [['laptop', 'a', 'b', 'c', 'phone'], []]);
 });
 
+test('in a checked child, a payment that has lost its place stays unproven and keeps its nonce', async context => {
+  const network = new Network(context);
+  network.ledger.charter.rules.branch = 73;
+  network.produce();
+  const phone = device(network);
+  phone.outbox.add(payment('tea'));
+
+  await outrun(network, phone);
+  await settle(network, phone);
+  phone.outbox.add(payment('tea'));
+  await settle(network, phone);
+
+  assert.deepEqual([made(network), phone.read().map(entry => entry.state)], [['laptop'], ['unproven']]);
+  assert.equal(phone.read()[0].code, 'denied');
+
+  phone.outbox.hide(phone.read()[0].ticket);
+  phone.outbox.add(payment('tea'));
+  await settle(network, phone);
+
+  assert.deepEqual(made(network), ['laptop', 'tea']);
+});
+
 test('a final payment that all peers leave out of their proofs is not sent again', async context => {
   const network = new Network(context);
   const phone = device(network);

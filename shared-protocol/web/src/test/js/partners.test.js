@@ -1,9 +1,19 @@
 import assert from 'node:assert/strict';
 import {test} from 'node:test';
 import {Client, addressOf, addressText, encode, entries, fromHex, hex, movements, pledges} from 'kindling-client';
-import {Exit, childState, endPartner, foreignRecipient, listPartners, payPartner} from 'kindling-client/partners';
+import {
+  Exit,
+  childAccounts,
+  childKey,
+  childState,
+  endPartner,
+  foreignRecipient,
+  leaveChild,
+  listPartners,
+  payPartner
+} from 'kindling-client/partners';
 import {concat, tagged, utf8} from '../../main/resources/org/kindling/web/kindling/bytes.js';
-import {isSigned} from '../../main/resources/org/kindling/web/kindling/keys.js';
+import {Key, isSigned} from '../../main/resources/org/kindling/web/kindling/keys.js';
 import {wordsOf} from '../../main/resources/org/kindling/web/kindling/state.js';
 import {Ledger, textOf} from '../support/ledger.js';
 import {refusal} from '../support/network.js';
@@ -24,10 +34,11 @@ function enlist(ledger, {publicKey}, name, role = 1) {
 }
 
 /** A club that has sent 300 units to the ledger `chess`, and received 50. With a silence, that is its parent. */
-function partnered(context, silenceMillis = 0) {
+function partnered(context, silenceMillis = 0, former = undefined) {
   const club = new Club(context);
   const other = new Ledger();
-  const [first, second] = [other, club.ledger].map(ledger => fromHex(ledger.saved([]).fingerprint));
+  const sides = former ? [former, other] : [other, club.ledger];
+  const [first, second] = sides.map(ledger => fromHex(ledger.saved([]).fingerprint));
   const terms = {first, second, limit: 1_000, noticeMillis: 14 * DAY, silenceMillis};
   const id = pledges.partnershipId(terms);
   const address = pledges.pledgeAddress(id);
@@ -57,6 +68,39 @@ test('the terms, the name and the totals of a partnership are proven', async con
   assert.deepEqual(await listPartners(client), []);
 });
 
+test('terms that name an earlier ledger count only once they have ended, as in a fork', async context => {
+  const {club, client, other, id} = partnered(context, DAY, new Ledger());
+  await assert.rejects(listPartners(client), {code: 'forged'});
+  club.ledger.entries.set(hex(entries.partner(pledges.pledgeAddress(id))), 3);
+  club.produce();
+
+  const [{relation, state, fingerprint}] = await listPartners(client);
+  assert.deepEqual([relation, state, fingerprint], ['child', 'ending', other.saved([]).fingerprint]);
+});
+
+test('the key for a child is that of ChildKeyTest', () => {
+  const key = childKey(new Key(new Uint8Array(32).fill(1)), {fingerprint: '00'.repeat(32)});
+  assert.equal(key.seed(), '4236ccc3cd0e7560b0bf3291a60520e7f271d0a82b11fc903cbb28542a96fa53');
+});
+
+test('an account of a checked child counts once, with its proven owner and balance', async context => {
+  const {club, client, id} = partnered(context);
+  const owner = addressOf(ANNA.publicKey);
+  const place = tagged('pledge', [9], fromHex(id), addressOf(BEN.publicKey)).slice(0, 20);
+  const set = kind => (value, word) =>
+    club.ledger.entries.set(hex(tagged('pledge', [kind], place, [word]).slice(0, 20)), value);
+  [70, 30].forEach(set(33));
+  [20, ...[0, 6, 12, 18].map(at => parseInt(hex(owner.slice(at, at + 6)), 16))].forEach(set(34));
+  club.produce();
+  const accounts = [BEN, BEN, ANNA].map(({publicKey}) => ({key: hex(publicKey), balance: 999}));
+  club.routes[`/v1/partners/${id}/accounts`] = () => ({accounts});
+
+  const [account, ...others] = await childAccounts(client, {id}, owner);
+  assert.deepEqual([account.balance, others], [70, []]);
+  assert.equal(pledges.leaveIn(leaveChild({id}, account).pledging.act).amount, 100);
+  assert.deepEqual(await childAccounts(client, {id}, addressOf(BEN.publicKey)), []);
+});
+
 test('the debt includes the bank transfers that only this ledger has booked', async context => {
   const {club, id} = partnered(context);
   club.ledger.version = 4;
@@ -79,6 +123,15 @@ test('a payment goes to the member that the other ledger has under that name', a
   assert.deepEqual(foreign, {address: addressOf(BEN.publicKey), name: 'Bén'});
   assert.equal(payload.pledging.act.send.payment.payerName, 'Anna');
   await assert.rejects(payPartner(client, recipient, 751), {code: 'partner-limit', values: {sendable: 750}});
+});
+
+test('nothing is paid to a ledger that disagrees about past payments', async context => {
+  const {client, other, listed, showMember} = partnered(context);
+  showMember(other, 'Ben');
+  listed.diverged = true;
+  const recipient = await foreignRecipient(client, await listPartners(client), 'Ben@chess');
+
+  await assert.rejects(payPartner(client, recipient, 1), {code: 'partner-diverged'});
 });
 
 test('another name, a former member, an old proof and a proof of another ledger are refused', async context => {
@@ -109,6 +162,8 @@ test('an address needs no peer, and a text for this ledger is left alone', async
   await assert.rejects(meant('@chess'), {code: 'unknown-member'});
   partners[0].relation = 'child';
   assert.equal(await meant('@chess'), addressText('ch', addressOf(ANNA.publicKey)));
+  partners[0].isChecked = true;
+  await assert.rejects(meant('@chess'), {code: 'unknown-member'});
   await assert.rejects(meant('Ben@choir'), {code: 'unknown-partner'});
   await assert.rejects(meant(`${BEN_ABROAD}x`), {code: 'bad-address'});
 });

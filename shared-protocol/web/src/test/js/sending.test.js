@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import {readFileSync} from 'node:fs';
 import {test} from 'node:test';
-import {KindlingError, Outbox, addressOf, isOpen, signed} from 'kindling-client';
+import {Key, KindlingError, Outbox, addressOf, isOpen, signed} from 'kindling-client';
 import {idOf, offer} from '../../main/resources/org/kindling/web/kindling/submissions.js';
 import {sentence} from '../../main/resources/org/kindling/web/wallet/refusals.js';
 import {key, seeded, seeds, textOf} from '../support/ledger.js';
@@ -113,6 +113,42 @@ test('a transaction is not made only once its rival is final and proven', async 
   assert.equal(await client.repeat(rival), idOf(rival));
 });
 
+test('a payment that is cancelled before it has an answer is not signed again', async context => {
+  const network = inStep(context);
+  network.faultOf = url => {
+    const [[id, body] = []] = network.waiting;
+    if (!body) return url.pathname === NEXT ? 'lost-answer' : undefined;
+    network.waiting.clear();
+    network.ledger.append({...body, transfer: undefined, notarisation: new Uint8Array(Buffer.from(id, 'hex'))});
+    network.faultOf = () => undefined;
+  };
+
+  const paying = withTimers(context, network.client(ANNA).send(payment(1)));
+
+  await assert.rejects(paying, {code: 'cancelled', outcome: 'not-made'});
+  assert.equal(network.waiting.size, 0);
+});
+
+test('in a checked child, a proven rival makes no client sign a payment again', async context => {
+  const network = inStep(context);
+  network.ledger.charter.rules.branch = 73;
+  network.produce();
+  const paying = [1, 2].map(units => network.client(ANNA, 5_000).pay(SHOP, units));
+  // Both must have signed before either arrives, or they are no rivals.
+  const held = [];
+  network.faultOf = url => url.pathname === NEXT && held.length < 2 && new Promise(resolve => held.push(resolve));
+  while (held.length < 2) await new Promise(setImmediate);
+  for (const release of held) release();
+
+  const results = await withTimers(context, Promise.allSettled(paying), () => {
+    network.includeAll();
+    network.pass(50);
+  });
+
+  assert.deepEqual(results.map(result => result.reason?.outcome ?? 'made').sort(), ['made', 'unknown']);
+  assert.equal(network.ledger.final.length, 1);
+});
+
 test('a rival is found in a page of the history that is longer than was asked for', async context => {
   const network = new Network(context);
   const client = network.client(ANNA);
@@ -164,4 +200,188 @@ test('only a peer that lacks the other route gets the one that replaces, and onl
   await assert.rejects(network.client(ANNA).repeat(rival), {code: 'not-next'});
 
   assert.deepEqual([[...network.waiting.keys()], paths.filter(path => path === '/v1/txs').length], [[id], 1]);
+});
+
+test('many payments share proof, nonce and key, and are signed beside a request', async context => {
+  const network = inStep(context);
+  const client = network.client(new Key());
+  await client.pay(SHOP, 1);
+  const [imports, signatures] = ['importKey', 'sign'].map(name => context.mock.method(crypto.subtle, name).mock);
+  const requests = [];
+  network.faultOf = url => void requests.push(`${url.pathname.split('/')[2]} ${signatures.callCount()}`);
+
+  const ids = await Promise.all(Array.from({length: 130}, () => client.pay(SHOP, 1)));
+
+  assert.deepEqual([requests, imports.callCount()], [['accounts 0', 'txs 128', 'txs 130', 'txs 130'], 0]);
+  assert.deepEqual([...network.waiting.keys()].slice(1), ids);
+});
+
+test('what was signed behind a failure is never sent, and its calls leave no gap', async context => {
+  const network = inStep(context);
+  const client = network.client(ANNA);
+  const offered = [];
+  network.faultOfBody = ({nonce, transfer}) => {
+    if (transfer.payments[0].amount === 3) offered.push(nonce);
+    return transfer.payments[0].amount === 2 && 'balance-too-low';
+  };
+
+  const amounts = [1, 0.5, ...Array(61).fill(1), 2, 3];
+  const results = await Promise.allSettled(amounts.map(amount => client.pay(SHOP, amount)));
+
+  assert.deepEqual(results.flatMap(({reason}) => reason?.outcome ?? []), ['not-made', 'unknown']);
+  assert.deepEqual([offered, network.waiting.size], [[62], 63]);
+});
+
+for (const [when, heard] of [['between two requests', 64], ['after a part of a request', 30]]) {
+  test(`the next peer gets what was acknowledged by one that dies ${when}`, async context => {
+    const network = inStep(context);
+    let requests = 0;
+    network.faultOfBody = ({nonce}) => requests === 1 && nonce >= heard && 'too-many-pending';
+    network.faultOf = url => {
+      if (url.pathname === NEXT && ++requests === 2) network.waiting.clear();
+      return requests > 1 && url.origin === URLS[0] && 'down';
+    };
+    const client = network.client(ANNA);
+
+    const ids = await Promise.all(Array.from({length: 70}, () => client.pay(SHOP, 1)));
+
+    assert.deepEqual([...network.waiting.keys()], ids);
+  });
+}
+
+test('peers that acknowledge and forget again and again do not hold a payment for ever', async context => {
+  const network = inStep(context);
+  const client = network.client(ANNA);
+  await client.pay(SHOP, 1);
+  network.faultOf = () => network.waiting.clear();
+
+  await assert.rejects(client.pay(SHOP, 2), {code: 'not-next', outcome: 'unknown'});
+});
+
+const refuseFirst = network => (network.faultOfBody = body => body.transfer.payments[0].amount === 1 && 'not-a-member');
+const cancelFirst = (network, client, {body}) => {
+  network.waiting.clear();
+  return client.submit(signed({body: {...body, transfer: undefined, notarisation: new Uint8Array(32)}}, ANNA));
+};
+const amountsIn = network => [...network.waiting.values()].map(body => body.transfer?.payments[0].amount ?? 0);
+
+for (const [what, happen, amounts] of [
+  ['all payments', () => undefined, [1, 2, 3, 4]],
+  ['the payment behind a refused one', refuseFirst, [3, 2, 4]],
+  ['the cancellation of a payment', cancelFirst, [0, 2, 3, 4]]
+]) {
+  test(`after two timeouts, a peer that has heard nothing gets ${what}`, async context => {
+    const network = inStep(context);
+    const client = network.client(ANNA);
+    await Promise.all([1, 2].map(amount => client.pay(SHOP, amount)));
+    await happen(network, client, {body: [...network.waiting.values()][0]});
+    network.waiting.clear();
+    network.produce({millis: 12_000});
+
+    await Promise.all([3, 4].map(amount => client.pay(SHOP, amount)));
+
+    assert.deepEqual(amountsIn(network), amounts);
+  });
+}
+
+test('a rival keeps its place, and the lost nonce of another program blocks nothing', async context => {
+  const network = inStep(context);
+  const [client, other] = [network.client(ANNA), network.client(ANNA)];
+  for (const [i, payer] of [client, other, client].entries()) await payer.pay(SHOP, i + 1);
+  network.waiting.clear();
+  // The other program has restarted, or it would repeat its own payment.
+  await network.client(ANNA).pay(SHOP, 4);
+
+  await Promise.all([5, 6].map(amount => client.pay(SHOP, amount)));
+
+  assert.deepEqual(amountsIn(network), [4, 5, 3, 6]);
+});
+
+for (const [what, faultOf] of [
+  ['has forgotten it', () => undefined],
+  ['has died', url => url.origin === URLS[0] && 'down']
+]) {
+  test(`a dropped payment that is paid anew is made once, although its peer ${what}`, async context => {
+    const network = inStep(context);
+    const client = network.client(ANNA);
+    await client.pay(SHOP, 1);
+    network.produce({millis: 20_000, choose: () => -1});
+    network.waiting.clear();
+    network.faultOf = faultOf;
+
+    const anew = await client.pay(SHOP, 1);
+
+    assert.deepEqual([...network.waiting.keys()], [anew]);
+  });
+}
+
+test('a repetition goes to no further peer once the payment may have been dropped', async context => {
+  const network = inStep(context);
+  const client = network.client(ANNA);
+  await client.pay(SHOP, 1);
+  network.waiting.clear();
+  network.faultOf = url => {
+    if (url.href !== URLS[0] + NEXT) return undefined;
+    network.pass(20_000);
+    return 'down';
+  };
+
+  await client.pay(SHOP, 2);
+
+  assert.deepEqual(amountsIn(network), [2]);
+});
+
+test('the payments of a peer that has died are made, although the next call comes after an hour', async context => {
+  const network = inStep(context);
+  const client = network.client(ANNA);
+  await Promise.all([1, 2].map(amount => client.pay(SHOP, amount)));
+  network.waiting.clear();
+  network.faultOf = url => url.origin === URLS[0] && 'down';
+  await withTimers(context, new Promise(resolve => setTimeout(resolve, 20_000)), () => network.pass(50));
+  network.produce({millis: 3_600_000});
+
+  await client.pay(SHOP, 3);
+
+  assert.deepEqual(amountsIn(network), [1, 2, 3]);
+});
+
+test('a payment is made although its peer dies some seconds later, and no further call comes', async context => {
+  const network = inStep(context);
+  await network.client(ANNA).pay(SHOP, 1);
+  const wait = millis => withTimers(context, new Promise(done => setTimeout(done, millis)), () => network.pass(50));
+  await wait(5_000);
+  network.waiting.clear();
+  network.faultOf = url => url.origin === URLS[0] && 'down';
+
+  await wait(8_000);
+
+  assert.deepEqual(amountsIn(network), [1]);
+});
+
+test('a peer that cannot prove a recent state does not name the nonce', async context => {
+  const network = inStep(context);
+  const client = network.client(ANNA);
+  await client.pay(SHOP, 1);
+  network.produce({millis: 100});
+  network.faultOf = ({origin, pathname}) => {
+    if (origin !== URLS[1]) return origin === URLS[0] && 'down';
+    if (pathname.startsWith('/v1/accounts/')) return Response.json({nextNonce: 0});
+    return pathname === NEXT ? 'swallows' : 'garbage';
+  };
+
+  await client.pay(SHOP, 2);
+
+  assert.deepEqual(amountsIn(network), [1, 2]);
+});
+
+test('the payments behind a gap are sent before the call that fills it ends', async context => {
+  const network = inStep(context);
+  const client = network.client(ANNA);
+  await Promise.all([1, 2, 3].map(amount => client.pay(SHOP, amount)));
+  refuseFirst(network);
+  network.waiting.clear();
+
+  await client.pay(SHOP, 4);
+
+  assert.deepEqual(amountsIn(network), [4, 2, 3]);
 });

@@ -44,6 +44,7 @@ test('every entry has the address of its kind, and is read there', () => {
     limit: ['limit', KEY],
     defaultLimit: ['default-limit'],
     privateDebts: ['private-debts'],
+    blinding: ['blinding', 0],
     request: ['request', addressOf(KEY), new Uint8Array(32)],
     booked: ['booked', addressOf(KEY), new Uint8Array(32)],
     removals: ['removals', addressOf(KEY), 0],

@@ -288,6 +288,16 @@ test('cheques are taken back from the latest on, down to one that the till has',
   assert.equal(await book.takeBack(sold), false);
 });
 
+test('a till does not close a tab of rent, whose cheques are in a peer', async context => {
+  const {club, till} = await atTheBar(context);
+  const rent = {...club.tabs[0], signer: BEN.publicKey, serial: 0};
+  club.tabs.push(rent);
+  club.setTab(pledges.tabId(rent), 0);
+  await till.sync();
+
+  await assert.rejects(till.close(pledges.tabId(rent)), /cheques of rent/);
+});
+
 test('a till that closes accepts nothing more, and settles before it returns the rest', async context => {
   const sent = [];
   const {club, id, book, till} = await atTheBar(context, {send: payload => sent.push(payload.pledging.act.settle)});

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import {test} from 'node:test';
-import {addressOf, base64, encode, hex, payloads, requestId, schedules} from 'kindling-client';
+import {addressOf, base64, encode, entries, fromHex, hex, payloads, requestId, schedules} from 'kindling-client';
 import {marked} from '../../main/resources/org/kindling/web/kindling/marks.js';
 import {asTold, isPayable} from '../../main/resources/org/kindling/web/kindling/requests.js';
 import {duesPlan, serialOf} from '../../main/resources/org/kindling/web/wallet/plans/dues.js';
@@ -121,4 +121,24 @@ test('a deposit with the amount of an imported transfer gets a warning, unless i
     const text = await repeats.importedBefore(wallet, {payer: TREASURY, payee: addressOf(BEN), amount, purpose});
     assert.equal(Boolean(text), warns, `${amount} ${reference}`);
   }
+});
+
+test('a counted request gets the twin of the specification, unless it exists', async () => {
+  const parties = {payer: new Uint8Array(32), payee: new Uint8Array(20)};
+  const terms = {...parties, amount: 3, purpose: payloads.purpose({kind: 'dues'}), schedule: schedules.once()};
+  const state = new Map();
+  const prove = async all => ({accounts: new Map(all.map(hex).map(at => [at, {nonce: state.get(at) ?? 0}]))});
+  const serial = async () => (await repeats.blinded({prove}, [{...terms, serial: 1}]))[0].serial;
+  assert.equal(await serial(), 1);
+  [0, 1].forEach(word => state.set(hex(entries.blinding(word)), word + 1));
+  assert.equal(await serial(), 7768775172207067);
+  state.set(hex(entries.request(addressOf(terms.payer), fromHex(requestId({...terms, serial: 1})))), 1);
+  assert.equal(await serial(), 1);
+});
+
+test('payers share a counted serial, but no random one', () => {
+  const shares = [ANNA, BEN].map(payer => ({payer, amount: 1}));
+  const serials = serial => repeats.apart({ask: {shares, serial}}).map(({ask}) => ask.serial);
+  assert.deepEqual(serials(1), [1, 1]);
+  assert.equal(new Set([2 ** 40, ...serials(2 ** 40)]).size, 3);
 });

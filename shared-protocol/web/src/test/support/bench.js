@@ -1,12 +1,11 @@
-// Measures payments per second of the client: node bench.js LINK ADDRESS, with the words of a wallet in WORDS.
+// Measures payments per second: node bench.js LINK ADDRESS [CALLERS], with the words of a wallet in WORDS.
 import {Client, keyOfWords} from 'kindling-client';
 
-const CALLERS = 32;
 const ROUND_MILLIS = 3_000;
 const ROUNDS = 5;
 
 const {argv, env, stdout} = globalThis.process;
-const [link, address] = argv.slice(2);
+const [link, address, callers = 32] = argv.slice(2);
 const client = await Client.connect(link, {key: await keyOfWords(env.WORDS)});
 
 async function round() {
@@ -15,7 +14,7 @@ async function round() {
   const caller = async () => {
     for (; Date.now() - start < ROUND_MILLIS; count++) await client.pay(address, 1);
   };
-  await Promise.all(Array.from({length: CALLERS}, caller));
+  await Promise.all(Array.from({length: Number(callers)}, caller));
   return Math.round((1_000 * count) / (Date.now() - start));
 }
 

@@ -150,7 +150,8 @@ export class Ledger {
     const {network, rules} = this.charter;
     const slot = Math.floor((header.timeMillis - rules.genesisTimeMillis) / SLOT_MILLIS);
     const target = {ballot: {electorate: Buffer.from(trustInFounders(this.charter).electorate, 'hex')}};
-    const content = {network, source: {slot, block: blockId(header)}, target: {slot: slot + 1, block: blockId(target)}};
+    const source = {slot, block: blockId(header)};
+    const content = {network, branch: rules.branch, source, target: {slot: slot + 1, block: blockId(target)}};
     const signatures = [sign(null, tagged('vote', encode('VoteContent', content)), VOTING_KEY)];
     return {target, certificate: {content, now: this.#voters, signers: Uint8Array.of(0x80), signatures}};
   }

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
+import org.kindling.api.chain.Confirmation;
 import org.kindling.api.chain.NetworkAnswer;
 import org.kindling.api.ledger.AccountAnswer;
 import org.kindling.api.ledger.TransactionAnswer;
@@ -43,6 +44,7 @@ import org.kindling.protocol.ledger.Payload;
 import org.kindling.protocol.ledger.PaymentId;
 import org.kindling.protocol.ledger.Purpose;
 import org.kindling.protocol.ledger.Transaction;
+import org.kindling.protocol.proof.JournalPage;
 
 /**
  * Pays, notarises and reads the ledger through one peer. It chooses nonce, fee and expiry, and signs in this process.
@@ -371,11 +373,17 @@ public final class KindlingClient {
                     isReachable = true;
                 }
                 Optional<TransactionAnswer> found = peer.transaction(id, target);
-                if (found.isPresent() && target.isReached(found.get(), peer)) {
+                // A checked child can still report to its parent what it has dropped.
+                boolean mayCount = network.branch() == JournalPage.RULES_ID
+                        && found.filter(known -> known.status() == Confirmation.DROPPED)
+                                .isPresent();
+                if (found.isPresent() && !mayCount && target.isReached(found.get(), peer)) {
                     return found.get();
                 }
-                state = found.map(KindlingClient::describe).orElse("the peer does not know it");
-                refusals = 0;
+                state = mayCount
+                        ? "the checked child has dropped it"
+                        : found.map(KindlingClient::describe).orElse("the peer does not know it");
+                refusals = mayCount ? refusals + 1 : 0;
             } catch (ProblemException | UnreachableException e) {
                 refusals = Retries.isTemporary(e) ? 0 : refusals + 1;
                 state = String.valueOf(e.getMessage());

@@ -123,7 +123,13 @@ public final class TransactionSender {
         Retries retries = new Retries(retryTimeout);
         InFlight sent = InFlight.inDoubt(transaction);
         try {
-            retries.read(this::route).deliver(List.of(sent), retries::pause);
+            DirectRoute route = retries.read(this::route);
+            while (!retries.read(() -> route.isSafeToRepeat(transaction))) {
+                if (!retries.pause()) {
+                    throw new IOException("another transaction waits with its nonce, or an earlier one is missing");
+                }
+            }
+            route.deliver(List.of(sent), retries::pause);
         } catch (IOException e) {
             throw new OutcomeUnknownException(transaction, e);
         }

@@ -262,7 +262,7 @@ final class WalletQueues {
     }
 
     NetworkAnswer checked(NetworkAnswer now) throws IOException {
-        if (!now.id().equals(network.id())) {
+        if (!now.id().equals(network.id()) || now.branch() != network.branch()) {
             throw new RefusedException(
                     RefusedException.Reason.OTHER_NETWORK,
                     "the peer at " + peer.url() + " now belongs to another network; nothing was sent; connect again");
@@ -551,7 +551,7 @@ final class WalletQueues {
                     Doubts.note(each);
                     unknown(call, new OutcomeUnknownException(each.transaction(), each.failure()));
                 } else if (!isPassing(each.failure())) {
-                    call.failure = isFresh ? each.failure() : null;
+                    call.failure = isFresh || InFlight.isCancellation(each.failure()) ? each.failure() : null;
                 } else if (count == i && (!TransactionSender.isOutOfTurn(each.failure()) || isFresh && i == 0)) {
                     obstacle = each.failure();
                 }

@@ -1,5 +1,6 @@
 package org.kindling.club;
 
+import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.kindling.protocol.crypto.Hash;
@@ -23,7 +24,8 @@ public final class Acts {
     public static List<Payload> oneForEach(Payload act, boolean areDebtsPrivate) {
         if (areDebtsPrivate && act instanceof Payload.Ask ask) {
             return ask.shares().stream()
-                    .<Payload>map(share -> new Payload.Ask(List.of(share), ask.purpose(), ask.schedule(), ask.serial()))
+                    .<Payload>map(
+                            share -> new Payload.Ask(List.of(share), ask.purpose(), ask.schedule(), serial(ask, share)))
                     .toList();
         }
         return Payloads.booking(act)
@@ -33,6 +35,13 @@ public final class Acts {
                                 new Payload.Booking(List.of(one), whole.purpose(), whole.corrects(), whole.once()))
                         .toList())
                 .orElse(List.of(act));
+    }
+
+    /** A shared random serial would give each payer the ids of the others' requests. A counted one must stay. */
+    private static long serial(Payload.Ask ask, Payload.Ask.Share share) {
+        byte[] shared = ByteBuffer.allocate(Long.BYTES).putLong(ask.serial()).array();
+        boolean stays = ask.shares().size() == 1 || ask.serial() <= Integer.MAX_VALUE;
+        return stays ? ask.serial() : serial(Hash.sha256(shared, share.payer().toArray()));
     }
 
     /** As few payloads as open any number of requests. */
@@ -46,15 +55,7 @@ public final class Acts {
     }
 
     public static Request withSerial(Request terms, long serial) {
-        return new Request(
-                terms.payer(),
-                terms.payee(),
-                terms.amount(),
-                terms.purpose(),
-                terms.schedule(),
-                serial,
-                terms.corrects(),
-                terms.once());
+        return terms.withSerial(serial);
     }
 
     /** The serial of the request by which signers propose a booking with this mark; the same for all of them. */

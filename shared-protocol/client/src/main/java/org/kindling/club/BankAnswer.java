@@ -24,7 +24,7 @@ import org.kindling.protocol.ledger.Schedule;
  * <p>Rationale: any one signer can make those, and no other key; they move nothing, and outlast a handover.
  *
  * @param subject the mark of a row
- * @param day the bank's date of a row that is {@link Choice#SAME}
+ * @param day the bank's date of a row that is {@link Choice#SAME} or has an {@link Choice#OFFSET}
  * @param parts units by the name of a booking
  */
 public record BankAnswer(Choice choice, Hash subject, LocalDate day, Map<String, Long> parts) {
@@ -49,7 +49,16 @@ public record BankAnswer(Choice choice, Hash subject, LocalDate day, Map<String,
         /** The rest of these bookings is in no row of any file. */
         NOT_BANK,
         /** A row that names one member was for another; the subject is the hash of both. */
-        PAYS_FOR
+        PAYS_FOR,
+        /** The journal of the file that the parts name offsets a booking; without parts, none does. */
+        OFFSET,
+        /** What a correction took of a deposit from before a fork is where it belongs. */
+        MENDED;
+
+        /** The subject of such an answer about a booking. */
+        Hash about(String booking) {
+            return Hash.sha256((name() + booking).getBytes(StandardCharsets.UTF_8));
+        }
     }
 
     static BankAnswer of(Choice choice, Hash subject) {

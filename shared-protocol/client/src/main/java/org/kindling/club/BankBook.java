@@ -4,16 +4,19 @@ import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.kindling.club.BankAnswer.Choice;
 import org.kindling.club.BankMatching.Share;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.ledger.Address;
+import org.kindling.protocol.ledger.Purpose;
 
 /** The treasury's side of one reconciliation: its bookings, and how much of each is unexplained. */
 final class BankBook {
@@ -107,7 +110,9 @@ final class BankBook {
             answers.remove(answer.subject());
             answers.put(answer.subject(), answer);
         }
-        List.copyOf(answers.values()).forEach(this::apply);
+        List.copyOf(answers.values()).stream()
+                .filter(answer -> answer.choice() != Choice.OFFSET)
+                .forEach(this::apply);
     }
 
     private void add(BankEntry entry) {
@@ -199,6 +204,19 @@ final class BankBook {
                 .filter(each -> each.bankDate().isEmpty())
                 .map(each -> item(each.name()))
                 .filter(item -> item.open > 0);
+    }
+
+    /** The same for deposits that the ledger does not show. */
+    List<Item> strayMistakes() {
+        Set<Hash> known = new LinkedHashSet<>();
+        named.values().forEach(item -> item.history.forEach(entry -> known.add(entry.id())));
+        return named.values().stream()
+                .filter(item -> item.isByHand() && item.open > 0 && item.entry().units() < 0)
+                .filter(item -> item.entry().purpose().kind() == Purpose.Kind.CORRECTION
+                        && item.entry().bankDate().isEmpty()
+                        && !BankEntry.isCash(item.entry().purpose())
+                        && item.entry().corrects().filter(known::contains).isEmpty())
+                .toList();
     }
 
     long paidBack(BankEntry deposit) {

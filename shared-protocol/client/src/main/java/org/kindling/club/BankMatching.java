@@ -56,7 +56,7 @@ public final class BankMatching {
     /** In place of names: the bookings by hand that the file asks about. */
     public static final String ALL = "all";
 
-    /** How long before the bank's date a transfer may have been booked by hand. */
+    /** How long before the bank's date a transfer may have been booked by hand, for any member and amount. */
     private static final int DAYS_EARLY_MAX = 31;
 
     /** How far the dates that two formats give one transfer may differ: less than those of weekly ones. */
@@ -96,11 +96,12 @@ public final class BankMatching {
 
     /**
      * @param notBank names of bookings by hand whose rest is in no row of any file
-     * @param notHere the same for this file only
+     * @param notHere the same for this file only, and of imported rows too
+     * @param offset names of bookings whose offset moves to the journal of this file
      * @param isStrict false for a script of a34d8bc, whose deposits wait only for bookings that add up to them
      */
-    public record Wish(List<String> notBank, List<String> notHere, boolean isStrict) {
-        public static final Wish STRICT = new Wish(List.of(), List.of(), /* isStrict= */ true);
+    public record Wish(List<String> notBank, List<String> notHere, List<String> offset, boolean isStrict) {
+        public static final Wish STRICT = new Wish(List.of(), List.of(), List.of(), /* isStrict= */ true);
     }
 
     /**
@@ -191,11 +192,17 @@ public final class BankMatching {
     /**
      * @param shares that it concerns; none also before a fork, and of a deposit yet to be made
      * @param units how much of the transfer that is about, without a sign
-     * @param names of the bookings in a question
+     * @param names of the bookings in a question; if it is inherited, of the corrections that may have taken it back
      */
     public record Match(Finding finding, Hash mark, List<Share> shares, long units, List<String> names) {
         public Optional<BankEntry> entry() {
             return shares.stream().findFirst().map(Share::entry);
+        }
+
+        /** Whether it is booked, although the ledger shows no booking, as after a fork. */
+        public boolean isInherited() {
+            return shares.isEmpty()
+                    && List.of(Finding.MARKED, Finding.SAME, Finding.IMPORTED).contains(finding);
         }
 
         public boolean isBegun() {
@@ -273,7 +280,8 @@ public final class BankMatching {
     private Result result(List<String> notBank, List<String> notHere) {
         rows.forEach(this::byMark);
         open().forEach(row -> find(row, book.answers::get).ifPresent(answer -> claim(row, answer)));
-        bookedRows.values().forEach(items -> items.removeIf(item -> !item.isUnexplained()));
+        List<Item> elsewhere = chosen(notHere);
+        bookedRows.values().forEach(items -> items.removeIf(item -> !item.isUnexplained() || elsewhere.contains(item)));
         bookedRows.forEach((day, items) ->
                 bookedSums.put(day, sum(items, item -> item.entry().units() > 0 ? item.open : 0)));
         open().filter(row -> row.units() > 0).forEach(row -> rowSums.merge(row.date(), row.units(), Long::sum));
@@ -284,6 +292,10 @@ public final class BankMatching {
         byHand.removeAll(chosen(notHere));
         List<Share> settled = settle(notBank, unbooked);
         rows.stream().filter(row -> matches.containsKey(row.line())).forEach(this::checkCredit);
+        List<Item> strays = book.strayMistakes();
+        rows.stream()
+                .filter(this::precedesFork)
+                .forEach(row -> checkInherited(row, row.units() > 0 ? strays : List.of()));
         byHand.removeIf(item -> notHere.contains(ALL) || !item.isUnexplained());
         List<Transfer> incoming = open().filter(row -> row.units() > 0).toList();
         rows.stream().filter(row -> !row.is(Choice.NEW)).forEach(row -> holdBack(row, incoming));
@@ -297,24 +309,30 @@ public final class BankMatching {
     }
 
     /** The names of the bookings that a mark or an answer, also a replaced one, has tied to a row. */
-    private Set<String> tied() {
+    private Map<String, Hash> tied() {
         Set<Hash> marks = new LinkedHashSet<>();
         rows.forEach(row -> marks.addAll(row.traces().marks()));
-        Set<String> names = new LinkedHashSet<>();
-        ownBookings.values().forEach(item -> names.add(item.name));
-        ledger.answers().stream()
+        Map<String, Hash> names = new LinkedHashMap<>();
+        rows.forEach(row ->
+                Optional.ofNullable(ownBookings.get(row.line())).ifPresent(item -> names.put(item.name, row.mark())));
+        Stream.concat(ledger.answers().stream(), answers.stream())
                 .filter(answer -> marks.contains(answer.subject()))
-                .forEach(answer -> names.addAll(answer.parts().keySet()));
+                .forEach(answer -> answer.parts().keySet().forEach(name -> names.putIfAbsent(name, answer.subject())));
+        wish.offset().forEach(name -> names.putIfAbsent(named(name).name, fileOf(rows)));
         return names;
     }
 
-    /** {@link #ALL} counts once for a file, and for unbooked rows, so that a repetition takes no later booking. */
-    private List<Share> settle(List<String> names, List<Transfer> unbooked) {
-        Hash file = Hash.sha256(rows.stream()
+    static Hash fileOf(List<Transfer> rows) {
+        return Hash.sha256(rows.stream()
                 .map(row -> row.mark().hex())
                 .sorted()
                 .collect(Collectors.joining())
                 .getBytes(StandardCharsets.UTF_8));
+    }
+
+    /** {@link #ALL} counts once for a file, and for unbooked rows, so that a repetition takes no later booking. */
+    private List<Share> settle(List<String> names, List<Transfer> unbooked) {
+        Hash file = fileOf(rows);
         boolean takesAll = names.contains(ALL) && !book.answers.containsKey(file);
         List<Item> items = Stream.concat(
                         chosen(names).stream(),
@@ -376,6 +394,32 @@ public final class BankMatching {
         }
     }
 
+    /** A fork does not know which row a corrected deposit was, so each one that it could be stays open. */
+    private void checkInherited(Transfer row, List<Item> strays) {
+        Match match = matches.get(row.line());
+        if (match == null || !match.isInherited() || !wish.isStrict() && match.finding() == Finding.MARKED) {
+            return;
+        }
+        Check.argument(
+                !row.party().isAssigned()
+                        && (match.finding() != Finding.MARKED || row.is(Choice.NONE) || row.is(Choice.IMPORTED)),
+                "line %s was booked before the fork, so leave out its answer and its --assign; to move its money, use 'kindling treasury reverse' and 'kindling treasury deposit', and then give --not-bank the bookings that the preview names",
+                row.line());
+        List<String> names = new ArrayList<>();
+        for (Item item : strays) {
+            Hash subject = Choice.MENDED.about(item.name);
+            if (book.answers.containsKey(subject) || match.finding() == Finding.MARKED && item.open > row.units()) {
+                continue;
+            }
+            if (wish.notBank().contains(item.name)) {
+                remember(BankAnswer.of(Choice.MENDED, subject));
+            } else if (!wish.notHere().contains(item.name)) {
+                names.add(item.name);
+            }
+        }
+        matches.put(row.line(), new Match(match.finding(), match.mark(), List.of(), match.units(), names));
+    }
+
     /** The unexplained corrections that cut into a share. That all of a row was a mistake does not say who has it. */
     private Stream<String> missing(Share share, boolean isPaidBack) {
         List<Item> back = book.mistakes(share.entry())
@@ -397,7 +441,11 @@ public final class BankMatching {
             return false;
         }
         if (item.isByHand()) {
-            return row.daysAfter(item.day) <= DAYS_EARLY_MAX;
+            return row.daysAfter(item.day) <= DAYS_EARLY_MAX
+                    || wish.isStrict()
+                            && item.open == row.units()
+                            && hasPayer(item, row)
+                            && book.rest(item.entry()) > 0;
         }
         boolean hasId = tail(item.mark.orElseThrow()) == tail(row.mark());
         if (row.is(Choice.SECOND) || !hasId && (int) tail(item.mark.orElseThrow()) == (int) tail(row.mark())) {

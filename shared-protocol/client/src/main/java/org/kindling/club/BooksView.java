@@ -24,6 +24,11 @@ public interface BooksView {
     /** By the state, which can be ahead of {@link #requests}, and also knows what ended before a fork. */
     Progress progress(Request request);
 
+    /** What stands for a request with a counted serial: itself if it exists, or else one that members cannot guess. */
+    default Request blinded(Request counted) {
+        return counted;
+    }
+
     /** The tabs of which the account is payer or payee, unless they are closed. */
     List<TabAnswer> tabs(Address account);
 

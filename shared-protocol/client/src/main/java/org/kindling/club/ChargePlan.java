@@ -121,7 +121,9 @@ public final class ChargePlan {
             List<Reason> reasons,
             Predicate<Request> isMeant) {
         for (long serial = 0; ; serial++) {
-            Request request = Request.of(account.member(), booking, serial);
+            Request counted = Request.of(account.member(), booking, serial);
+            // The serial of a reversal can name a row of the bank.
+            Request request = booking.corrects().isPresent() ? counted : books.blinded(counted);
             Progress progress = books.progress(request);
             if (progress.equals(Progress.NONE)
                     || progress.stage() == Progress.Stage.OPEN && isMeant.test(request)

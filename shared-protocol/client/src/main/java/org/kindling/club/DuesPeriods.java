@@ -6,10 +6,12 @@ import java.util.BitSet;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 import org.kindling.api.books.RequestAnswer;
 import org.kindling.club.DuesPlan.Gap;
+import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.ledger.Amount;
 import org.kindling.protocol.ledger.Purpose;
 import org.kindling.protocol.ledger.Request;
@@ -43,10 +45,13 @@ final class DuesPeriods {
     /**
      * @param orders those of the payer in this category, newest first
      * @param asksAgain also for the days of dues that were declined, waived or ended
+     * @param replaced rivals that may have ended already
      */
-    DuesPeriods(List<RequestAnswer> orders, Terms terms, boolean asksAgain) {
+    DuesPeriods(List<RequestAnswer> orders, Terms terms, boolean asksAgain, Set<Hash> replaced) {
         this.terms = terms;
-        this.rivals = orders.stream().filter(this::isRival).toList();
+        this.rivals = orders.stream()
+                .filter(order -> isRival(order) || replaced.contains(order.id()))
+                .toList();
         BitSet newer = new BitSet();
         for (RequestAnswer order : orders) {
             Schedule schedule = BooksView.terms(order).schedule();
@@ -54,7 +59,7 @@ final class DuesPeriods {
             isChargedTwice |= rivals.contains(order) && kept.intersects(charged);
             charged.or(kept);
             if (rivals.contains(order)) {
-                given.or(days(schedule, 0, order.periods()));
+                given.or(days(schedule, 0, DuesPlan.runs(order) ? order.periods() : schedule.periods()));
             }
             BitSet lost = days(schedule, order.periods(), schedule.periods());
             lost.andNot(newer);
@@ -65,7 +70,7 @@ final class DuesPeriods {
         }
         waived.andNot(charged);
         waived.andNot(given);
-        this.hasEnded = sparesDays() && orders.stream().noneMatch(DuesPlan::runs);
+        this.hasEnded = sparesDays() && rivals.isEmpty() && orders.stream().noneMatch(DuesPlan::runs);
         for (RequestAnswer order : rivals) {
             Request old = BooksView.terms(order);
             LocalDate first = terms.schedule().day(0);
@@ -91,7 +96,7 @@ final class DuesPeriods {
         return waived.intersects(days(terms.schedule(), 0, terms.schedule().periods()));
     }
 
-    /** Whether a rival has charged days for which later dues ask, as it can after an interrupted command. */
+    /** Whether a rival has charged days for which later dues ask. */
     boolean isChargedTwice() {
         return isChargedTwice;
     }
@@ -145,7 +150,7 @@ final class DuesPeriods {
 
     /** How many periods an order charges once the rivals have ended. */
     private int kept(RequestAnswer order) {
-        if (!rivals.contains(order)) {
+        if (!rivals.contains(order) || !DuesPlan.runs(order)) {
             return order.periods();
         }
         return order.paid() + (order.waits() ? 0 : Math.toIntExact(order.arrears() / order.amount()));

@@ -3,13 +3,17 @@ package org.kindling.club;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.LongFunction;
 import org.kindling.api.books.BookingKind;
 import org.kindling.api.books.RequestAnswer;
+import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.PublicKey;
+import org.kindling.protocol.internal.Payloads;
 import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Payload;
 import org.kindling.protocol.ledger.Progress;
@@ -18,12 +22,13 @@ import org.kindling.protocol.ledger.Request;
 import org.kindling.protocol.ledger.Schedule;
 
 /**
- * Asks for dues so that no day is paid for twice. Dues of the same category with other terms end last. Rationale: until
- * then the ledger tells a repeated plan what is left to do.
+ * Asks for dues so that no day is paid for twice. Dues of the same category with other terms end. A caller that
+ * remembers its steps ends them first, so that they cannot run on into the new ones after an interruption.
  */
 public final class DuesPlan {
     private final BooksView books;
     private final Wish wish;
+    private final Set<Hash> replaced;
     private final Map<Batch, List<Payload.Ask.Share>> batches = new LinkedHashMap<>();
     private final List<Payload> endings = new ArrayList<>();
     private final List<Finding> findings = new ArrayList<>();
@@ -60,7 +65,7 @@ public final class DuesPlan {
         WAIVED,
         /** Some days would have no dues. If that is avoidable, the payer is left out. */
         GAP,
-        /** Replaced dues have charged days for which later ones ask, as they can after an interruption. */
+        /** Replaced dues have charged days for which later ones ask, as a34d8bc could leave them. */
         CHARGED_TWICE,
         /** The state has exactly this request, and the list does not: it was made a moment ago, or before a fork. */
         JUST_ASKED
@@ -80,14 +85,26 @@ public final class DuesPlan {
     /** What one transaction can ask of several payers. */
     private record Batch(Purpose purpose, Schedule schedule, long serial) {}
 
-    private DuesPlan(BooksView books, Wish wish) {
+    private DuesPlan(BooksView books, Wish wish, Set<Hash> replaced) {
+        this.replaced = replaced;
         this.books = books;
         this.wish = wish;
     }
 
     /** The requests that are missing, then the answers that end replaced dues. */
     public static Plan<Finding> of(BooksView books, Wish wish) {
-        return new DuesPlan(books, wish).plan();
+        return continuing(books, wish, List.of());
+    }
+
+    /** @param earlier what an interrupted run has signed; the dues that it has ended count as replaced, not waived */
+    public static Plan<Finding> continuing(BooksView books, Wish wish, List<Payload> earlier) {
+        Set<Hash> replaced = new LinkedHashSet<>();
+        for (Payload step : earlier) {
+            Payloads.answer(step)
+                    .filter(answer -> answer.action() != Payload.Answer.Action.ACCEPT)
+                    .ifPresent(answer -> replaced.add(answer.request().id()));
+        }
+        return new DuesPlan(books, wish, replaced).plan();
     }
 
     /** Whether a request needs this plan. Two single payments are two, whatever they are for. */
@@ -143,7 +160,10 @@ public final class DuesPlan {
     private boolean add(Payload.Ask.Share share, List<RequestAnswer> orders) {
         PublicKey payer = share.payer();
         DuesPeriods periods = new DuesPeriods(
-                orders, new DuesPeriods.Terms(share.amount(), wish.purpose(), wish.schedule()), wish.asksAgain());
+                orders,
+                new DuesPeriods.Terms(share.amount(), wish.purpose(), wish.schedule()),
+                wish.asksAgain(),
+                replaced);
         if (!wish.replaces() && !periods.rivals().isEmpty()) {
             note(Reason.OTHER_TERMS, payer);
             return false;
@@ -162,7 +182,7 @@ public final class DuesPlan {
             note(Reason.CHARGED_TWICE, payer);
         }
         periods.asks().forEach(part -> ask(payer, part, orders));
-        periods.rivals().forEach(order -> endings.add(ending(order)));
+        periods.rivals().stream().filter(DuesPlan::runs).forEach(order -> endings.add(ending(order)));
         return true;
     }
 
@@ -174,13 +194,15 @@ public final class DuesPlan {
                 .map(BooksView::terms)
                 .filter(earlier -> earlier.equals(numbered.apply(earlier.serial())))
                 .count();
-        Progress known = books.progress(numbered.apply(serial));
+        Request request = books.blinded(numbered.apply(serial));
+        Progress known = books.progress(request);
         while (!known.equals(Progress.NONE) && known.periods() == 0 && wish.asksAgain()) {
-            serial++;
-            known = books.progress(numbered.apply(serial));
+            request = books.blinded(numbered.apply(++serial));
+            known = books.progress(request);
         }
         if (known.equals(Progress.NONE)) {
-            batches.computeIfAbsent(new Batch(part.purpose(), part.schedule(), serial), any -> new ArrayList<>())
+            batches.computeIfAbsent(
+                            new Batch(part.purpose(), part.schedule(), request.serial()), any -> new ArrayList<>())
                     .add(new Payload.Ask.Share(payer, part.amount()));
         } else {
             note(Reason.JUST_ASKED, payer);

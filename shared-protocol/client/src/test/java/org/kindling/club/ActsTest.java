@@ -29,6 +29,17 @@ final class ActsTest {
     }
 
     @Test
+    void payersShareNoRandomSerialAndASecondRunGivesTheSame() {
+        Payload.Ask bill = new Payload.Ask(shares(0, 3), FOOD, Schedule.ONCE, 1L << 40);
+
+        assertThat(Acts.oneForEach(bill, true))
+                .isEqualTo(Acts.oneForEach(bill, true))
+                .extracting(part -> ((Payload.Ask) part).serial())
+                .doesNotHaveDuplicates()
+                .doesNotContain(bill.serial());
+    }
+
+    @Test
     void otherwiseAndWithAMarkAnActStaysWhole() {
         Payload marked = booking("Anna", "Ben").onlyOnce(Hash.ZERO);
 

@@ -134,7 +134,7 @@ final class BankImportsTest {
         BankEntry wrong = first.held().get(0);
         first.takeBack(wrong, 40);
         List<String> name = List.of(wrong.name());
-        BankBalance silent = new BankBalance(Set.of(), List.of(), List.of());
+        BankBalance silent = new BankBalance(Set.of(), List.of(), List.of(), Map.of(), List.of());
 
         assertThat(first.nextFile(List.of(), List.of()).differences()).hasSize(1);
         assertThat(first.nextFile(name, List.of()).offsets()).isEmpty();
@@ -158,11 +158,74 @@ final class BankImportsTest {
         row.check(row.run(Choice.NONE), 40);
     }
 
+    @Test
+    void noAnswersMakeTwoJournalsOffsetOneBooking() {
+        int refusals = 0;
+        for (int seed = 1; seed < 600; seed += 2) {
+            World world = new World(seed);
+            World.Mistakes row = world.new Mistakes();
+            BankEntry wrong = row.held().get(0);
+            row.takeBack(wrong, 40);
+            Map<Format, Long> journals = new HashMap<>();
+            for (int step = 0; step < 8; step++) {
+                row.format = world.any(List.of(Format.values()));
+                row.day = START.plusDays(row.format == Format.BY_VALUE_DAY ? 4 : 0);
+                row.notBank = world.any(List.of(List.of(), List.of(wrong.name())));
+                Choice choice = world.any(List.of(Choice.NONE, Choice.NEW, Choice.IGNORED, Choice.SAME));
+
+                BankBalance balance =
+                        (choice == Choice.SAME ? row.run(choice, wrong.name()) : row.run(choice)).balance();
+
+                refusals += balance.elsewhere().size();
+                if (balance.elsewhere().isEmpty()) {
+                    journals.put(row.format, Share.sum(balance.offsets()));
+                }
+                assertThat(journals.values().stream().reduce(0L, Long::sum))
+                        .as("seed %s", seed)
+                        .isIn(0L, 40L);
+            }
+        }
+        assertThat(refusals).isGreaterThan(100);
+    }
+
+    @Test
+    void anEqualRowOfASecondAccountOffsetsNothing() {
+        World.Mistakes row = new World(1).new Mistakes();
+        row.takeBack(row.held().get(0), 40);
+        row.format = Format.CAMT;
+
+        BankBalance balance = row.run(Choice.NEW).balance();
+
+        assertThat(balance.offsets()).isEmpty();
+        assertThat(balance.differences()).hasSize(1);
+    }
+
+    @Test
+    void onlyAnAnswerForItsFileSettlesTheReversalOfAnInheritedRow() {
+        World world = new World(1);
+        World.Mistakes row = world.new Mistakes();
+        BankEntry deposit = row.held().get(0);
+        world.fork();
+        List<String> back = List.of(row.takeBack(deposit, 40).name());
+        row.notBank = back;
+        row.format = Format.CAMT;
+        row.run(Choice.IGNORED);
+        row.notBank = List.of();
+        row.format = Format.BY_VALUE_DAY;
+
+        assertThat(row.run(Choice.IMPORTED).matches().get(0).names()).isEqualTo(back);
+        row.notBank = back;
+        row.run(Choice.NONE);
+        row.notBank = List.of();
+        assertThat(isSettled(row.run(Choice.NONE))).isTrue();
+    }
+
     private static boolean isSettled(Result result) {
         return result.unexplained().isEmpty()
                 && result.answers().isEmpty()
                 && result.matches().values().stream()
                         .allMatch(match -> !match.isBegun()
+                                && match.names().isEmpty()
                                 && List.of(Finding.MARKED, Finding.SAME, Finding.IMPORTED)
                                         .contains(match.finding()));
     }
@@ -270,7 +333,7 @@ final class BankImportsTest {
                         own.get(0).mark().orElseThrow(),
                         Optional.of(own.get(0).member()));
                 BankMatching.Wish all =
-                        new BankMatching.Wish(List.of(BankMatching.ALL), List.of(), /* isStrict= */ true);
+                        new BankMatching.Wish(List.of(BankMatching.ALL), List.of(), List.of(), /* isStrict= */ true);
                 assertThat(BankMatching.of(List.of(old), books, all).answers())
                         .as("seed %s", seed)
                         .isEmpty();
@@ -433,6 +496,7 @@ final class BankImportsTest {
             private final Event event = events.get(0);
             private Format format = Format.CSV;
             private List<String> notBank = List.of();
+            private List<String> offset = List.of();
             private String member = "Ben";
             private LocalDate day = START;
 
@@ -455,7 +519,7 @@ final class BankImportsTest {
                     takeBack(held, 40);
                     assertThat(isSettled(run(Choice.NONE))).as("seed %s", seed).isFalse();
                     if (random.nextBoolean()) {
-                        check(run(Choice.IGNORED), 0);
+                        check(replacing(run(Choice.IGNORED)), 0);
                     }
                     member = any(MEMBERS);
                     if (random.nextBoolean()) {
@@ -473,7 +537,7 @@ final class BankImportsTest {
                 return BankMatching.of(
                                 List.of(plain(0, START.plusDays(2), 40, Hash.ZERO, Optional.empty())),
                                 new BankMatching.Ledger(ledger, BankAnswer.in(notes), any -> false, forkDay),
-                                new BankMatching.Wish(corrected, notHere, /* isStrict= */ true))
+                                new BankMatching.Wish(corrected, notHere, List.of(), /* isStrict= */ true))
                         .balance();
             }
 
@@ -492,7 +556,7 @@ final class BankImportsTest {
                             .matches()
                             .get(0);
                 }
-                check(run(Choice.NONE), 40);
+                check(replacing(run(Choice.NONE)), 40);
             }
 
             void divide() {
@@ -507,7 +571,18 @@ final class BankImportsTest {
                 } else {
                     notBank = List.of(back.name(), rest.name());
                 }
-                check(run(Choice.NONE), 40);
+                check(replacing(run(Choice.NONE)), 40);
+            }
+
+            /** Answers that this format's journal replaces that of the others. */
+            private Result replacing(Result asked) {
+                offset = Stream.concat(
+                                asked.balance().differences().stream(), asked.balance().elsewhere().keySet().stream())
+                        .map(share -> share.entry().name())
+                        .toList();
+                run(Choice.NONE);
+                offset = List.of();
+                return run(Choice.NONE);
             }
 
             private void check(Result result, long units) {
@@ -522,6 +597,8 @@ final class BankImportsTest {
                         .isEqualTo(units)
                         .isEqualTo(Share.sum(match.shares()));
                 assertThat(result.balance().differences()).as("seed %s", seed).isEmpty();
+                assertThat(result.balance().elsewhere()).as("seed %s", seed).isEmpty();
+                assertThat(result.balance().claims()).as("seed %s", seed).isEmpty();
                 assertThat(inBank - Share.sum(result.balance().offsets()))
                         .as("seed %s", seed)
                         .isEqualTo(Share.sum(
@@ -560,8 +637,8 @@ final class BankImportsTest {
                 Result result = BankMatching.of(
                         List.of(row),
                         new BankMatching.Ledger(ledger, BankAnswer.in(notes), any -> false, forkDay),
-                        new BankMatching.Wish(notBank, List.of(), /* isStrict= */ true));
-                result.answers()
+                        new BankMatching.Wish(notBank, List.of(), offset, /* isStrict= */ true));
+                Stream.concat(result.answers().stream(), result.balance().claims().stream())
                         .forEach(answer -> answer.asks(serial++).forEach(ask -> notes.addAll(ask.requests(TREASURY))));
                 Match match = result.matches().get(0);
                 if (match.finding() == Finding.NEW || match.finding() == Finding.TO_REBOOK) {
@@ -603,7 +680,7 @@ final class BankImportsTest {
                                 mark -> inherited.stream()
                                         .anyMatch(entry -> entry.mark().equals(Optional.of(mark))),
                                 forkDay),
-                        new BankMatching.Wish(notBank, notHere, /* isStrict= */ true));
+                        new BankMatching.Wish(notBank, notHere, List.of(), /* isStrict= */ true));
             }
 
             private Transfer row(Event event) {

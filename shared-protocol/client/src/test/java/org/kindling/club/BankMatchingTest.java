@@ -31,7 +31,8 @@ import org.kindling.protocol.ledger.Schedule;
 /**
  * A row reads {@code day:member:amount:mark}, with {@code r} for a return, and {@code !}, {@code +} or {@code =} for
  * assigned, new or same. An entry has {@code hand} or {@code back} in place of a mark; a debit corrects the
- * first one. Answers name entries by number. A fork is on day 10, and inherits the mark {@code old}.
+ * first one. Answers name entries by number. A fork is on day 10, and inherits the mark {@code old}. A finding
+ * with {@code ?} may have been taken back since.
  */
 final class BankMatchingTest {
     private static final Request BEGUN =
@@ -141,6 +142,25 @@ final class BankMatchingTest {
         fork                          | 5:Ben:9:old 12:Ben:-9:r       | marked unclear-return
         fork 11:Ben:8:a               | 12:Ben:-9:r!                  | unclear-return
         fork 11:Ben:9:a               | 12:Ben:-9:r                   | maybe-return
+        fork 12:Ben:-9:hand           | 5:Ben:9:old                   | marked?
+        fork 12:Anna:-4:hand          | 5:Ben:9:old 6:Ben:3:a=fork    | marked? same?
+        fork                          | 5:Ben:9:old+                  | refused
+        fork                          | 5:Anna:9:old!                 | refused
+        fork                          | 5:Ben:9:old=fork              | refused
+        fork                          | 5:Anna:9:a=fork!              | refused
+        fork                          | 5:Anna:-9:r=fork!             | refused
+        script fork                   | 5:Anna:9:old!                 | marked
+        fork 12:Ben:-10:hand          | 5:Ben:9:old                   | marked
+        fork 12:Ben:-9:back           | 5:Ben:9:old                   | marked
+        fork 12:Ben:-9:cash           | 5:Ben:9:old                   | marked
+        fork 12:Ben:-9:hand           | 5:Ben:9:old 12:Ben:-9:r=0     | marked same
+        fork 11:Ben:9:a 12:Ben:-9:hand | 5:Ben:9:old                  | marked
+        fork 12:Anna:9:hand           | 5:Ben:9:old=0                 | refused
+        script fork 12:Ben:-9:hand    | 5:Ben:9:old                   | marked
+        5:Ben:9:hand                  | 300:Ben:9:a 300:Ben:8:b       | maybe-same new
+        5:Ben:9:hand                  | 300:Ben:9:a= 330:Ben:9:b      | same new
+        5:Ben:9:hand 6:Ben:-9:hand    | 300:Ben:9:a                   | new
+        script 5:Ben:9:hand           | 300:Ben:9:a                   | new
         """)
     void aBookingExplainsOneTransfer(String ledger, String file, String findings) {
         List<BankEntry> entries = new ArrayList<>();
@@ -175,14 +195,18 @@ final class BankMatchingTest {
                         .mapToObj(line -> row(line, rows[line]))
                         .toList(),
                 books,
-                new BankMatching.Wish(List.of(), List.of(), !ledger.startsWith("script")));
+                new BankMatching.Wish(List.of(), List.of(), List.of(), !ledger.startsWith("script")));
 
         if (findings.equals("refused")) {
             assertThatIllegalArgumentException().isThrownBy(matching::get).withMessageContaining("line");
         } else {
             assertThat(new TreeMap<>(matching.get().matches())
                             .values().stream()
-                                    .map(match -> Slug.of(match.finding()))
+                                    .map(match -> Slug.of(match.finding())
+                                            + (match.isInherited()
+                                                            && !match.names().isEmpty()
+                                                    ? "?"
+                                                    : ""))
                                     .collect(Collectors.joining(" ")))
                     .as("%s | %s", ledger, file)
                     .isEqualTo(findings);

@@ -28,13 +28,13 @@ public final class WalletFiles {
             schedules schema sending state stores submissions tabs text till validators waiting watching wordlist
             words""";
     private static final String WALLET = """
-            charging takeover
+            charging children takeover
             asking attachments booking books camera chart cheques contents cosign creation database debts decisions
             deeds documents dom dues fields files frames handover home key-change language main migration modules more
             navigation origin partners pay picker pictures pledges receive recovery refusals repeats requests retry
             secrets settings sharing signers signing start statement storage succession tabs till treasurer treasury
             uploads wallet plans/club plans/dues plans/handover plans/plan plans/removal plans/write-off texts/de
-            texts/en texts/es texts/fr""";
+            names texts/en texts/es texts/fr""";
 
     /** By path; the page loads its libraries from its own host. */
     private static final Map<String, String> LIBRARIES = new TreeMap<>(Map.of(
@@ -52,8 +52,9 @@ public final class WalletFiles {
             "json", "application/manifest+json",
             "svg", "image/svg+xml");
 
-    /** A comment with which a line begins; no text in our scripts has such a line. */
-    private static final Pattern COMMENT_LINES = Pattern.compile("(?m)^ *+(?://.*|/\\*\\*(?s:.*?)\\*/)");
+    /** A comment with which a line begins, or a type within a line; no text in our scripts has either. */
+    private static final Pattern COMMENTS =
+            Pattern.compile("(?m)^ *+(?://.*|/\\*\\*(?s:.*?)\\*/)|/\\*\\* @type \\{.*?} \\*/");
 
     private WalletFiles() {}
 
@@ -74,15 +75,14 @@ public final class WalletFiles {
         return Stream.concat(files.stream(), Stream.of(worker(files))).toList();
     }
 
-    /** Our scripts go without their comments, which saves a phone a sixth of the bytes. Line numbers stay. */
+    /** Our scripts go without comments and indentation, which saves a sixth of the bytes. Line numbers stay. */
     private static Bytes content(String path) {
         if (LIBRARIES.containsKey(path) || !path.endsWith(".js")) {
             return read(LIBRARIES.getOrDefault(path, path));
         }
-        String script = COMMENT_LINES
-                .matcher(new String(read(path).toArray(), StandardCharsets.UTF_8))
+        String script = COMMENTS.matcher(new String(read(path).toArray(), StandardCharsets.UTF_8))
                 .replaceAll(comment -> "\n".repeat((int) comment.group().lines().count() - 1));
-        return Bytes.wrap(script.getBytes(StandardCharsets.UTF_8));
+        return Bytes.wrap(script.replaceAll("(?m)^ +", "").getBytes(StandardCharsets.UTF_8));
     }
 
     /** The service worker changes with any file, which makes browsers store them all anew. */

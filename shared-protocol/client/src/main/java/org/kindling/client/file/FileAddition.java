@@ -1,10 +1,6 @@
 package org.kindling.client.file;
 
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.channels.Channels;
-import java.nio.channels.FileChannel;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
@@ -25,14 +21,11 @@ import org.kindling.protocol.Fault;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.file.Content;
 import org.kindling.protocol.file.FileEntry;
-import org.kindling.protocol.file.FileHasher;
 import org.kindling.protocol.file.FileRecord;
 import org.kindling.protocol.ledger.Payload;
 
 /** One call that adds files: hashes them, asks for room, and then alternates between records and uploads. */
 final class FileAddition {
-
-    private static final int BUFFER_BYTES = 64 << 10;
 
     private final LedgerAccess peer;
     private final SharedFiles files;
@@ -130,21 +123,8 @@ final class FileAddition {
     }
 
     private Hashed hashed(LocalFile file, StageCounter counter) throws IOException {
-        FileEntry entry = hash(file.path(), file.name(), counter);
+        FileEntry entry = FileHashing.of(file.path(), file.name(), counter);
         return new Hashed(id(entry), file, entry);
-    }
-
-    static FileEntry hash(Path path, String name, StageCounter counter) throws IOException {
-        FileHasher hasher = new FileHasher();
-        byte[] buffer = new byte[BUFFER_BYTES];
-        try (FileChannel channel = FileChannel.open(path);
-                InputStream in = Channels.newInputStream(channel)) {
-            for (int length = in.read(buffer); length >= 0; length = in.read(buffer)) {
-                hasher.add(buffer, 0, length);
-                counter.add(length);
-            }
-        }
-        return hasher.finish(name);
     }
 
     private Hash id(FileEntry entry) {

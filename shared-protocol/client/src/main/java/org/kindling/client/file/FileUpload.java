@@ -5,7 +5,9 @@ import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import org.kindling.api.PeerRoutes;
 import org.kindling.api.file.FileAnswer;
 import org.kindling.api.file.UploadAnswer;
@@ -14,6 +16,7 @@ import org.kindling.client.http.RouteClient;
 import org.kindling.client.http.UnreachableException;
 import org.kindling.client.internal.LedgerAccess;
 import org.kindling.client.internal.Retries;
+import org.kindling.protocol.file.Content;
 import org.kindling.protocol.internal.Wait;
 
 /** Sends the bytes of one listed file, from where the peer has stopped. */
@@ -34,19 +37,28 @@ final class FileUpload {
 
     private static final Set<String> BUSY = Set.of("busy", "too-many-transfers", "too-many-requests");
 
+    /** From this size on, the larger parts that the operator's API takes are worth a try. */
+    private static final long LARGE_FILE_BYTES = 8L * UploadAnswer.BYTES_MAX;
+
+    /** A link that carries a part in this time carries a large one long before any timeout. */
+    private static final Duration FAST = Duration.ofSeconds(1);
+
     private final LedgerAccess peer;
     private final FileAnswer file;
     private final Path path;
     private final StageCounter counter;
+    private LargePart latest = new LargePart(0, new CompletableFuture<>());
     private long offset;
     private long sent;
     private boolean wasAnswerLost;
+    private boolean mayTryLargeParts;
 
     FileUpload(LedgerAccess peer, FileAnswer file, Path path, StageCounter counter) {
         this.peer = peer;
         this.file = file;
         this.path = path;
         this.counter = counter;
+        this.mayTryLargeParts = file.size() >= LARGE_FILE_BYTES && peer.uploadBytes() >= UploadAnswer.PUBLIC_BYTES_MAX;
     }
 
     /** @return the bytes that were sent */
@@ -70,8 +82,13 @@ final class FileUpload {
             long furthest = offset;
             for (int setbacks = 0; offset < file.size(); furthest = Math.max(furthest, offset)) {
                 long before = offset;
-                byte[] part = read(in);
+                byte[] part = new byte[(int) Math.min(peer.uploadBytes(), file.size() - offset)];
+                read(in, offset, part);
+                Wait slow = Wait.upTo(FAST);
                 send(part);
+                if (mayTryLargeParts && offset > before && !slow.isOver()) {
+                    sendLargeParts(in);
+                }
                 if (offset == 0 && before > 0 && before + part.length == file.size() && wasAnswerLost) {
                     // The peer has discarded all, so the lost answer was a refusal of the content.
                     return false;
@@ -92,15 +109,71 @@ final class FileUpload {
         }
     }
 
-    private byte[] read(FileChannel in) throws IOException {
-        byte[] part = new byte[(int) Math.min(peer.uploadBytes(), file.size() - offset)];
-        ByteBuffer rest = ByteBuffer.wrap(part);
-        while (rest.hasRemaining()) {
-            if (in.read(rest, offset + rest.position()) < 0) {
+    /** Leaves the end, and every failure, to the ordinary parts: a proxy may refuse a large one in any way. */
+    private void sendLargeParts(FileChannel in) throws IOException {
+        mayTryLargeParts = false;
+        latest = new LargePart(offset, CompletableFuture.completedFuture(true));
+        // One part travels while the peer stores the other.
+        FileWorkers.map(List.of(new byte[UploadAnswer.BYTES_MAX], new byte[UploadAnswer.BYTES_MAX]), bytes -> {
+            while (sendsLargePart(in, bytes)) {
+                // The next one follows.
+            }
+            return bytes;
+        });
+    }
+
+    private record LargePart(long end, CompletableFuture<Boolean> isStored) {}
+
+    private boolean sendsLargePart(FileChannel in, byte[] bytes) throws IOException {
+        CompletableFuture<Boolean> isStored = new CompletableFuture<>();
+        try {
+            LargePart earlier;
+            synchronized (this) {
+                earlier = latest;
+                if (file.size() - earlier.end() <= bytes.length) {
+                    return false;
+                }
+                latest = new LargePart(earlier.end() + bytes.length, isStored);
+                read(in, earlier.end(), bytes);
+            }
+            long received = tryPut(earlier.end(), bytes);
+            if (!earlier.isStored().join()) {
+                return false;
+            }
+            // A part that has overtaken the earlier one was ignored.
+            if (received >= 0 && received < offset) {
+                received = tryPut(offset, bytes);
+            }
+            if (received != offset + bytes.length) {
+                return false;
+            }
+            sent += bytes.length;
+            moveTo(received);
+            return isStored.complete(true);
+        } finally {
+            isStored.complete(false);
+        }
+    }
+
+    /** The next offset; -1 after any failure. */
+    private long tryPut(long at, byte[] part) throws IOException {
+        return peer.call(route -> {
+            try {
+                return put(route, at, part).received();
+            } catch (IOException refused) {
+                return -1L;
+            }
+        });
+    }
+
+    private void read(FileChannel in, long at, byte[] part) throws IOException {
+        for (int done = 0, count; done < part.length; done += count) {
+            // The JDK copies through a buffer of this size, which fits the processor's cache.
+            count = in.read(ByteBuffer.wrap(part, done, Math.min(Content.PIECE_BYTES, part.length - done)), at + done);
+            if (count < 0) {
                 throw changed();
             }
         }
-        return part;
     }
 
     private void send(byte[] part) throws IOException {

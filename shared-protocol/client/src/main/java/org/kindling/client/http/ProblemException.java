@@ -3,6 +3,7 @@ package org.kindling.client.http;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import org.kindling.api.json.Answer;
+import org.kindling.api.json.JsonInline;
 import org.kindling.api.json.MalformedJsonException;
 import org.kindling.api.problem.ProblemDetails;
 import org.kindling.protocol.Fault;
@@ -30,11 +31,18 @@ public final class ProblemException extends IOException {
 
     /** A refusal that the client has established itself. */
     public static ProblemException of(Fault fault, String detail) {
+        return established(Answer.of(new RouteClient.BareProblem(422, detail, fault.slug())));
+    }
+
+    /** The same with a more exact {@link #code}. */
+    public static ProblemException of(Fault fault, String code, String detail) {
+        record Exact(@JsonInline RouteClient.BareProblem problem, String reason) {}
+        return established(Answer.of(new Exact(new RouteClient.BareProblem(422, detail, fault.slug()), code)));
+    }
+
+    private static ProblemException established(Answer<?> problem) {
         try {
-            return new ProblemException(
-                    422,
-                    Answer.of(new RouteClient.BareProblem(422, detail, fault.slug()))
-                            .as(ProblemDetails.class));
+            return new ProblemException(422, problem.as(ProblemDetails.class));
         } catch (MalformedJsonException e) {
             throw new IllegalStateException(e);
         }

@@ -12,13 +12,14 @@ import org.kindling.api.ApiRoute;
 import org.kindling.api.PeerRoutes;
 import org.kindling.api.chain.Confirmation;
 import org.kindling.api.chain.NetworkAnswer;
+import org.kindling.api.ledger.AccountAnswer;
 import org.kindling.api.ledger.HistoryAnswer;
+import org.kindling.api.ledger.PayloadSummary;
 import org.kindling.api.ledger.TransactionAnswer;
 import org.kindling.api.ledger.TransactionSummary;
 import org.kindling.client.http.ProblemException;
 import org.kindling.client.http.RouteClient;
 import org.kindling.client.http.UnreachableException;
-import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.internal.Feature;
 import org.kindling.protocol.ledger.Transaction;
 
@@ -96,6 +97,21 @@ public final class DirectRoute implements SendRoute {
         return replies;
     }
 
+    /** False if this peer may be too old to prevent a replacement, and a waiting transaction may have the nonce. */
+    public boolean isSafeToRepeat(Transaction transaction) throws IOException {
+        if (network.epoch().isPresent()) {
+            return true;
+        }
+        long nonce = transaction.body().nonce();
+        AccountAnswer account =
+                peer.call(PeerRoutes.ACCOUNT.at(transaction.sender().text(network.addressPrefix())));
+        return nonce < account.nonce()
+                || nonce == account.nextNonce()
+                || peer.find(PeerRoutes.TRANSACTION.at(transaction.id().hex()))
+                        .filter(known -> known.drop().isEmpty())
+                        .isPresent();
+    }
+
     private boolean lacksRoute(PeerReply reply) {
         return network.epoch().isEmpty()
                 && !Feature.BOOKS.isIn(network.versionOfRules())
@@ -116,7 +132,7 @@ public final class DirectRoute implements SendRoute {
 
     /** The nonces of a fork say nothing about a transaction of the network before it. */
     @Override
-    public Optional<Hash> finalUser(Transaction transaction) throws IOException {
+    public Optional<NonceUser> finalUser(Transaction transaction) throws IOException {
         if (!transaction.body().network().equals(network.id())) {
             return Optional.empty();
         }
@@ -127,7 +143,12 @@ public final class DirectRoute implements SendRoute {
                         || user.inclusion()
                                 .filter(block -> block.backing().isEmpty() && block.depth() > FINAL_DEPTH)
                                 .isPresent())
-                .map(TransactionAnswer::id);
+                .flatMap(TransactionAnswer::transaction)
+                // With the expiry 0, the ledger has written it for a transaction that failed.
+                .map(user -> new NonceUser(
+                        user.id(),
+                        user.expiry() != 0
+                                && user.payload().equals(new PayloadSummary.Notarisation(transaction.id()))));
     }
 
     /** The transaction in a block that has used this nonce. */

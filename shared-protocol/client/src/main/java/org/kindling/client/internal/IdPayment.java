@@ -97,6 +97,9 @@ final class IdPayment {
         outcome.transaction().ifPresent(sent::add);
 
         obstacle = outcome.failure();
+        if (obstacle.filter(InFlight::isCancellation).isPresent()) {
+            failure = PaymentUnknownException.cancelled(id);
+        }
         refusals = obstacle.filter(IdPayment::isRefusal).isPresent() ? refusals + 1 : 0;
         if (refusals > 0
                 && obstacle.orElseThrow() instanceof ProblemException refusal

@@ -10,8 +10,8 @@ import org.kindling.api.ledger.SubmitRequest;
 import org.kindling.client.http.ProblemException;
 import org.kindling.client.http.UnreachableException;
 import org.kindling.protocol.Fault;
-import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.ledger.Transaction;
+import org.kindling.protocol.proof.JournalPage;
 
 /**
  * What is known about one signed transaction: it is acknowledged, certainly not made, or in doubt. Decides by the
@@ -20,6 +20,8 @@ import org.kindling.protocol.ledger.Transaction;
 public final class InFlight {
     /** Codes that a peer gives without a verdict. */
     private static final Set<String> UNDECIDED = Set.of("undecided", "storage-failed", "stopped", "internal");
+
+    private static final String CANCELLED = "cancelled";
 
     private final Transaction transaction;
     private Optional<String> attempt;
@@ -38,7 +40,9 @@ public final class InFlight {
 
     /** @param attempt empty for a peer of an earlier release, whose refusal of the only request must do */
     public static InFlight forTrustedPeer(Transaction transaction, Optional<String> attempt) {
-        return new InFlight(transaction, attempt, /* takesWord= */ attempt.isEmpty(), /* mayBeTaken= */ false);
+        return JournalPage.isIrrefutable(transaction)
+                ? inDoubt(transaction)
+                : new InFlight(transaction, attempt, /* takesWord= */ attempt.isEmpty(), /* mayBeTaken= */ false);
     }
 
     /** One that was sent before, or goes to peers that are not trusted: only the ledger can refute it. */
@@ -69,18 +73,30 @@ public final class InFlight {
     }
 
     /** @param user the final transaction that has its nonce */
-    void nonceUsedBy(Hash user) {
-        if (user.equals(transaction.id())) {
-            acknowledgement = Optional.of(new SubmitAnswer(user, SubmitAnswer.Level.KNOWN));
-        } else {
-            isNotMade = true;
-            last = new PeerReply.Failed(
-                    PeerReply.Reason.OUT_OF_TURN,
-                    ProblemException.of(
-                            Fault.NONCE_USED,
-                            "transaction " + transaction.id().hex() + " is not made: its nonce was used by "
-                                    + user.hex()));
+    void nonceUsedBy(SendRoute.NonceUser user) {
+        if (user.id().equals(transaction.id())) {
+            acknowledgement = Optional.of(new SubmitAnswer(user.id(), SubmitAnswer.Level.KNOWN));
+            return;
         }
+        if (JournalPage.isIrrefutable(transaction)) {
+            last = new PeerReply.Failed(
+                    PeerReply.Reason.REFUSED,
+                    ProblemException.of(
+                            Fault.NONCE_USED, "the checked child shows another transaction with this nonce"));
+            return;
+        }
+        String notMade = "transaction " + transaction.id().hex() + " is not made: ";
+        String rival = user.id().hex();
+        ProblemException failure = user.cancels()
+                ? ProblemException.of(Fault.NONCE_USED, CANCELLED, notMade + "it was cancelled by " + rival)
+                : ProblemException.of(Fault.NONCE_USED, notMade + "its nonce was used by " + rival);
+        isNotMade = true;
+        last = new PeerReply.Failed(PeerReply.reasonOf(failure), failure);
+    }
+
+    /** Whether signing again would undo what the owner has done. */
+    public static boolean isCancellation(IOException failure) {
+        return failure instanceof ProblemException problem && problem.code().equals(CANCELLED);
     }
 
     SubmitRequest request() {

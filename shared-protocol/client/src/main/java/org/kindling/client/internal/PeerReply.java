@@ -52,7 +52,8 @@ public sealed interface PeerReply {
                     "422 mempool-full",
                     "503 too-fast",
                     "503 too-many-unsettled" -> Reason.NO_ROOM;
-            case "409 not-next", "422 nonce-used", "422 nonce-gap", "422 conflicting-transaction" -> Reason.OUT_OF_TURN;
+            case "409 not-next", "422 nonce-used", "422 nonce-gap", "422 conflicting-transaction" ->
+                InFlight.isCancellation(failure) ? Reason.REFUSED : Reason.OUT_OF_TURN;
             default -> problem.status() == 422 || problem.status() == 403 ? Reason.REFUSED : Reason.UNKNOWN;
         };
     }

@@ -7,17 +7,21 @@ import java.util.function.BooleanSupplier;
 import org.kindling.client.payment.Outcome;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.ledger.Transaction;
+import org.kindling.protocol.proof.JournalPage;
 
 /** The way of signed transactions to the ledger, through a trusted peer or through public listeners. */
 public interface SendRoute {
     /** Requests for a transaction in doubt, even if its time is over. */
     int REQUESTS_MIN = 3;
 
+    /** The transaction that has used the nonce of another, and whether its account has cancelled that one by it. */
+    record NonceUser(Hash id, boolean cancels) {}
+
     /** Makes one request, and returns a reply for each. */
     List<PeerReply> submit(List<InFlight> transactions);
 
     /** The final transaction with the sender and the nonce of this one; empty if none is known. */
-    Optional<Hash> finalUser(Transaction transaction) throws IOException;
+    Optional<NonceUser> finalUser(Transaction transaction) throws IOException;
 
     /**
      * Submits the same bytes until none is in doubt, the peer keeps refusing, or the time is over.
@@ -65,7 +69,8 @@ public interface SendRoute {
     /** Asks once, and sends nothing. */
     default Outcome outcome(Transaction transaction) throws IOException {
         return finalUser(transaction)
-                .map(user -> user.equals(transaction.id()) ? Outcome.MADE : Outcome.NOT_MADE)
+                .filter(user -> user.id().equals(transaction.id()) || !JournalPage.isIrrefutable(transaction))
+                .map(user -> user.id().equals(transaction.id()) ? Outcome.MADE : Outcome.NOT_MADE)
                 .orElse(Outcome.UNKNOWN);
     }
 }

@@ -17,14 +17,19 @@ import org.kindling.client.http.UnreachableException;
 /**
  * Submits the transactions of several threads in one request to {@link PeerRoutes#SUBMIT_NEXT}. A request leaves at
  * once if none is under way; what arrives meanwhile shares the next one. It has no thread and no timer.
+ *
+ * <p>A wallet is locked while it waits here, so two requests never have transactions of one key.
  */
 public final class SharedRequests {
     /** Of the transactions of one thread. A request has at most twice as many, which fit into a body in Base64. */
     public static final int PART_BYTES_MAX = 160 << 10;
 
+    /** So many threads get a second request, which the peer checks while it writes the first; see decision 42. */
+    private static final int SECOND_REQUEST_PARTS = 8;
+
     private final RouteClient peer;
     private final Queue<Part> waiting = new ArrayDeque<>();
-    private boolean isSending;
+    private int underWay;
 
     /** @param replies completes without any if its thread is to send the next request */
     private record Part(List<InFlight> transactions, CompletableFuture<List<PeerReply>> replies) {}
@@ -38,13 +43,18 @@ public final class SharedRequests {
         Part own = new Part(transactions, new CompletableFuture<>());
         synchronized (this) {
             waiting.add(own);
-            if (!isSending) {
-                isSending = true;
-                own.replies().complete(List.of());
-            }
+            chooseLeader();
         }
         List<PeerReply> replies = own.replies().join();
         return replies.isEmpty() ? lead() : replies;
+    }
+
+    /** The leader is the first that waits, and stays that until it has taken its parts. */
+    private synchronized void chooseLeader() {
+        boolean isDue = underWay == 0 ? !waiting.isEmpty() : underWay == 1 && waiting.size() >= SECOND_REQUEST_PARTS;
+        if (isDue && waiting.element().replies().complete(List.of())) {
+            underWay++;
+        }
     }
 
     /** @return the replies of the first part */
@@ -54,10 +64,8 @@ public final class SharedRequests {
         parts.forEach(part -> all.addAll(part.transactions()));
         List<PeerReply> replies = send(all);
         synchronized (this) {
-            isSending = !waiting.isEmpty();
-            if (isSending) {
-                waiting.element().replies().complete(List.of());
-            }
+            underWay--;
+            chooseLeader();
         }
         int from = 0;
         for (Part part : parts) {

@@ -71,7 +71,7 @@ final class ProvenRoute implements SendRoute, IdAccount {
                 InFlight sent = InFlight.inDoubt(peers.any(timeout(), peer -> TERMS.sign(next(peer), payload)));
                 deliver(List.of(sent), retries::pause);
                 Doubts.note(sent);
-                if (!sent.isNotMade() || !retries.pause()) {
+                if (!sent.isNotMade() || InFlight.isCancellation(sent.failure()) || !retries.pause()) {
                     return acknowledged(sent);
                 }
             }
@@ -140,19 +140,21 @@ final class ProvenRoute implements SendRoute, IdAccount {
     }
 
     @Override
-    public Optional<Hash> finalUser(Transaction transaction) throws IOException {
+    public Optional<NonceUser> finalUser(Transaction transaction) throws IOException {
         TransactionBody own = transaction.body();
         return peers.any(Duration.ZERO, peer -> {
-            Optional<Hash> claimed = through(peer).finalUser(transaction);
+            Optional<NonceUser> claimed = through(peer).finalUser(transaction);
             return claimed.isEmpty()
                     ? claimed
-                    : client.prove(peer, List.of(), List.of(claimed.get())).transactions().stream()
+                    : client.prove(peer, List.of(), List.of(claimed.get().id())).transactions().stream()
                             .map(Inclusion::body)
                             .filter(user -> user.network().equals(own.network())
                                     && user.sender().equals(own.sender())
                                     && user.nonce() == own.nonce())
                             .findFirst()
-                            .map(TransactionBody::id);
+                            .map(user -> new NonceUser(
+                                    user.id(),
+                                    !user.isFailure() && user.payload().equals(new Payload.Notarisation(own.id()))));
         });
     }
 

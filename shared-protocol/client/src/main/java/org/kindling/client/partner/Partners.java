@@ -10,10 +10,12 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import org.kindling.api.PeerRoutes;
 import org.kindling.api.member.People;
+import org.kindling.api.pledge.ChildAccountsAnswer;
 import org.kindling.api.pledge.ExitChoice;
 import org.kindling.api.pledge.ForeignMemberAnswer;
 import org.kindling.api.pledge.ForeignPaymentsAnswer;
 import org.kindling.api.pledge.PartnerAnswer;
+import org.kindling.api.pledge.PartnerPassword;
 import org.kindling.client.http.RouteClient;
 import org.kindling.client.internal.LedgerAccess;
 import org.kindling.club.exit.ExitPlan;
@@ -23,11 +25,13 @@ import org.kindling.protocol.MalformedException;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.KeyPair;
 import org.kindling.protocol.crypto.PublicKey;
+import org.kindling.protocol.crypto.Signature;
 import org.kindling.protocol.crypto.SignatureRule;
 import org.kindling.protocol.identity.WalletUrl;
 import org.kindling.protocol.internal.EntryKind;
 import org.kindling.protocol.internal.Feature;
 import org.kindling.protocol.internal.MemberEntry;
+import org.kindling.protocol.internal.SealedPasswords;
 import org.kindling.protocol.internal.Wait;
 import org.kindling.protocol.ledger.Account;
 import org.kindling.protocol.ledger.Address;
@@ -36,6 +40,7 @@ import org.kindling.protocol.ledger.BankTransfer;
 import org.kindling.protocol.ledger.Payload;
 import org.kindling.protocol.ledger.Pledge;
 import org.kindling.protocol.ledger.PledgeAct;
+import org.kindling.protocol.ledger.Recovery;
 import org.kindling.protocol.ledger.Remittance;
 import org.kindling.protocol.membership.MemberName;
 import org.kindling.protocol.proof.Charter;
@@ -162,7 +167,18 @@ public final class Partners {
 
     /** For the treasury: reserves the limit, and opens this ledger's side with the introduced one. */
     public Payload.Pledging add(String name, Introduction theirs) throws IOException {
-        return Payload.Pledging.of(theirs.accept(charter(), name));
+        return Payload.Pledging.of(sealed(theirs.accept(charter(), name)));
+    }
+
+    /** The act with its password hidden from the readers of proofs, in a private network under version 4. */
+    public PledgeAct.Open sealed(PledgeAct.Open open) throws IOException {
+        if (!SealedPasswords.isPlain(open)
+                || !Feature.MASKS.isIn(peer.read(PeerRoutes.NETWORK.at()).versionOfRules())) {
+            return open;
+        }
+        PartnerPassword plain = new PartnerPassword(open.password());
+        return open.withPassword(peer.call(client -> client.call(PeerRoutes.SEAL_PASSWORD.at(), plain))
+                .password());
     }
 
     /**
@@ -239,6 +255,10 @@ public final class Partners {
 
     /** The same for a payee that was found before. The other ledger learns the payer's name. */
     public Payload.Pledging pay(Address payer, Payee to, long units, String reference) throws IOException {
+        Optional<String> divergence = to.ledger().divergence();
+        if (divergence.isPresent()) {
+            throw new IOException("this payment was not signed: " + divergence.get());
+        }
         Remittance payment =
                 new Remittance(payer, ListedName.of(payer, peer::entries), to.address(), Amount.of(units), reference);
         return Payload.Pledging.of(
@@ -329,6 +349,35 @@ public final class Partners {
         Pledge pledge = new Pledge(parent.id());
         List<ExitChoice.Approval> approvals = ExitPlan.sign(pledge, account, parse(parent, payee), signers);
         peer.call(client -> client.call(PeerRoutes.EXIT_CHOICE.at(), new ExitChoice(account, payee, approvals)));
+    }
+
+    /** The accounts of a checked child that have named this owner. */
+    public List<ChildAccountsAnswer.Owned> accounts(String name, Address owner) throws IOException {
+        String prefix = peer.read(PeerRoutes.NETWORK.at()).addressPrefix();
+        return peer.read(PeerRoutes.CHILD_ACCOUNTS.at(name).with("owner", owner.text(prefix)))
+                .accounts();
+    }
+
+    /** For the owner, once and before its first deposit: claims the account of this key in a checked child. */
+    public Payload.Pledging own(String name, KeyPair inChild, Address owner) throws IOException {
+        Pledge pledge = new Pledge(get(name).id());
+        return Payload.Pledging.of(new PledgeAct.Leave(pledge, PledgeAct.Choice.signed(pledge, inChild, owner), 0));
+    }
+
+    /** For the owner: demands the balance from a checked child that has not ended. It needs no key of the child. */
+    public Payload.Pledging leave(String name, ChildAccountsAnswer.Owned account) throws IOException {
+        List<Recovery.Approval> approvals = account.signatureHex().stream()
+                .map(hex -> new Recovery.Approval(account.key(), new Signature(Bytes.fromHex(hex))))
+                .toList();
+        try {
+            Address owner = Address.parse(peer.read(PeerRoutes.NETWORK.at()).addressPrefix(), account.owner());
+            return Payload.Pledging.of(new PledgeAct.Leave(
+                    new Pledge(get(name).id()),
+                    new PledgeAct.Choice(account.key(), owner, approvals),
+                    account.spent() + account.balance()));
+        } catch (MalformedException e) {
+            throw new IOException("the peer has named an invalid owner", e);
+        }
     }
 
     private static Address parse(PartnerAnswer ledger, String address) {

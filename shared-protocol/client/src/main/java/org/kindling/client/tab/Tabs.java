@@ -20,6 +20,7 @@ import org.kindling.api.PeerRoutes;
 import org.kindling.api.pledge.TabAnswer;
 import org.kindling.api.pledge.TabsAnswer;
 import org.kindling.client.internal.LedgerAccess;
+import org.kindling.club.rent.RentPlan;
 import org.kindling.protocol.Check;
 import org.kindling.protocol.MalformedException;
 import org.kindling.protocol.crypto.Hash;
@@ -247,11 +248,16 @@ public final class Tabs {
 
     /**
      * Accepts no further cheques of these tabs, settles them, and returns their rests. Only for the payee. Cheques that
-     * are elsewhere become worthless, so ask the user before closing a tab without a {@link HeldTab#latest} one.
+     * are in a lost till become worthless, so ask the user before closing a tab without a {@link HeldTab#latest} one.
+     *
+     * @throws IllegalArgumentException for a tab of rent, whose cheques are in the payee's peer
      */
     public List<Settlement> close(Till till, Collection<Hash> ids) throws IOException {
         Check.argument(isPayee(till), "only the payee can close a tab before its notice is over");
         refresh(till);
+        Check.argument(
+                till.tabs().stream().noneMatch(tab -> ids.contains(tab.id()) && RentPlan.isRent(tab.terms())),
+                "a peer has the cheques of rent; close that tab with 'kindling tab settle --close'");
         for (Hash id : ids) {
             till.beginClosing(id);
         }

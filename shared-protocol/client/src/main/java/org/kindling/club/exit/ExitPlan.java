@@ -6,7 +6,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.kindling.api.pledge.ExitChoice;
@@ -82,8 +81,13 @@ public final class ExitPlan {
         NOT_COVERED
     }
 
-    /** The child may still make blocks until then, so its accounts could spend what the parent pays them. */
-    public record StillRuns(Instant until) implements Objection {
+    /**
+     * The child is not frozen, so its accounts could spend what a fork pays them. Rationale for a silent one: its
+     * validators may return.
+     *
+     * @param until when they are evidently gone; empty if that is past
+     */
+    public record StillRuns(Optional<Instant> until) implements Objection {
         @Override
         public boolean refuses() {
             return true;
@@ -100,7 +104,7 @@ public final class ExitPlan {
 
     /**
      * Objects to paying out a running child. A child freezes when it learns of the end, which an exit tells it, but it
-     * does not believe a fork. During the notice each later state counts.
+     * does not believe a fork. Only the user can overrule this. During the notice each later state counts.
      *
      * @param child as the parent knows it
      */
@@ -112,7 +116,7 @@ public final class ExitPlan {
         }
         Instant byCopy = copy.gone().get();
         Instant gone = child.runsUntil().filter(byCopy::isBefore).orElse(byCopy);
-        return Optional.of(gone).filter(now::isBefore).map(StillRuns::new);
+        return Optional.of(new StillRuns(Optional.of(gone).filter(now::isBefore)));
     }
 
     /** Finds the account for which these keys choose a payee, among those with these first keys. */
@@ -158,11 +162,10 @@ public final class ExitPlan {
      *
      * @param names of all known keys; empty text for none
      * @param decided the balances in the state that counts, as far as the copy has named them
-     * @param heldByFork what the parent can still pay if it is a fork, which may lack deposits
+     * @param covered what the parent can still pay; a fork or a restored backup may lack deposits
      */
     public static List<Unpaid> unpaid(
-            Accounts view, Map<PublicKey, String> names, Map<PublicKey, Long> decided, OptionalLong heldByFork) {
-        long covered = heldByFork.orElse(Long.MAX_VALUE);
+            Accounts view, Map<PublicKey, String> names, Map<PublicKey, Long> decided, long covered) {
         List<Unpaid> unpaid = new ArrayList<>();
         names.forEach((key, name) -> view.account(key)
                 .filter(account -> !account.isPaid())

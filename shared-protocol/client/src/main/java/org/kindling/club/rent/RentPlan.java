@@ -43,7 +43,7 @@ public record RentPlan(PublicKey payer, KeyPair signer, long perAudit, Amount bu
     /** @param audits the files whose latest audit it has passed */
     public record Holder(NodeId node, PublicKey account, int audits) {}
 
-    /** Other terms, or another wallet of the account, would reserve again and pay the day twice. */
+    /** Other terms, or another wallet of the account, would reserve again. */
     public record RentExists(Tab running) implements Objection {
         @Override
         public boolean refuses() {
@@ -60,7 +60,7 @@ public record RentPlan(PublicKey payer, KeyPair signer, long perAudit, Amount bu
     public record Entry(Hash tab, long total, long amount, long day, int audits) {}
 
     /**
-     * @param entry to store before the cheque leaves, if anything is added
+     * @param entry to store before the cheque leaves
      * @param cheque also an earlier one that is not settled, since it may have been lost
      */
     public record Instalment(Entry entry, long added, long left, Optional<Cheque> cheque) {}
@@ -120,7 +120,7 @@ public record RentPlan(PublicKey payer, KeyPair signer, long perAudit, Amount bu
     /**
      * Opens the tab of a holder, which the ledger does not have yet.
      *
-     * @param tabs those of the payer's account that are not closed
+     * @param tabs those of the payer's account
      * @param isAnother whether a second budget is wanted
      */
     public Plan<RentExists> open(Map<Tab, TabAnswer.State> tabs, Holder holder, boolean isAnother) {
@@ -139,27 +139,56 @@ public record RentPlan(PublicKey payer, KeyPair signer, long perAudit, Amount bu
     }
 
     private Stream<Tab> ofRent(Map<Tab, TabAnswer.State> tabs, TabAnswer.State state) {
-        return tabs.keySet().stream()
-                .filter(tab -> tabs.get(tab) == state
-                        && tab.serial() == SERIAL
-                        && tab.payer().equals(payer));
+        return tabs.keySet().stream().filter(tab -> tabs.get(tab) == state && isOwnRent(tab));
+    }
+
+    private boolean isOwnRent(Tab tab) {
+        return isRent(tab) && tab.payer().equals(payer);
+    }
+
+    /** Whether the cheques of a tab go to the peer of its payee, and not to a till. */
+    public static boolean isRent(Tab tab) {
+        return tab.serial() == SERIAL && !tab.signer().equals(tab.payer());
+    }
+
+    /**
+     * Whether the tab of these terms is the one that pays a holder on this day. A further tab takes over on the day
+     * after its opening. Rationale: the ledger does not show what an earlier one has paid today, even if it is closed.
+     *
+     * @param openedMillis for all tabs of the payer's account, newest first
+     */
+    public boolean paysToday(Map<Tab, Long> openedMillis, Holder holder, long nowMillis) {
+        Tab own = tab(holder);
+        long midnight = nowMillis - nowMillis % DAY_MILLIS;
+        Tab paying = own;
+        for (Map.Entry<Tab, Long> opened : openedMillis.entrySet()) {
+            Tab tab = opened.getKey();
+            if (isOwnRent(tab) && tab.payee().equals(own.payee()) && tab.untilMillis() > midnight) {
+                paying = tab;
+                if (opened.getValue() < midnight) {
+                    break;
+                }
+            }
+        }
+        return paying.equals(own);
     }
 
     /**
      * Pays the audits that this day has not paid yet, as far as the tab has units.
      *
-     * @param known the holder's tab in the ledger; a book that is behind it counts as lost
+     * @param known the holder's tab in the ledger; a book that is behind it counts as lost, and this day as paid
      */
     public Instalment pay(TabAnswer known, List<Entry> book, Holder holder, long nowMillis) {
+        long today = nowMillis / DAY_MILLIS;
         Entry entry = book.stream()
                 .filter(stored -> stored.tab().equals(known.id()) && stored.total() >= known.paid())
                 .findFirst()
-                .orElse(new Entry(known.id(), known.paid(), 0, 0, 0));
+                .orElse(new Entry(known.id(), known.paid(), 0, today, known.paid() > 0 ? holder.audits() : 0));
         if (known.state() != TabAnswer.State.OPEN) {
             return new Instalment(entry, 0, 0, Optional.empty());
         }
         RunningTotal sum = new RunningTotal(tab(holder), known.paid(), entry.total(), 0);
-        long today = nowMillis / DAY_MILLIS;
+
         long audits = Math.max(0, holder.audits() - (today > entry.day() ? 0 : entry.audits()));
         long added = audits > sum.left() / perAudit ? sum.left() : audits * perAudit;
         if (added > 0) {

@@ -8,7 +8,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -98,6 +97,21 @@ final class ExitPlanTest {
 
     /** By the copy, the validators are gone at 100. */
     @ParameterizedTest
+    @CsvSource({
+        "true, false, ENDING, true",
+        "true, false, DECIDED, true",
+        "true, true, DECIDED, false",
+        "false, false, ENDING, false"
+    })
+    void noSilenceOfAChildLetsAForkPayItOut(
+            boolean isFork, boolean isFrozen, PartnerAnswer.State state, boolean objects) {
+        ExitPlan.Copy copy = new ExitPlan.Copy(isFork, isFrozen, () -> Instant.EPOCH);
+
+        assertThat(ExitPlan.begin(copy, child(state, null, null), Instant.MAX).isPresent())
+                .isEqualTo(objects);
+    }
+
+    @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             # fork | frozen | state   | notice ends | runs until | now | refused until
             true   | false  | ENDING  |             |            | 99  | 100
@@ -127,7 +141,7 @@ final class ExitPlanTest {
                 child(state, noticeEnds, runsUntil),
                 Instant.ofEpochSecond(now));
 
-        assertThat(objection.filter(Objection::refuses).map(ExitPlan.StillRuns::until))
+        assertThat(objection.filter(Objection::refuses).flatMap(ExitPlan.StillRuns::until))
                 .isEqualTo(time(until));
     }
 
@@ -215,7 +229,7 @@ final class ExitPlanTest {
     /** The parent holds 15. */
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            # account | fork  | paid | decided | balance | reason
+            # account | short | paid | decided | balance | reason
             1         | false |      |         | 10      | NOT_IN_DECIDED_STATE
             2         | false |      |         | 20      | NO_MEMBER
             3         | false |      | 7       | 7       | KEYS_CHANGED
@@ -227,14 +241,14 @@ final class ExitPlanTest {
             6         | false |      |         |         |
             """)
     void whatIsLeftHasItsReason(
-            int account, boolean isFork, String paid, Long decided, Long balance, ExitPlan.Reason reason) {
+            int account, boolean isShort, String paid, Long decided, Long balance, ExitPlan.Reason reason) {
         PublicKey key = key(account).publicKey();
 
         List<ExitPlan.Unpaid> unpaid = ExitPlan.unpaid(
                 new Camp(paid),
                 Map.of(key, "Anna"),
                 decided == null ? Map.of() : Map.of(key, decided),
-                isFork ? OptionalLong.of(15) : OptionalLong.empty());
+                isShort ? 15 : 100);
 
         assertThat(unpaid)
                 .isEqualTo(
@@ -247,7 +261,7 @@ final class ExitPlanTest {
     void anAccountWithoutANameIsListedByItsKey() {
         PublicKey guest = key(2).publicKey();
 
-        assertThat(ExitPlan.unpaid(new Camp(""), Map.of(guest, ""), Map.of(), OptionalLong.empty()))
+        assertThat(ExitPlan.unpaid(new Camp(""), Map.of(guest, ""), Map.of(), 100))
                 .map(ExitPlan.Unpaid::name)
                 .containsExactly(guest.hex());
     }

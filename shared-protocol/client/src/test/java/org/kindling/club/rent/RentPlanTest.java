@@ -3,6 +3,7 @@ package org.kindling.club.rent;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Instant;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -82,8 +83,8 @@ final class RentPlanTest {
             beyond the budget        | OPEN    | 0    | 101 | 5      | 45    | 75    | 0    | 45     | 101:5
             partly settled           | OPEN    | 29   | 100 | 2      | 0     | 30    | 45   | 20     | 100:2
             all settled              | OPEN    | 30   | 100 | 2      | 0     | 30    | 45   |        | 100:2
-            a restored book          | OPEN    | 50   | 100 | 2      | 20    | 70    | 5    | 20     | 100:2
-            used up                  | OPEN    | 75   | 101 | 2      | 0     | 75    | 0    |        | 0:0
+            a restored book          | OPEN    | 50   | 100 | 2      | 0     | 50    | 25   |        | 100:2
+            used up                  | OPEN    | 75   | 101 | 2      | 0     | 75    | 0    |        | 101:2
             over                     | OVER    | 0    | 101 | 2      | 0     | 30    | 0    |        | 100:2
             under notice             | NOTICE  | 0    | 101 | 2      | 0     | 30    | 0    |        | 100:2
             closed                   | CLOSED  | 10   | 101 | 2      | 0     | 30    | 0    |        | 100:2
@@ -116,6 +117,32 @@ final class RentPlanTest {
                     .as("repeated")
                     .isEqualTo(new RentPlan.Instalment(due.entry(), 0, left, due.cheque()));
         }
+    }
+
+    /** A tab is BUDGET@PAYEE@OPENED=END, in days, newest first. The plan's has the budget 75, and it is day 100. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            # case                     | tabs                     | pays
+            the first tab              | 75@2@100=200             | true
+            after another one          | 75@2@100=200 5@2@50=101  | false
+            after another of today     | 75@2@100=200 5@2@100=200 | false
+            a day later                | 75@2@99=200 5@2@50=200   | true
+            after one that is over     | 75@2@100=200 5@2@50=100  | true
+            another holder             | 75@2@100=200 5@3@50=200  | true
+            replaced today             | 5@2@100=200 75@2@50=200  | true
+            replaced yesterday         | 5@2@99=200 75@2@50=200   | false
+            its replacement is over    | 5@2@90=100 75@2@50=200   | true
+            """)
+    void oneTabPaysADay(String name, String tabs, boolean pays) {
+        Map<Tab, Long> opened = new LinkedHashMap<>();
+        for (int[] at : parse(tabs, Function.identity())) {
+            RentPlan terms = new RentPlan(account(1), key(9), 10, Amount.of(at[0]), at[3] * DAY_MILLIS);
+            opened.put(terms.tab(new Holder(holder(1).node(), account(at[1]), 1)), at[2] * DAY_MILLIS);
+        }
+
+        assertThat(PLAN.paysToday(opened, holder(1), 101 * DAY_MILLIS - 1))
+                .as(name)
+                .isEqualTo(pays);
     }
 
     @Test

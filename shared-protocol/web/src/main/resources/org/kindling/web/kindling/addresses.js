@@ -49,6 +49,8 @@ export const entries = {
   limit: key => tagged('books', [19], key).slice(0, SIZE),
   defaultLimit: () => tagged('books', [20]).slice(0, SIZE),
   privateDebts: () => tagged('books', [22]).slice(0, SIZE),
+  /** @param {number} word */
+  blinding: word => tagged('books', [67, word]).slice(0, SIZE),
   /** @type {(address: Uint8Array, mark: Uint8Array) => Uint8Array} */
   request: (address, mark) => tagged('books', [23], address, mark).slice(0, SIZE),
   /** @type {(address: Uint8Array, mark: Uint8Array) => Uint8Array} */

@@ -19,8 +19,10 @@ export const equal = (a, b) => a.length === b.length && a.every((byte, i) => byt
 /** @type {(text: string) => Uint8Array} */
 export const utf8 = text => new TextEncoder().encode(text);
 
+const HEX = Array.from({length: 256}, (_, byte) => byte.toString(16).padStart(2, '0'));
+
 /** @type {(bytes: Uint8Array | number[]) => string} */
-export const hex = bytes => Array.from(bytes, byte => byte.toString(16).padStart(2, '0')).join('');
+export const hex = bytes => [...bytes].map(byte => HEX[byte]).join('');
 
 /** @type {(text: string) => Uint8Array} */
 export function fromHex(text) {

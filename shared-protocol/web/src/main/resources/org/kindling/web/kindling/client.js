@@ -272,6 +272,7 @@ export class Client {
   /** @param {Signable} transaction @param {boolean} mayReplace */
   async #deliver(transaction, mayReplace) {
     const failures = await deliver(this, [transaction], {timeoutMillis: timeoutOf(this.#options), mayReplace});
+    if (mayReplace && failures.get(transaction)?.status !== 422) this.#queues?.plain.prefer(transaction);
     if (failures.size) throw failures.get(transaction);
     return idOf(transaction);
   }

@@ -9,19 +9,18 @@ const PRIME = BITS - 18n;
 const ORDER = (1n << 252n) + 27742317777372353535851937790883648493n;
 /** Judging a key costs as much as a signature, so the verdicts on this many are kept. */
 const KEYS_MAX = 1_024;
+/** A table takes 2 MB and 8,192 additions. A verification then needs 64, in place of 150 and 256 doublings. */
+const TABLE_AFTER_USES = 32;
+const TABLES_MAX = 16;
 
 /** @type {(a: bigint) => bigint} */
 const reduced = a => ((a % PRIME) + PRIME) % PRIME;
 
-/**
- * A number below 2^256 in size that is congruent to the product, since 2^255 = 19. Shifts are faster than a division.
- * @type {(a: bigint, b: bigint) => bigint}
- */
-function times(a, b) {
-  const product = a * b;
-  const folded = (product & BITS) + 19n * (product >> 255n);
-  return (folded & BITS) + 19n * (folded >> 255n);
-}
+/** A shorter congruent number, since 2^255 = 19. Shifts are faster than a division. @param {bigint} a */
+const folded = a => (a & BITS) + 19n * (a >> 255n);
+
+/** Congruent to the product, and below 2^256 in size. @type {(a: bigint, b: bigint) => bigint} */
+const times = (a, b) => folded(folded(a * b));
 
 /** @type {(base: bigint, exponent: bigint) => bigint} */
 function power(base, exponent) {
@@ -41,6 +40,10 @@ const BASE = /** @type {Point} */ (decoded(reduced(times(4n, power(5n, PRIME - 2
 
 /** @type {Map<bigint, Point | undefined>} */
 const keys = new Map();
+/** @type {Map<Point, {uses: number, table?: bigint[][][]}>} */
+const frequent = new Map();
+/** @type {bigint[][][] | undefined} */
+let baseTable;
 
 /** @type {(bytes: Uint8Array) => bigint} */
 const littleEndian = bytes => BigInt(`0x${hex(Uint8Array.from(bytes).reverse())}`);
@@ -62,18 +65,32 @@ function decoded(encoding) {
 
 /** @type {(point: Point) => bigint} */
 function encoded([x, y, z]) {
-  const inverse = power(z, PRIME - 2n);
+  // Euclid's algorithm is faster than a power.
+  let [inverse, other] = [0n, 1n];
+  for (let a = PRIME, b = reduced(z); b;) {
+    const quotient = a / b;
+    [a, b, inverse, other] = [b, a - quotient * b, other, inverse - quotient * other];
+  }
   return reduced(times(y, inverse)) | ((reduced(times(x, inverse)) & 1n) << 255n);
 }
 
 /** @type {(e: bigint, f: bigint, g: bigint, h: bigint) => Point} */
 const completed = (e, f, g, h) => [times(e, f), times(g, h), times(f, g), times(e, h)];
 
-/** @type {(p: Point, q: Point) => Point} */
-function sum([x1, y1, z1, t1], [x2, y2, z2, t2]) {
-  const [a, b] = [times(y1 - x1, y2 - x2), times(y1 + x1, y2 + x2)];
-  const [c, d] = [times(times(t1, t2), 2n * D), times(z1, 2n * z2)];
+/** What a sum needs of its second point. @type {(point: Point) => bigint[]} */
+const addend = ([x, y, z, t]) => [y - x, y + x, 2n * z, times(t, 2n * D)];
+
+/** @type {(p: Point, q: bigint[]) => Point} */
+function sum([x, y, z, t], q) {
+  const [a, b, c, d] = [folded((y - x) * q[0]), folded((y + x) * q[1]), folded(t * q[3]), folded(z * q[2])];
   return completed(b - a, d - c, d + c, b + a);
+}
+
+/** @type {(point: Point, count: number) => Point[]} */
+function multiplesOf(point, count) {
+  const [multiples, step] = [[IDENTITY], addend(point)];
+  while (multiples.length < count) multiples.push(sum(multiples[multiples.length - 1], step));
+  return multiples;
 }
 
 /** @type {(point: Point) => Point} */
@@ -87,17 +104,39 @@ function doubled([x, y, z]) {
  * @type {(...terms: [scalar: bigint, point: Point][]) => Point}
  */
 function combined(...terms) {
-  const tables = terms.map(([scalar, point]) => {
-    const multiples = [IDENTITY, point];
-    while (multiples.length < 16) multiples.push(sum(multiples[multiples.length - 1], point));
-    return {digits: scalar.toString(16).padStart(64, '0'), multiples};
-  });
+  const tables = terms.map(([scalar, point]) => ({
+    digits: scalar.toString(16).padStart(64, '0'),
+    multiples: multiplesOf(point, 16).map(addend)
+  }));
   let result = IDENTITY;
   for (let at = 0; at < 64; at++) {
     result = doubled(doubled(doubled(doubled(result))));
     for (const {digits, multiples} of tables) {
       if (digits[at] !== '0') result = sum(result, multiples[parseInt(digits[at], 16)]);
     }
+  }
+  return result;
+}
+
+/** The multiple of a point for each value of each byte of a scalar. @param {Point} point */
+const tableOf = point =>
+  Array.from({length: 32}, () => {
+    const multiples = multiplesOf(point, 257);
+    point = multiples[256];
+    return multiples.map(addend);
+  });
+
+/** [s]B + [k]A, without doublings for a key that is used often. @type {(s: bigint, k: bigint, key: Point) => Point} */
+function withBase(s, k, key) {
+  if (!frequent.has(key) && frequent.size === TABLES_MAX) frequent.clear();
+  const known = frequent.get(key) ?? {uses: 0};
+  frequent.set(key, known);
+  if (++known.uses <= TABLE_AFTER_USES) return combined([s, BASE], [k, key]);
+  baseTable ??= tableOf(BASE);
+  known.table ??= tableOf(key);
+  let result = IDENTITY;
+  for (let at = 0; at < 32; at++, s >>= 8n, k >>= 8n) {
+    result = sum(sum(result, baseTable[at][Number(s & 255n)]), known.table[at][Number(k & 255n)]);
   }
   return result;
 }
@@ -134,5 +173,5 @@ export function holdsEquation(key, message, signature) {
   const [r, s] = [signature.subarray(0, 32), signature.subarray(32)];
   const k = littleEndian(nacl.hash(concat([r, key, message]))) % ORDER;
   const point = /** @type {Point} */ (pointOf(key));
-  return encoded(combined([littleEndian(s), BASE], [ORDER - k, point])) === littleEndian(r);
+  return encoded(withBase(littleEndian(s), ORDER - k, point)) === littleEndian(r);
 }

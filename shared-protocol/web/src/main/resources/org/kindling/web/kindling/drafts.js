@@ -5,31 +5,55 @@ import {check} from './errors.js';
 import {missingSignatures, signedAsync} from './messages.js';
 import {hasFeature} from './state.js';
 import {accountAt, lacksNext} from './submissions.js';
+import {unreachable} from './waiting.js';
 
 /** @import {Fields} from './schema.js' */
 /** @import {Signable} from './messages.js' */
-/** @typedef {{nonce: number, body: (payload: Partial<Fields<'Body'>>) => Fields<'Body'>}} Draft */
+/**
+ * @typedef {{nonce: number, room?: number, body: (payload: Partial<Fields<'Body'>>) => Fields<'Body'>}} Draft
+ *     `room`: how many nonces may be used, if later ones are taken
+ */
 
 export const VALID_MILLIS = 7 * 86_400_000;
 const SHORTENING_MILLIS_MAX = 3_600_000;
+/** How often the peer may change between a proof and the question for the nonce. */
+const MOVES_MAX = 16;
+
+/** @typedef {{header: Fields<'Header'>, peer: import('./peers.js').Peer}} Tip a proven header, and who proved it */
+
+/** @type {(client: import('./client.js').Client) => Promise<Tip>} */
+export const provenTip = async client => ({header: (await client.prove([])).header, peer: client.peers.all[0]});
 
 /** The payloads that need no fee, and that the key of their sender signs. */
 const FREE = /** @type {const} */ (['join', 'memberChange', 'rename', 'recoverKeys', 'collect', 'configure', 'cosign']);
 
 /**
- * The terms for the next transactions of an account. The nonce is the word of a peer.
+ * The terms for the next transactions of an account. The nonce is the word of the peer that gave the proof: one that
+ * lags would name a used nonce, and acknowledge a payment with it.
  * @param {import('./client.js').Client} client
  * @param {Uint8Array} sender the first key of the account
- * @param {{isDistinct?: boolean}} [options] shortens the expiry at random, so that equal payments of two programs are
+ * @param {object} [options]
+ * @param {Tip} [options.tip] one that was proven a moment ago
+ * @param {boolean} [options.isDistinct] shortens the expiry at random, so that equal payments of two programs are
  *     two transactions. Not for a route that replaces: without fees, the earlier expiry wins there
  * @returns {Promise<Draft>}
  */
-export async function draftFor(client, sender, {isDistinct = false} = {}) {
-  const {header} = await client.prove([]);
-  const {isShortened, account} = await client.ask(async peer => ({
-    isShortened: isDistinct && !(await lacksNext(client, peer)),
-    account: await accountAt(client, peer, sender)
-  }));
+export async function draftFor(client, sender, {isDistinct = false, tip} = {}) {
+  const ask = () =>
+    client.ask(async peer => ({
+      peer,
+      isShortened: isDistinct && !(await lacksNext(client, peer)),
+      account: await accountAt(client, peer, sender)
+    }));
+  let proven = tip ?? (await provenTip(client));
+  let answer = await ask();
+  for (let moves = 0; answer.peer !== proven.peer; moves++) {
+    if (moves === MOVES_MAX) throw unreachable();
+    proven = await provenTip(client);
+    answer = await ask();
+  }
+  const {version, height} = proven.header;
+  const {isShortened, account} = answer;
   const {network, rules} = client.charter;
   const millis = VALID_MILLIS - (isShortened ? new Uint32Array(random(4).buffer)[0] % SHORTENING_MILLIS_MAX : 0);
   const interval = rules.proofOfWork?.blockIntervalMillis ?? present(rules.voting).slotMillis;
@@ -45,9 +69,9 @@ export async function draftFor(client, sender, {isDistinct = false} = {}) {
         branch: rules.branch,
         sender,
         nonce: account.nextNonce,
-        expiry: hasFeature(header.version, 'expiry-by-time')
+        expiry: hasFeature(version, 'expiry-by-time')
           ? Date.now() + millis
-          : header.height + Math.ceil(millis / interval),
+          : height + Math.ceil(millis / interval),
         signers: isFree || isOwn ? undefined : signers
       };
       const signatures = body.signers ? 102 * body.signers.needed : 66;

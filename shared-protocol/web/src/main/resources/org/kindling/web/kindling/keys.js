@@ -10,6 +10,8 @@ const PKCS8_PREFIX = '302e020100300506032b657004220420';
 /** A private key. It verifies each of its signatures with code that did not make it; see docs/decisions/0038. */
 export class Key {
   #secret;
+  /** @type {CryptoKey | undefined} */
+  #imported;
 
   /** @param {Uint8Array} [seed] 32 bytes; random if left out */
   constructor(seed = random(32)) {
@@ -49,7 +51,7 @@ export class Key {
    * @returns {Promise<Uint8Array>}
    */
   async signAsync(digest) {
-    const signature = await signedByWebCrypto(this.#secret.subarray(0, 32), digest).catch(() => undefined);
+    const signature = await this.#signedByWebCrypto(digest).catch(() => undefined);
     return signature && this.#isRight(digest, signature) ? signature : this.sign(digest);
   }
 
@@ -67,12 +69,15 @@ export class Key {
   #isRight(digest, signature) {
     return isWellFormed(this.publicKey, signature) && holdsEquation(this.publicKey, digest, signature);
   }
-}
 
-/** @type {(seed: Uint8Array, digest: Uint8Array) => Promise<Uint8Array>} */
-async function signedByWebCrypto(seed, digest) {
-  const key = await crypto.subtle.importKey('pkcs8', concat([fromHex(PKCS8_PREFIX), seed]), 'Ed25519', false, ['sign']);
-  return new Uint8Array(await crypto.subtle.sign('Ed25519', key, Uint8Array.from(digest)));
+  /** @param {Uint8Array} digest */
+  async #signedByWebCrypto(digest) {
+    if (!this.#imported) {
+      const pkcs8 = concat([fromHex(PKCS8_PREFIX), this.#secret.subarray(0, 32)]);
+      this.#imported = await crypto.subtle.importKey('pkcs8', pkcs8, 'Ed25519', false, ['sign']);
+    }
+    return new Uint8Array(await crypto.subtle.sign('Ed25519', this.#imported, Uint8Array.from(digest)));
+  }
 }
 
 /**

@@ -27,6 +27,12 @@ import {isSameName, shownName, storedName} from './text.js';
  * @property {boolean} [isMachine] whether it is the key of a computer or a spare key, and so no payee
  */
 
+/**
+ * @typedef {{key: string, address: string, role: string, changes: number, name?: string, namedIn?: string,
+ *     balance?: number, debt?: number, machine?: true}} Claim a member by the word of a peer
+ */
+/** @typedef {{all: Claim[], treasury: string, hasBooks: boolean}} Claimed */
+
 export const ROLES = {none: 0, member: 1, validator: 2, admin: 3};
 
 /** The names that the commands give to peers. */
@@ -50,7 +56,7 @@ const plain = name =>
 /** @param {Member} member */
 const isPresent = member => member.role !== ROLES.none || Boolean(member.isTreasury);
 
-/** @type {(rules: Fields<'Spec'>, member: Member) => boolean} */
+/** @type {(rules: Fields<'Spec'>, member: {key: string}) => boolean} */
 const isFoundingAdmin = (rules, {key}) => (rules.membership?.admins ?? []).map(hex).includes(key);
 
 /**
@@ -79,11 +85,11 @@ export const payees = members => members.filter(member => isPresent(member) && m
 
 /**
  * The members whose name contains each word of a text, whatever the case and the accents.
- * @type {(members: Member[], text: string) => Member[]}
+ * @type {<T extends {name?: string}>(members: T[], text: string) => T[]}
  */
 export function searchMembers(members, text) {
   const words = plain(text).split(' ');
-  return members.filter(member => words.every(word => plain(member.name).includes(word)));
+  return members.filter(member => words.every(word => plain(member.name ?? '').includes(word)));
 }
 
 /**
@@ -120,17 +126,46 @@ export function nameIn(body, key) {
  * @returns {Promise<Member[]>}
  */
 export async function listMembers(client, known = [], {former = false, reuse} = {}) {
-  if (!client.charter.rules.membership) return [];
+  return provenMembers(client, await claimedMembers(client), known, {former, reuse});
+}
+
+/** @type {(client: Client) => Promise<Claimed>} */
+export async function claimedMembers(client) {
+  if (!client.charter.rules.membership) return {all: [], treasury: '', hasBooks: false};
   const hasBooks = hasFeature(await client.version(), 'books');
-  /**
-   * @type {{key: string, role: string, changes: number, name?: string, namedIn?: string, balance?: number,
-   *     debt?: number, machine?: true}[]}
-   */
-  const answer = (await client.ask(peer => peer.json(`/v1/members${hasBooks ? '?with=books' : ''}`))).members;
-  const treasury = hex((await treasuryOf(client)) ?? []);
+  const all = (await client.ask(peer => peer.json(`/v1/members${hasBooks ? '?with=books' : ''}`))).members;
+  check(
+    all.every((/** @type {Claim} */ each) => typeof (each.name ?? '') === 'string'),
+    'unreadable',
+    'The list of members is damaged.'
+  );
+  return {all, treasury: hex((await treasuryOf(client)) ?? []), hasBooks};
+}
+
+/**
+ * Adds those that they could be taken for, and the founders, of which only all together tell which is a machine.
+ * @type {(rules: Fields<'Spec'>, all: Claim[], some: Claim[]) => Claim[]}
+ */
+export function withNamesakes(rules, all, some) {
+  const chosen = all.filter(each => some.includes(each) || isFoundingAdmin(rules, each));
+  const names = new Set(chosen.map(each => plain(each.name ?? '')));
+  return all.filter(each => chosen.includes(each) || (each.name && names.has(plain(each.name))));
+}
+
+/**
+ * The proofs of {@link listMembers}.
+ * @param {Client} client
+ * @param {Claimed} claimed
+ * @param {Member[]} known
+ * @param {{former?: boolean, reuse?: string, only?: Claim[], goesOn?: () => Promise<boolean>}} options `goesOn` is
+ *     awaited before each proof; if it says no, the result is empty
+ * @returns {Promise<Member[]>}
+ */
+export async function provenMembers(client, {all: answer, treasury, hasBooks}, known, options) {
+  const {former, reuse, only = answer, goesOn} = options;
   /** @param {{name?: string, balance?: number, debt?: number}} each */
   const isRemembered = each => former && (each.name || (hasBooks && (each.balance || each.debt)));
-  const wanted = answer.filter(each => each.role !== 'none' || each.key === treasury || isRemembered(each));
+  const wanted = only.filter(each => each.role !== 'none' || each.key === treasury || isRemembered(each));
   /** @param {Uint8Array} key */
   const money = key => [addressOf(key), ...(hasBooks ? [entries.debt(addressOf(key)), entries.limit(key)] : [])];
   const entriesPerMember = hasBooks ? 5 : 3;
@@ -150,6 +185,7 @@ export async function listMembers(client, known = [], {former = false, reuse} = 
   });
   const roles = new Map(answer.map(each => [each.key, {role: ROLES.none, sequence: each.changes}]));
   while (listed.length) {
+    if (goesOn && !(await goesOn())) return [];
     const part = listed.splice(0, Math.floor(ACCOUNTS_MAX / entriesPerMember)).map(each => ({
       key: fromHex(each.key),
       isPrivate: hasBooks && each.balance === undefined,

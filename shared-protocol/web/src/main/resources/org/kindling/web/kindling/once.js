@@ -141,7 +141,7 @@ export class OncePayer {
       await this.#endCancelled(some);
       const unused = some.filter(payment => isUnderWay(payment) && !payment.held);
       if (unused.length) {
-        await this.#inTurn(draft => this.#send(unused, draft));
+        await this.#inTurn(draft => this.#send(unused.slice(0, draft.room), draft));
         missingNonce = undefined;
       }
       const accepted = unused.filter(payment => payment.held).length;

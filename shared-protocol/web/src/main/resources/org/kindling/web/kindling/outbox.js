@@ -8,7 +8,7 @@ import {KindlingError} from './errors.js';
 import {marked} from './marks.js';
 import {missingSignatures, signedAsync} from './messages.js';
 import {OnceEntries} from './outbox-ids.js';
-import {failureOf, findOutcomes, sentBy} from './outcomes.js';
+import {failureOf, findOutcomes, isIrrefutable, sentBy} from './outcomes.js';
 import {KINDS} from './payloads.js';
 import {isRefusal} from './peers.js';
 import {depositOf} from './pledges.js';
@@ -28,7 +28,7 @@ import {unreachable} from './waiting.js';
  * @property {number} timeMillis when it was added
  * @property {'waiting' | 'pending' | 'refused' | 'expired' | 'unproven'} state `unproven`: the account has used its
  *     nonce, but no peer proves which transaction did, or this key may no longer read the account, or it is from
- *     before a fork; `expired`: it was not made, and never will be
+ *     before a fork, or a checked child denies it; `expired`: it was not made, and never will be
  * @property {string} [id] once it is signed
  * @property {string} [paymentId] the ledger makes such an entry count once, so its signatures and `id` are not stored
  * @property {string[]} [sentIds] with a payment id: its latest transactions, which its owner may cancel
@@ -64,6 +64,7 @@ const REASONS = {
   'sent-elsewhere': 'the same was sent from another tab or device meanwhile',
   'no-access': 'this key no longer signs for the account, and may not read it',
   'other-network': 'it is from before a fork, which may have inherited it',
+  denied: 'the checked child denies it; discard it to pay again, which could count twice',
   cancelled: 'its account has cancelled it',
   'transaction-failed': 'it was no longer valid at its turn',
   displaced: 'the account sent something else first'
@@ -296,6 +297,8 @@ export class Outbox {
     if (final && isMadeBy(entry, final)) {
       await onFinal?.(final);
       await this.#replace(entry, () => undefined, final);
+    } else if ((final || isLate) && isIrrefutable(body)) {
+      await this.#replace(entry, unrefuted);
     } else if (final && isCancelledBy(entry, final)) {
       await this.#replace(entry, now => failed(now, final.body.expiry ? 'cancelled' : 'transaction-failed'));
     } else if (final) {
@@ -497,6 +500,12 @@ function unreadable(entry) {
   if (entry.state === 'refused' || entry.code === 'no-access') return entry;
   if (!entry.id && entry.sharedNonce === undefined) return failed(entry, 'no-access');
   return {...entry, state: 'unproven', code: 'no-access', reason: REASONS['no-access']};
+}
+
+/** @type {(entry: Entry) => Entry | undefined} */
+function unrefuted(entry) {
+  if (entry.isHidden) return undefined;
+  return entry.code === 'denied' ? entry : {...entry, state: 'unproven', code: 'denied', reason: REASONS.denied};
 }
 
 /** @type {(entry: Entry) => Entry | undefined} */

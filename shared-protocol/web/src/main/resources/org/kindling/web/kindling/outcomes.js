@@ -20,6 +20,7 @@ import {unreachable} from './waiting.js';
  * @property {import('./proofs.js').Account} account
  */
 
+const CHECKED_RULES_ID = 73;
 const HISTORY_PAGES_MAX = 32;
 const PAGE_LINES_MAX = 8_192;
 /** More nonces cost less of a public listener's allowance if they are looked up in the history. */
@@ -37,6 +38,13 @@ export function withOutcome(error, more) {
 /** @type {(error: unknown, transaction: Signable, outcome?: 'not-made' | 'unknown') => KindlingError} */
 export const failureOf = (error, transaction, outcome = 'unknown') =>
   withOutcome(error, {outcome, id: idOf(transaction), transaction});
+
+/**
+ * Whether a parent could count this payment beside a repetition, whatever its checked child proves; see decision 73.
+ * @param {Signable['body']} body
+ */
+export const isIrrefutable = ({branch, transfer, booking, pledging}) =>
+  branch === CHECKED_RULES_ID && Boolean(transfer ?? pledging?.act.send ?? (booking && !booking.once));
 
 /** Ignores a failure of the peers, but not a mistake of a program. @type {(error: unknown) => undefined} */
 export function unanswered(error) {
@@ -122,7 +130,8 @@ export async function findOutcomes(client, transactions) {
     const [final, isUsed] = [finalWith(nonce), nonce < account.nonce];
     const isLate = isPast(expiry, proven.header.height, proven.timeMillis);
     const isDecided = proven.isFinal && (final || (isLate && !isUsed));
-    const outcome = !isDecided ? 'unknown' : final?.id === idOf(transaction) ? 'made' : 'not-made';
+    const otherwise = isIrrefutable(transaction.body) ? 'unknown' : 'not-made';
+    const outcome = !isDecided ? 'unknown' : final?.id === idOf(transaction) ? 'made' : otherwise;
     return {outcome, final, isUsed, isLate, account};
   });
 }

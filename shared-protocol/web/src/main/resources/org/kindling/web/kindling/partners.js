@@ -1,8 +1,9 @@
 // Other ledgers: payments to partners, parents and children, and the way out of a child that has ended.
 import {addressOf, addressText, entries, parseAddress} from './addresses.js';
 import {fromHex, hex, tagged, utf8} from './bytes.js';
-import {decode} from './codec.js';
+import {decode, encode} from './codec.js';
 import {check} from './errors.js';
+import {Key} from './keys.js';
 import {isSimilarName} from './members.js';
 import {isRefusal} from './peers.js';
 import {partnershipId, pledgeAddress} from './pledges.js';
@@ -20,6 +21,7 @@ import {checkedReference, printable, shownName, storedName} from './text.js';
  * @property {'partner' | 'parent' | 'child'} relation what the other ledger is to this one
  * @property {Exclude<(typeof STAGES)[number], ''>} state
  * @property {string} fingerprint
+ * @property {boolean} [isChecked] whether the parent keeps the balances of the child
  * @property {number} limit
  * @property {number} owed what this ledger owes the other; negative if it is owed
  * @property {number} underWay sent, and neither known to have arrived nor returned
@@ -30,6 +32,7 @@ import {checkedReference, printable, shownName, storedName} from './text.js';
  * @property {string} treasury
  * @property {number} [endsByAnyoneMillis] of a child: from when on its silence lets any member end it
  * @property {string} [problem] why the latest exchange of that peer has failed
+ * @property {boolean} [hasDiverged] whether the two ledgers disagree about past payments, as after a restored backup
  */
 /** @typedef {{partner: Partner, address: string, payee: Uint8Array, name: string}} ForeignRecipient */
 /**
@@ -37,21 +40,37 @@ import {checkedReference, printable, shownName, storedName} from './text.js';
  *     payeeName?: string, amount: number, reference?: string, made: string}} ForeignPayment
  */
 /** @typedef {{pledge: string, payee: string, signature: string, key: string, isPosted: boolean}} Choice */
+/**
+ * @typedef {object} ChildAccount of a checked child, as its parent knows it; plain JSON
+ * @property {string} key
+ * @property {string} owner the address in the parent to which it is paid, in hex
+ * @property {string} [signature] with which the key has named that
+ * @property {number} balance
+ * @property {number} spent
+ * @property {number} dueMillis when the parent pays at the latest; 0 unless the owner has left
+ */
 
 /** Each by its code. */
 const STAGES = /** @type {const} */ (['', 'waiting', 'open', 'ending', 'decided', 'ended']);
 const PARTNERS_MAX = 256;
 const KEY_BYTES = 32;
+const ADDRESS_BYTES = 20;
+/** Any key can name a member as its owner. */
+const OWNED_MAX = 8;
 const LINE_BYTES_MAX = KEY_BYTES + 64;
 /** An older proof of another ledger may show the former holder of a name. */
 const MEMBER_AGE_MILLIS_MAX = 7 * 86_400_000;
+
+/** @type {(kind: number, address: Uint8Array) => (word: number) => Uint8Array} */
+const entryOf = (kind, address) => word => tagged('pledge', [kind], address, [word]).slice(0, ADDRESS_BYTES);
 
 /** @type {(client: Client, listed: Record<string, any>) => Promise<Partner[]>} none while it is not final */
 async function proved(client, listed) {
   const terms = decode('Partnership', fromHex(listed.termsHex));
   const sides = [terms.first, terms.second].map(hex);
-  check(sides.includes(client.fingerprint), 'forged', 'The peer lists a partnership of other ledgers.');
-  const isFirst = sides[0] === client.fingerprint;
+  // A fork inherits partnerships whose terms name the earlier ledger. It is never a child, and has ended them all.
+  const isOwn = sides.includes(client.fingerprint);
+  const isFirst = isOwn ? sides[0] === client.fingerprint : terms.silenceMillis > 0 || sides[1] === listed.fingerprint;
   const relation = terms.silenceMillis ? (isFirst ? 'child' : 'parent') : 'partner';
   const id = partnershipId(terms);
   const address = pledgeAddress(id);
@@ -60,10 +79,14 @@ async function proved(client, listed) {
   const words = hasFeature(await client.version(), 'bank-transfers') ? [0, 1, 2, 3, 4, 5] : [0, 1, 2, 3];
   const totals = words.map(word => entries.partnerTotals(address, word));
   const times = [due, entries.pausedBefore(due), entries.paused(), entries.clock()];
-  const proven = await client.prove([entry, named, ...totals, ...times], [], {evenIfOld: relation === 'parent'});
+  const mayBeChecked = relation !== 'partner' && hasFeature(await client.version(), 'checked-children');
+  const checked = mayBeChecked ? [entryOf(21, address)(4)] : [];
+  const wanted = [entry, named, ...totals, ...times, ...checked];
+  const proven = await client.prove(wanted, [], {evenIfOld: relation === 'parent'});
   const state = stateOf(proven);
   const {stage, total: received} = state.status(entry);
   const stored = STAGES[stage];
+  check(isOwn || stage > STAGES.indexOf('open'), 'forged', 'The peer lists a partnership of other ledgers.');
   if (!stored) return [];
   check(accountIn(proven, named).nonce, 'forged', 'The peer gives another ledger a false name.');
   const [sent, confirmed, returned, exited, bankIn = 0, bankOut = 0] = totals.map(one => accountIn(proven, one).nonce);
@@ -75,6 +98,7 @@ async function proved(client, listed) {
       relation,
       state: stored === 'ending' && noticeEndsMillis && state.clock() >= noticeEndsMillis ? 'decided' : stored,
       fingerprint: sides[Number(isFirst)],
+      ...(checked.some(one => accountIn(proven, one).nonce) && {isChecked: true}),
       limit: terms.limit,
       owed: confirmed - received - exited + bankIn - bankOut,
       underWay: sent - confirmed - returned,
@@ -84,6 +108,7 @@ async function proved(client, listed) {
       addressPrefix: listed.addressPrefix,
       treasury: listed.treasury,
       ...(listed.endsByAnyone && {endsByAnyoneMillis: Date.parse(listed.endsByAnyone)}),
+      ...(listed.diverged && {hasDiverged: true}),
       ...(listed.problem && {problem: printable(listed.problem)})
     }
   ];
@@ -127,7 +152,7 @@ const foreignMember = (client, partner, called) =>
 /**
  * The account that `NAME@ledger`, `ADDRESS@ledger` or an address with the prefix of another ledger means; nothing for
  * any other text. A name is verified against the fingerprint of that ledger. Between a parent and a child, `@ledger`
- * means the account of the client's sender.
+ * means the account of the client's sender, unless the child is checked: see {@link childKey}.
  * @type {(client: Client, partners: Partner[], text: string) => Promise<ForeignRecipient | undefined>}
  */
 export async function foreignRecipient(client, partners, text) {
@@ -144,7 +169,7 @@ export async function foreignRecipient(client, partners, text) {
   const isOne = new Set(running.map(each => each.fingerprint)).size <= 1;
   check(isOne, 'ambiguous-partner', 'This can mean several ledgers. Write ADDRESS@ledger.');
   const partner = running[0] ?? meant[0];
-  const own = !who && partner.relation !== 'partner' && client.sender && addressOf(client.sender);
+  const own = !who && partner.relation !== 'partner' && !partner.isChecked && client.sender && addressOf(client.sender);
   const given = isAddressOf(partner.addressPrefix) ? parseAddress(partner.addressPrefix, who) : own;
   check(given || who, 'unknown-member', 'Write a name or an address before the @.');
   const {payee, name} = given ? {payee: given, name: ''} : await foreignMember(client, partner, who);
@@ -167,6 +192,7 @@ export async function payPartner(client, {partner, payee, name}, amount, {refere
   check(Number.isSafeInteger(amount) && amount > 0, 'bad-amount', 'An amount is a whole number above zero.');
   check(partner.state !== 'waiting', 'partner-waiting', 'The other ledger has not confirmed the partnership yet.');
   check(partner.state === 'open', 'pledge-closed', 'This partnership has ended.');
+  check(!partner.hasDiverged, 'partner-diverged', 'The two ledgers disagree about past payments. Tell the treasurer.');
   check(amount <= sendable, 'partner-limit', 'This is beyond the limit. Pay less, or ask the treasurer.', {sendable});
   const payment = {payer: addressOf(payer), payee, amount, reference: checkedReference(reference)};
   // Under private debts a peer proves only the words that exist.
@@ -189,6 +215,60 @@ export const foreignPayments = async (client, partner, filter) =>
  * @type {(partner: Partner) => Payload}
  */
 export const endPartner = partner => ({pledging: {act: {pledge: fromHex(partner.id), end: {}}, free: 1}});
+
+/**
+ * The key of a member in a child. It needs no backup, and cannot sign for the member in the parent.
+ * @type {(own: Key, child: {fingerprint: string}) => Key}
+ */
+export const childKey = (own, child) =>
+  new Key(tagged('pledge', [253], fromHex(child.fingerprint), fromHex(own.seed())));
+
+/**
+ * The proven accounts of a checked child that an address of the parent owns: at most eight, the richest first, and that
+ * of `key` before them. A peer can leave one out.
+ * @type {(client: Client, child: Partner, owner: Uint8Array, key?: Uint8Array) => Promise<ChildAccount[]>}
+ */
+export async function childAccounts(client, child, owner, key = undefined) {
+  const path = `/v1/partners/${child.id}/accounts?owner=${client.addressText(owner)}`;
+  /** @type {{key: string, signatureHex?: string, balance: number}[]} */
+  const listed = (await client.ask(peer => peer.json(path))).accounts;
+  const own = hex(key ?? []);
+  listed.sort((a, b) => Number(b.key === own) - Number(a.key === own) || b.balance - a.balance);
+  /** @type {Map<string, ChildAccount>} */
+  const all = new Map();
+  for (const each of listed.slice(0, OWNED_MAX)) {
+    const place = tagged('pledge', [9], fromHex(child.id), addressOf(fromHex(each.key))).slice(0, ADDRESS_BYTES);
+    const [numbers, named, due] = [[0, 1, 3].map(entryOf(33, place)), entryOf(34, place), entries.pledgeDue(place)];
+    const times = [due, entries.pausedBefore(due), entries.paused()];
+    const proven = await client.prove([...numbers, ...wordsOf(named, ADDRESS_BYTES), ...times]);
+    if (hex(stateOf(proven).bytes(named)) !== hex(owner)) continue;
+    const [balance, spent, total] = numbers.map(one => accountIn(proven, one).nonce);
+    const dueMillis = total > spent ? stateOf(proven).prolonged(due) : 0;
+    all.set(hex(place), {key: each.key, owner: hex(owner), signature: each.signatureHex, balance, spent, dueMillis});
+  }
+  return [...all.values()];
+}
+
+/**
+ * For the owner: takes the whole balance out of a checked child.
+ * @type {(child: Partner, account: Omit<ChildAccount, 'dueMillis'>) => Payload}
+ */
+export function leaveChild(child, {key, owner, signature, balance, spent}) {
+  const approvals = signature ? [{operator: fromHex(key), signature: fromHex(signature)}] : [];
+  const leave = {account: fromHex(key), payee: fromHex(owner), amount: spent + balance, approvals};
+  const batch = {before: 0, payments: []};
+  const report = {root: new Uint8Array(32), timeMillis: 0, status: 1, batch, evidence: encode('ExitBalance', leave)};
+  return {pledging: {act: {pledge: fromHex(child.id), report}, free: 0}};
+}
+
+/**
+ * For the owner, once and before its first deposit: binds the account of a key in a checked child to it.
+ * @type {(child: Partner, key: Key, owner: Uint8Array) => Promise<Payload>}
+ */
+export async function ownChildAccount(child, key, owner) {
+  const signature = hex(await key.signAsync(tagged('pledge', [5], fromHex(child.id), key.publicKey, owner)));
+  return leaveChild(child, {key: hex(key.publicKey), owner: hex(owner), signature, balance: 0, spent: 0});
+}
 
 /**
  * Whether this ledger is a child, whether it has ended, and whether its last final state is old.

@@ -80,7 +80,7 @@ export class Peer {
 
   /** @type {(path: string, body?: object) => Promise<any>} */
   json(path, body) {
-    return within(ANSWER_MILLIS, async signal => jsonOf(await this.#request(path, body && posted(body), signal)));
+    return within(ANSWER_MILLIS, limit => this.#request(path, body && posted(body), limit).then(jsonOf));
   }
 
   /**

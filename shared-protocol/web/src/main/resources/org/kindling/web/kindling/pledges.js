@@ -1,11 +1,11 @@
 // What tabs and partnerships have in common: an account without a key, and acts that move units into and out of it.
 import {addressOf} from './addresses.js';
 import {fromHex, hex, tagged} from './bytes.js';
-import {encode, present} from './codec.js';
+import {decode, encode, present} from './codec.js';
 import {shownName} from './text.js';
 
 /** @import {Fields} from './schema.js' */
-/** @typedef {(typeof ACTS)[number]} Act */
+/** @typedef {(typeof ACTS)[number] | 'leave' | 'withdraw'} Act */
 
 const ACTS = /** @type {const} */ ([
   'openTab',
@@ -32,8 +32,20 @@ export const partnershipId = terms => hex(tagged('pledge', [1], encode('Partners
 /** Where the units of a tab or a partnership are. @param {string} id */
 export const pledgeAddress = id => tagged('pledge', [254], fromHex(id)).slice(0, 20);
 
+/**
+ * The two acts of checked children are written as reports without a root, which earlier releases can read.
+ * @type {(act: Fields<'PledgeAct'>) => Act | undefined}
+ */
+const kindOf = act =>
+  (!act.report?.root.some(Boolean) && /** @type {Act[]} */ (['leave', 'withdraw'])[(act.report?.status ?? 0) - 1]) ||
+  ACTS.find(each => act[each]);
+
 /** @type {(body: Partial<Fields<'Body'>>) => Act | undefined} */
-export const actOf = ({pledging}) => ACTS.find(act => pledging?.act[act]);
+export const actOf = ({pledging}) => pledging && kindOf(pledging.act);
+
+/** @param {Fields<'PledgeAct'>} [act] */
+export const leaveIn = act =>
+  act && kindOf(act) === 'leave' ? decode('ExitBalance', present(act.report?.evidence)) : undefined;
 
 /** The units that go from the sender into the pledge. @type {(act?: Fields<'PledgeAct'>) => number} */
 export const depositOf = act =>
@@ -71,20 +83,24 @@ function payouts({settle, report, giveBack, exit, release}) {
  */
 export function pledgeMovements(sender, act) {
   const {send, open: opening, follow} = act;
+  const withdraw = kindOf(act) === 'withdraw' && decode('Remittance', present(act.report?.evidence));
   const tab = act.openTab ?? act.notice ?? act.settle?.tab;
   const terms = (opening ?? follow)?.terms;
   const pledge = tab ? tabId(tab) : terms ? partnershipId(terms) : hex(present(act.pledge));
   const address = pledgeAddress(pledge);
   const sent = send && {reference: send.payment.reference, ...abroad(send.payment.payee, send.payeeName)};
-  return [
+  /** @type {{from: Uint8Array, to: Uint8Array, amount: number, reference?: string}[]} */
+  const moves = [
     {from: sender, to: address, amount: depositOf(act), ...sent},
+    ...(withdraw ? [{from: withdraw.payer, to: address, amount: withdraw.amount, ...abroad(withdraw.payee)}] : []),
     ...payouts(act).map(payout => ({from: address, ...payout}))
-  ]
+  ];
+  return moves
     .filter(({amount}) => amount > 0)
     .map(({reference = '', ...moved}) => ({
       ...moved,
       purpose: {kind: 0, category: '', reference},
-      act: ACTS.find(each => act[each]),
+      act: kindOf(act),
       pledge,
       ...(tab && {tab})
     }));

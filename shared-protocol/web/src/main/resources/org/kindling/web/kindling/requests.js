@@ -106,7 +106,7 @@ export function progressOf(schedule, {stored, removedMillis}, millis) {
  * With the present time: the clock of a device may be behind that of the ledger.
  * @type {(client: Client, addresses: Uint8Array[]) => Promise<{at: (address: Uint8Array) => number, millis: number}>}
  */
-async function numbersAt(client, addresses) {
+export async function numbersAt(client, addresses) {
   const numbers = new Map();
   let millis = Date.now();
   for (let from = 0; from < addresses.length; from += ACCOUNTS_MAX) {

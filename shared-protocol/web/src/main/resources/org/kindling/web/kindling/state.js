@@ -19,6 +19,7 @@ export const FIRST_VERSIONS = {
   'present-keys': 4,
   'guarded-treasury': 4,
   mandates: 4,
+  'checked-children': 4,
   pledges: 3
 };
 

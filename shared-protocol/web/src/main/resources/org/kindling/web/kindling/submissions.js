@@ -131,8 +131,9 @@ async function postIfNext(client, peer, transactions) {
  * @param {boolean} [options.isOverdue] also passes a peer that says to wait. If that were done at once, a peer that has
  *     not heard of the rival yet would acknowledge a second transaction with its nonce
  * @param {Set<Signable>} [options.doubtful] gains those that a peer may have taken without saying so
+ * @param {() => boolean} [options.isWanted] once false, no further peer is asked, and there may be no verdicts
  */
-export async function offer(client, transactions, {mayReplace = false, isOverdue = false, doubtful} = {}) {
+export async function offer(client, transactions, {mayReplace = false, isOverdue = false, doubtful, isWanted} = {}) {
   /** @type {Verdict[]} */
   const verdicts = [];
   /** @type {(peer: Peer, some: Signable[]) => Promise<Verdict[]>} */
@@ -142,6 +143,7 @@ export async function offer(client, transactions, {mayReplace = false, isOverdue
   };
   try {
     await client.ask(async peer => {
+      if (isWanted && !isWanted()) return;
       const left = [...transactions.keys()].filter(i => verdicts[i]?.reading !== 'accepted');
       const some = left.map(i => transactions[i]);
       const heard = await offerAt(peer, some).catch(error => {

@@ -86,6 +86,9 @@ const isOlder = (millis, period) => Math.abs(Date.now() - (millis ?? 0)) >= peri
  */
 const mayClose = tab => Boolean(tab.cheque) && tab.provenMillis > tab.untilMillis + tab.noticeMillis;
 
+/** Whether its cheques go to the payee's peer. @type {(tab: TillTab) => boolean} */
+export const isRent = tab => !termsOf(tab).serial && tab.signer !== tab.payerKey;
+
 /** @type {(tab: TillTab, closes: boolean, isFree: boolean) => Payload} */
 function settlement(tab, closes, isFree) {
   const {total = 0, amount = 0, signature = undefined} = tab.unsettled ? parseCheque(String(tab.cheque)) : {};
@@ -196,11 +199,13 @@ export class Till {
 
   /**
    * Accepts no further cheque of a tab. {@link Till#sync} settles it, and then returns the rest to its payer.
-   * Cheques that are elsewhere become worthless, so ask the user before closing a tab without a `cheque`.
+   * Cheques that are in a lost till become worthless, so ask the user before closing a tab without a `cheque`.
    * @param {string} id
    */
   async close(id) {
     check(this.#send, 'no-key', 'Connect with the key of the payee in order to close a tab.');
+    const rent = (await this.tabs()).find(tab => tab.id === id && isRent(tab));
+    check(!rent, 'bad-tab', "A peer has the cheques of rent. Close this tab with 'kindling tab settle --close'.");
     await changeTab(this.#store, id, tab => ({...tab, isClosing: true}));
   }
 

@@ -20,6 +20,7 @@ import {actingFor, amountPart, nameOf, namesOf, purposePart, reviewScreen} from 
 import {t, typedAmount, when} from './language.js';
 import {goHome} from './navigation.js';
 import {demand} from './refusals.js';
+import {blinded} from './repeats.js';
 import {sendOrPassOn} from './signing.js';
 
 /** @import {Fields} from '../kindling/schema.js' */
@@ -48,11 +49,14 @@ async function vote(wallet, terms) {
  */
 async function review(wallet, member, wish, note) {
   const account = present(wallet.treasury);
-  const terms = {...wish, payer: fromHex(member.key), payee: addressOf(account), schedule: schedules.once(), serial: 0};
+  const first = {...wish, payer: fromHex(member.key), payee: addressOf(account), schedule: schedules.once(), serial: 0};
+  /** @type {Fields<'Request'>} */
+  let terms;
   const alive = await listRequests(wallet.client, member.address, {alive: true});
   const needed = wallet.stored.books?.control?.needed ?? 1;
   let warning = note;
-  for (; ; terms.serial++) {
+  for (; ; first.serial++) {
+    [terms] = first.corrects ? [first] : await blinded(wallet.client, [first]);
     const waiting = alive.find(each => each.id === requestId(terms) && isUnanswered(each));
     const votes = waiting?.cosigned ?? [];
     const isSigned = votes.includes(hex(wallet.key.publicKey)) && votes.length < needed;

@@ -51,12 +51,13 @@ export function tabsScreen(wallet) {
   return {
     title: t('tabs'),
     onChange: () => show(wallet.pledges.tabs.map(tab => [tab.id, tab.left, stateText(tab)])),
-    content: [p(t('tabsHow')), list, button(t('newTab'), () => open(newTabScreen(wallet)), 'main')]
+    content: [p(t('tabsHow')), list, button(t('newTab'), async () => open(await newTabScreen(wallet)), 'main')]
   };
 }
 
-/** @type {(wallet: Wallet) => Screen} */
-function newTabScreen(wallet) {
+/** @type {(wallet: Wallet) => Promise<Screen>} */
+async function newTabScreen(wallet) {
+  if (!wallet.members.length) await wallet.loadMembers();
   const {account, client, key} = wallet;
   const others = payees(wallet.members).filter(member => member.address !== wallet.address);
   const who = client.charter.rules.membership && memberPart(wallet, t('tabAt'), others);

@@ -17,6 +17,12 @@ const ANY_NETWORK = '0'.repeat(64);
 /** The uses of a withdrawn invitation; see docs/protocol/theory.md. */
 const WITHDRAWN = 2 ** 52 - 1;
 
+/** A wallet in a child has no words of its own, and never those of the parent. @param {string} words */
+export const isDerived = words => /^[0-9a-f]{64}$/.test(words);
+
+/** @param {string} words */
+const keyOf = async words => (isDerived(words) ? Key.of(words) : keyOfWords(words));
+
 const usedUp = (uses = 1) => t(uses > 1 ? 'invitationFull' : 'invitationUsed');
 
 /**
@@ -40,7 +46,7 @@ export const isCommunity = client => client.charter.rules.membership?.access ===
 /** @type {(text: string, words: string, isBackedUp: boolean, account?: string) => Promise<storage.Stored>} */
 async function connected(text, words, isBackedUp, account) {
   const link = parseLink(text);
-  const key = await keyOfWords(words);
+  const key = await keyOf(words);
   const ordered = linkText({...link, peers: originFirst(link.peers)});
   const client = await Client.connect(ordered, {
     key,
@@ -89,7 +95,7 @@ export const withoutInvitation = text => linkText({...parseLink(text), invitatio
  * @type {(link: string, words: string) => Promise<Client>}
  */
 export const signIn = async (link, words) =>
-  Client.connect(link, {key: await keyOfWords(words), patienceMillis: PATIENCE_MILLIS});
+  Client.connect(link, {key: await keyOf(words), patienceMillis: PATIENCE_MILLIS});
 
 /**
  * Whether a peer says that these words sign for the account of another key, as after a change of keys.

@@ -10,6 +10,7 @@ import {
   schedules,
   shownName
 } from '../kindling/index.js';
+import {leaveIn} from '../kindling/pledges.js';
 import {day, t, when} from './language.js';
 
 /** @import {Fields} from '../kindling/schema.js' */
@@ -127,9 +128,12 @@ function pledgeDeed(wallet, act, own) {
     const name = [...new Set(names)].join(', ');
     const note = own.flatMap(each => each.purpose.reference || []).join(', ');
     if (act.exit) return {title: t('fromName', {name}), note: t('balanceClaimed')};
-    return {title: t(act.send ? 'toName' : act.giveBack ? 'cameBackFrom' : 'fromName', {name}), note};
+    const isSent = act.send || own[0].act === 'withdraw';
+    return {title: t(isSent ? 'toName' : act.giveBack ? 'cameBackFrom' : 'fromName', {name}), note};
   }
   const partner = wallet.stored.partners?.find(each => each.id === hex(act.pledge ?? []));
+  const leave = leaveIn(act);
+  if (leave) return {title: partner?.name ?? '…', note: t(leave.amount ? 'childLeft' : 'ownerNamed')};
   const note = act.open ? 'partnershipOpened' : act.end ? 'partnershipEnded' : act.release && 'reserveBack';
   return {title: `${t('otherClub')}: ${act.open?.name ?? partner?.name ?? '…'}`, note: t(note ?? 'partnerNews')};
 }

@@ -2,27 +2,28 @@
 import {present} from '../kindling/codec.js';
 import {addressOf, hex, listRequests} from '../kindling/index.js';
 import {MACHINE_NAME} from '../kindling/members.js';
-import {storedPeriods} from '../kindling/requests.js';
+import {requestId, storedPeriods} from '../kindling/requests.js';
 import {dueNow} from './asking.js';
 import {purposeRows, scheduleText} from './deeds.js';
 import {form, open, p} from './dom.js';
 import {actingFor, amountPart, membersPart, namesOf, periodsPart, purposePart, reviewScreen} from './fields.js';
 import {day, t} from './language.js';
-import {duesPlan} from './plans/dues.js';
+import {batched, duesPlan} from './plans/dues.js';
 import {demand} from './refusals.js';
-import {withUnsent} from './repeats.js';
+import {blinded, withUnsent} from './repeats.js';
 import {sendOrPassOn} from './signing.js';
 
+/** @import {Payload} from '../kindling/payloads.js' */
 /** @import {Objection, Wish} from './plans/dues.js' */
 /** @typedef {import('./wallet.js').Wallet} Wallet */
 /** @typedef {import('./dom.js').Screen} Screen */
-/** @typedef {import('./plans/plan.js').Plan<Objection>} Plan */
+/** @typedef {import('./plans/plan.js').Plan<Objection> & {sent: Payload[]}} Plan */
 
 /** The present people, whatever their role. @param {Wallet} wallet */
 export const duesPayers = wallet =>
   wallet.members.filter(({name, isTreasury}) => name && !isTreasury && !MACHINE_NAME.test(name));
 
-/** @param {Plan} plan */
+/** @param {{payloads: Payload[]}} plan */
 const asksOf = plan => plan.payloads.map(({ask}) => present(ask));
 
 /**
@@ -35,9 +36,11 @@ async function planned({client, stored}, wish) {
   for (const unlisted = new Map(); ; ) {
     const plan = duesPlan({requests, unlisted}, wish);
     const wanted = asksOf(plan).flatMap(({shares, ...common}) => shares.map(share => ({...common, ...share, payee})));
-    const found = await storedPeriods(client, wanted);
-    if (!found.size) return plan;
-    found.forEach((periods, id) => unlisted.set(id, periods));
+    const actual = await blinded(client, wanted);
+    const found = await storedPeriods(client, actual);
+    if (!found.size) return {...plan, sent: batched(actual)};
+    const ids = actual.map(requestId);
+    found.forEach((periods, id) => unlisted.set(requestId(wanted[ids.indexOf(id)]), periods));
   }
 }
 
@@ -76,7 +79,7 @@ function duesReview(wallet, treasury, {dues, payers}, plan) {
     notes: [...notes.map(text => p(text, 'bad')), due > 0 && p(t('dueAtOnce', {amount: wallet.amount(due)}), 'bad')],
     label: t('sendRequest'),
     action: async () => {
-      for (const payload of plan.payloads) await sendOrPassOn(wallet, payload, treasury);
+      for (const payload of plan.sent) await sendOrPassOn(wallet, payload, treasury);
     }
   });
 }

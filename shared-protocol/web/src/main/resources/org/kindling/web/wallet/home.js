@@ -32,6 +32,7 @@ import {totals, totalsLines, treasuryScreen} from './treasury.js';
 /** @typedef {import('./handover.js').Entry} Entry */
 
 const chequesModule = () => onDemand(import('./cheques.js'));
+const childrenModule = () => onDemand(import('./children.js'));
 const partnersModule = () => onDemand(import('./partners.js'));
 const tillModule = () => onDemand(import('./till.js'));
 
@@ -61,7 +62,7 @@ function line(wallet, body, ...rest) {
  */
 function progress({failure, validators, client, stored}, entry) {
   const {ticket, state, code, sentMillis = Date.now()} = entry;
-  if (state === 'unproven') return t(code === 'no-access' ? 'unseen' : 'unproven');
+  if (state === 'unproven') return t(code === 'no-access' ? 'unseen' : code === 'denied' ? 'denied' : 'unproven');
   if (isBeingCancelled(entry)) return t('beingCancelled');
   if (state === 'refused' || state === 'expired') {
     return `${t(state === 'refused' && !entry.isVoid ? 'refused' : 'notMade')}${code ? ` ${sentenceOf(code)}` : ''}`;
@@ -153,8 +154,13 @@ function pledgeLines(wallet) {
   return [
     tabs.length > 0 && button(t(isOver ? 'tabs' : 'payFromTab'), toTabs),
     tillAccount && button(t('till'), toTill),
+    ...wallet.pledges.children.map(child => {
+      const label = `${child.name}: ${wallet.pledges.balanceIn(child)} ›`;
+      return button(label, async () => open((await childrenModule()).childScreen(wallet, child)));
+    }),
     unsettled > 0 && p(t('unsettled', {amount: wallet.amount(unsettled)}), 'quiet'),
     ...losses.map(loss => p(t('settledTooLate', loss), 'bad')),
+    wallet.pledges.hasDiverged && p(t('partnerDiverged'), 'bad'),
     hasStopped && proven?.units !== 0 && notice(t('childStopped'), button(t('claim'), toClaim, 'main')),
     ...silent.map(({network}) => notice(`${network}: ${t('childSilent')}`, button(t('otherClubs'), toClubs)))
   ];
@@ -209,7 +215,7 @@ export function homeScreen(wallet, onSwitch) {
   const finalText = wallet.client.charter.rules.voting ? t('final') : t('recorded');
   let shown = '';
   const onChange = () => {
-    const {proven, outbox, members, books, hasStopped, partners = [], arrivals} = wallet.stored;
+    const {proven, outbox, books, hasStopped, partners = [], arrivals} = wallet.stored;
     const {text, style} = status(wallet);
     const {heading, amount, note} = ownBalance(wallet);
     fill(owner, heading);
@@ -217,12 +223,14 @@ export function homeScreen(wallet, onSwitch) {
     const {tabs, tillAccount, unsettled, losses, silent} = wallet.pledges;
     fill(inTabs, tabs.length > 0 && t('inTabs', {amount: wallet.amount(wallet.pledges.inTabs)}));
     const ends = tabs.map(tab => [tab.id, tab.untilMillis <= Date.now()]);
-    showPledges([ends, tillAccount, unsettled, losses, hasStopped, proven?.units === 0, silent.map(each => each.id)]);
+    const children = wallet.pledges.children.map(each => [each.id, wallet.pledges.balanceIn(each)]);
+    const ledgers = [hasStopped, proven?.units === 0, silent.map(each => each.id), children];
+    showPledges([ends, tillAccount, unsettled, losses, ledgers, wallet.pledges.hasDiverged]);
     if (state.textContent !== text) fill(state, text);
     fill(balance, amount);
     balance.classList.toggle('bad', (proven?.units ?? 0) < 0);
     state.className = style;
-    const names = members.map(member => [member.name, member.role, member.isMachine]);
+    const names = wallet.names.proven.map(each => [each.key, each.name, each.role, each.isMachine].join()).sort();
     const periods = [proven, books?.control?.standing].map(each => [each?.recoveryDue, each?.isRecovering]);
     const attached = wallet.attachments.state;
     showWarning([periods, proven?.noticeDue, books?.isProposed, wallet.accounts, waiting(wallet), names, attached]);

@@ -26,8 +26,8 @@ export async function keyChangeNotes(wallet, account) {
     );
   if (orders.length) notes.unshift(t(wallet.has('mandates') ? 'ordersWait' : 'ordersGoOn', {names: orders.join(', ')}));
   const {listPartners} = await onDemand(import('../kindling/partners.js'));
-  for (const {relation, state, name} of await listPartners(client)) {
-    if (relation === 'child' && state !== 'ended') notes.push(t('childKeepsKeys', {name}));
+  for (const {relation, state, name, isChecked} of await listPartners(client)) {
+    if (relation === 'child' && state !== 'ended') notes.push(t(isChecked ? 'leaveFirst' : 'childKeepsKeys', {name}));
   }
   return notes.map(text => p(text, 'bad'));
 }

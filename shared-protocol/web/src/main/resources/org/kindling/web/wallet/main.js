@@ -7,7 +7,7 @@ import {homeScreen} from './home.js';
 import {language, t} from './language.js';
 import {migrate} from './migration.js';
 import {onDemand} from './modules.js';
-import {setHome} from './navigation.js';
+import {setHome, wallets} from './navigation.js';
 import {lastingOrigin, originFirst} from './origin.js';
 import {payScreen} from './pay.js';
 import {accountScreen} from './recovery.js';
@@ -141,6 +141,7 @@ async function route() {
   }
 }
 
+Object.assign(wallets, {use, follow});
 document.documentElement.lang = language;
 // An entry of the history with a state was made by this page, and its link was followed before.
 addEventListener('hashchange', () => location.hash && !history.state && route());

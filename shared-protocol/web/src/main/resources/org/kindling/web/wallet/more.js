@@ -1,5 +1,6 @@
 // Everything besides paying and receiving.
 import {decode, fromBase64, linkOf, linkText} from '../kindling/index.js';
+import {isDerived} from './creation.js';
 import {checkScreen, notariseScreen} from './documents.js';
 import {VERBATIM, button, facts, field, form, h, open, p} from './dom.js';
 import {checkbox} from './fields.js';
@@ -46,6 +47,8 @@ export function moreScreen(wallet, onSwitch) {
     });
   const hasBooks = wallet.has('books');
   const hasMembers = hasBooks && Boolean(wallet.client.charter.rules.membership);
+  const isChecked = wallet.pledges.partners.some(each => each.isChecked && each.relation === 'parent');
+  const hasKeyChanges = wallet.has('key-changes') && !isChecked;
   /** @param {boolean} areOrders */
   const showRequests = async areOrders => open(await requestsScreen(wallet, wallet.account, areOrders));
   const showMembers = async () => open(await (await treasurerModule()).treasurerScreen(wallet));
@@ -62,7 +65,7 @@ export function moreScreen(wallet, onSwitch) {
         !wallet.treasury &&
         button(t('adopt'), async () => open(await adoptScreen(wallet))),
       hasMembers && button(t('requestsAndBills'), () => showRequests(false)),
-      hasMembers && button(t('orders'), () => showRequests(true)),
+      hasMembers && !isChecked && button(t('orders'), () => showRequests(true)),
       wallet.pledges.arePossible && button(t('tabs'), async () => open((await chequesModule()).tabsScreen(wallet))),
       wallet.pledges.arePossible && button(t('till'), async () => open((await tillModule()).tillScreen(wallet))),
       wallet.pledges.partners.length > 0 &&
@@ -75,12 +78,12 @@ export function moreScreen(wallet, onSwitch) {
       wallet.treasury && p(`${totals(wallet).heading} ${totals(wallet).amount}.`, 'quiet'),
       h('h2', {}, t('thisWallet')),
       unsettledNote(wallet),
-      button(t('showWords'), () => open(words)),
+      isDerived(wallet.stored.words) ? p(t('derived'), 'quiet') : button(t('showWords'), () => open(words)),
       button(t('move'), () => open(moveScreen(wallet, use))),
-      wallet.has('key-changes') &&
+      hasKeyChanges &&
         wallet.client.charter.rules.membership &&
         button(t('lostWords'), async () => open(await recoveryScreen(wallet))),
-      wallet.has('key-changes') && button(t('otherAccount'), () => open(accountScreen(wallet, onSwitch))),
+      hasKeyChanges && button(t('otherAccount'), () => open(accountScreen(wallet, onSwitch))),
       button(t('thisNetwork'), () => open(networkScreen(wallet))),
       ...others,
       button(t('forget'), async () => open(await forgetScreen(wallet, onSwitch)))
@@ -96,7 +99,8 @@ const unsettledNote = wallet =>
 function moveScreen(wallet, onTaken) {
   const show = async () => {
     const code = shared(await wallet.handOver(), t('moveCode'), {isSecret: true});
-    open({title: t('move'), content: [p(t('moveSecret'), 'bad'), code]});
+    const warning = t(isDerived(wallet.stored.words) ? 'childCode' : 'moveSecret');
+    open({title: t('move'), content: [p(warning, 'bad'), code]});
   };
   return {
     title: t('move'),
@@ -126,8 +130,9 @@ async function forgetScreen(wallet, onSwitch) {
   const anyway = checkbox(t('forgetAnyway'), false);
   anyway.box.required = true;
   const last = h('input', {...VERBATIM, required: ''});
+  const hasWords = !isDerived(wallet.stored.words);
   const forget = async () => {
-    demand(wallet.stored.words.endsWith(` ${last.value.trim().toLowerCase()}`), t('notLastWord'));
+    demand(!hasWords || wallet.stored.words.endsWith(` ${last.value.trim().toLowerCase()}`), t('notLastWord'));
     wallet.close();
     await storage.forget(wallet.fingerprint);
     await dropUnneeded();
@@ -136,9 +141,9 @@ async function forgetScreen(wallet, onSwitch) {
   return {
     title: t('forget'),
     content: [
-      p(t('forgetWarning')),
+      p(t(hasWords ? 'forgetWarning' : 'derived')),
       note,
-      form(t('remove'), forget, note && anyway.element, field(t('lastWord'), last))
+      form(t('remove'), forget, note && anyway.element, hasWords && field(t('lastWord'), last))
     ]
   };
 }

@@ -1,4 +1,4 @@
-// Lets any screen return to the first one without importing it.
+// Lets any screen return to the first one or open another wallet, without importing that.
 
 let home = () => {};
 
@@ -8,3 +8,6 @@ export const setHome = show => {
 };
 
 export const goHome = () => home();
+
+/** @type {{use: (fingerprint: string) => void, follow: (link: string) => Promise<unknown>}} */
+export const wallets = {use() {}, async follow() {}};

@@ -1,20 +1,26 @@
 // Other ledgers: paying their members, what is owed either way, and the exit from a child.
-import {Key, addressOf, addressText, decode, fromBase64, fromHex, hex} from '../kindling/index.js';
+import {addressOf, addressText} from '../kindling/addresses.js';
+import {Key, decode, fromBase64, fromHex, hex, isOpen, transactionOf} from '../kindling/index.js';
+import {isSimilarName} from '../kindling/members.js';
 import {
   Exit,
+  childAccounts,
+  childKey,
   childState,
   endPartner,
   foreignPayments,
   foreignRecipient,
   listPartners,
+  ownChildAccount,
   payPartner
 } from '../kindling/partners.js';
-import {pledgeAddress} from '../kindling/pledges.js';
+import {leaveIn, pledgeAddress} from '../kindling/pledges.js';
 import {browserStore} from '../kindling/stores.js';
+import {pause} from '../kindling/waiting.js';
 import {VERBATIM, button, facts, field, folded, form, h, open, p, part} from './dom.js';
 import {creditNote, reviewScreen} from './fields.js';
 import {t, when} from './language.js';
-import {goHome} from './navigation.js';
+import {goHome, wallets} from './navigation.js';
 import {fileRow} from './picker.js';
 import {Refusal, demand, hasCode} from './refusals.js';
 import {releasesTwin, repetition} from './repeats.js';
@@ -35,7 +41,69 @@ const exitOf = ({client, key, account, fingerprint}) =>
 /** @param {Partner} partner */
 const clubName = ({network, name}) => (network === name ? name : `${network} (@${name})`);
 
-/** Stores the states of payments to other ledgers, and in a child passes on the claim of a balance. */
+/** @type {(wallet: Wallet, child: Partner) => Promise<void>} */
+async function loadAccounts(wallet, child) {
+  const own = childKey(wallet.key, child).publicKey;
+  const accounts = await childAccounts(wallet.client, child, addressOf(wallet.account), own);
+  await wallet.store(({owned}) => ({owned: {...owned, [child.id + wallet.address]: accounts}}));
+}
+
+/** @type {(wallet: Wallet, child: Partner) => boolean | undefined} */
+const isOwner = (wallet, child) =>
+  wallet.pledges.accountsIn(child)?.some(each => each.key === hex(childKey(wallet.key, child).publicKey));
+
+/**
+ * Fails unless a proof shows that a deposit would be this account's.
+ * @type {(wallet: Wallet, child: Partner) => Promise<void>}
+ */
+async function requireOwner(wallet, child) {
+  const {name} = child;
+  await loadAccounts(wallet, child);
+  const hasNewKey = hex(wallet.key.publicKey) !== hex(wallet.account) && wallet.pledges.accountsIn(child)?.length;
+  demand(isOwner(wallet, child) || !hasNewKey, t('childNewKey', {name}));
+  await nameOwner(wallet, child);
+  for (let seconds = 0, isWaiting = true; !isOwner(wallet, child); seconds++) {
+    demand(isWaiting, t('childOfOthers', {name}));
+    demand(seconds < 60, t('catchingUp'));
+    await pause(1_000);
+    isWaiting = wallet.stored.outbox.some(isOpen);
+    await loadAccounts(wallet, child);
+  }
+}
+
+/**
+ * Makes this account the owner of its account in a checked child, unless it is. That can wait for a connection.
+ * @type {(wallet: Wallet, child: Partner) => Promise<void>}
+ */
+export async function nameOwner(wallet, child) {
+  demand(wallet.signersNeeded(wallet.account) === 1, t('wrongSigners'));
+  const key = childKey(wallet.key, child);
+  if (!wallet.failure) await loadAccounts(wallet, child);
+  if (isOwner(wallet, child)) return;
+  const payload = await ownChildAccount(child, key, addressOf(wallet.account));
+  await wallet.send(payload, wallet.account, ({outbox, history}) => {
+    const waiting = outbox.filter(isOpen).map(entry => transactionOf(entry).body);
+    const sent = [...waiting, ...history.map(line => decode('Body', fromBase64(line.body)))];
+    const named = sent.map(body => hex(leaveIn(body.pledging?.act)?.account ?? []));
+    return named.includes(hex(key.publicKey)) ? undefined : {};
+  });
+}
+
+/**
+ * The member's own account on the other side of a checked child, if a text means that. Rationale for the own name: the
+ * child's validators could give it to any key.
+ * @type {(wallet: Wallet, partners: Partner[], text: string) => string | undefined}
+ */
+function ownThere(wallet, partners, text) {
+  const [, who, ledger = ''] = /^(.*?)\s*@([^@]+)$/.exec(text.trim()) ?? [];
+  const other = partners.find(each => each.name === ledger.toLowerCase());
+  if (!other?.isChecked) return undefined;
+  if (other.relation === 'parent') return who ? undefined : `${ownAddressIn(other)}@${ledger}`;
+  if (who && !isSimilarName(wallet.nameOf(wallet.address), who)) return undefined;
+  return `${addressText(other.addressPrefix, addressOf(childKey(wallet.key, other).publicKey))}@${ledger}`;
+}
+
+/** Stores the states of payments to other ledgers and the balances in checked children, and passes on a claim. */
 export async function follow(/** @type {Wallet} */ wallet) {
   const {client} = wallet;
   if (wallet.failure || wallet.stored.proven?.isChild) {
@@ -61,6 +129,7 @@ export async function follow(/** @type {Wallet} */ wallet) {
     // The wallet then looks again soon.
     if (isNew) wallet.refresh();
   }
+  for (const child of wallet.pledges.children) await loadAccounts(wallet, child);
 }
 
 /**
@@ -72,8 +141,11 @@ export async function follow(/** @type {Wallet} */ wallet) {
  */
 export async function foreignScreen(wallet, text, {amount, reference, file}) {
   const {client, account} = wallet;
-  const recipient = await foreignRecipient(client, await listPartners(client), text);
+  const partners = await listPartners(client);
+  const own = ownThere(wallet, partners, text);
+  const recipient = await foreignRecipient(client, partners, own ?? text);
   if (!recipient) return undefined;
+  if (own) recipient.name = wallet.nameOf(wallet.address);
   const {partner, payee, address, name} = recipient;
   const payload = await payPartner(client, recipient, amount, {reference, account}).catch(error => {
     if (!hasCode(error, 'partner-limit')) throw error;
@@ -97,7 +169,10 @@ export async function foreignScreen(wallet, text, {amount, reference, file}) {
       p(t('irreversible'), 'quiet')
     ],
     label: t(warning ? 'payAgain' : 'payAmount', {amount: wallet.amount(amount)}),
-    action: () => sendOrPassOn(wallet, payload, account, {file})
+    async action() {
+      if (own && partner.relation === 'child') await requireOwner(wallet, partner);
+      await sendOrPassOn(wallet, payload, account, {file});
+    }
   });
 }
 
@@ -141,7 +216,7 @@ const endScreen = (wallet, partner) =>
       [t('otherClub'), clubName(partner)],
       [t('childHolds'), wallet.amount(partner.owed)]
     ],
-    notes: [p(t('exitHow'), 'bad')],
+    notes: [p(t(partner.isChecked ? 'checkedExitHow' : 'exitHow'), 'bad')],
     label: t('beginExit'),
     async action() {
       await wallet.send(endPartner(partner), wallet.key.publicKey);
@@ -161,6 +236,11 @@ export async function claimScreen(wallet) {
   const {client, account} = wallet;
   const parent = (wallet.stored.partners ?? (await listPartners(client))).find(each => each.relation === 'parent');
   demand(parent, t('catchingUp'));
+  if (parent.isChecked) {
+    const {fingerprint, network: name} = parent;
+    const there = storage.read(fingerprint) && button(t('switchTo', {name}), () => wallets.use(fingerprint), 'main');
+    return {title: t('claim'), content: [p(t('leaveAtParent', {name})), there]};
+  }
   const exit = exitOf(wallet);
   const chosen = await exit.choice();
   const to = h('input', {...VERBATIM, required: '', value: ownAddressIn(parent)});

@@ -34,6 +34,12 @@ const partnersModule = () => onDemand(import('./partners.js'));
 
 const SUGGESTIONS_MAX = 12;
 
+/** @type {<T extends {name?: string}>(all: T[], text: string) => T[]} */
+const matching = (all, text) =>
+  searchMembers(all, text)
+    .filter(each => each.name)
+    .sort((a, b) => String(a.name).localeCompare(String(b.name)));
+
 /** @type {(wallet: Wallet, request?: string) => Screen} */
 export function payScreen(wallet, request) {
   const {unit} = wallet.client;
@@ -63,13 +69,19 @@ export function payScreen(wallet, request) {
     reference.value = fields.get('for') ?? '';
   };
   let shown = '';
+  /** @type {import('../kindling/members.js').Claimed | undefined} */
+  let claimed;
   const suggest = () => {
     // The names may arrive after the request.
     if (to.value && to.value === requested.address) showPayee(requested.address);
-    const others = payees(wallet.members).filter(member => member.address !== wallet.address);
-    const found = [...new Set(searchMembers(others, to.value).map(member => member.name))];
+    const others = payees(wallet.names.proven).filter(member => member.address !== wallet.address);
+    const found = [...new Set(matching(others, to.value).map(member => member.name))];
+    const offered = claimed?.all.filter(each => each.role !== 'none' && !each.machine) ?? [];
+    const hinted = matching(offered, to.value).filter(each => each.address !== wallet.address);
+    const wanted = [requested.address, ...hinted.slice(0, SUGGESTIONS_MAX).map(each => each.address)];
+    if (claimed) wallet.names.learn(claimed, each => wanted.includes(each.address)).catch(() => undefined);
     const names = found.filter(name => name !== to.value).slice(0, SUGGESTIONS_MAX);
-    more.hidden = found.length <= SUGGESTIONS_MAX;
+    more.hidden = Math.max(found.length, hinted.length) <= SUGGESTIONS_MAX;
     if (shown === names.join('\n')) return;
     shown = names.join('\n');
     fill(
@@ -84,8 +96,14 @@ export function payScreen(wallet, request) {
       )
     );
   };
-  // Without a connection the stored names serve.
-  const loaded = wallet.loadMembers().catch(() => undefined);
+  const loaded = wallet.names.claimed();
+  loaded
+    .then(list => {
+      claimed = list;
+      suggest();
+      return wallet.names.refresh(list, []);
+    })
+    .catch(() => undefined);
   const readOrder = () => {
     const units = wallet.parseAmount(amount.value);
     demand(units > 0, t('amountZero'));
@@ -96,11 +114,13 @@ export function payScreen(wallet, request) {
   const examples = clubs.map(partner => `${t('name')}@${partner.name}`).join(', ');
   const review = async () => {
     if (to.value.includes('#pay=')) take(to.value);
-    await loaded;
     const payee = to.value === requested.shown ? requested.address : to.value.trim();
+    // Without a connection the earlier proofs serve.
+    const meant = loaded.then(list => wallet.names.meant(list, [payee, wallet.address]));
+    const members = await meant.catch(() => wallet.names.proven);
     let address;
     try {
-      address = recipient(wallet.client, wallet.stored.members, payee);
+      address = recipient(wallet.client, members, payee);
     } catch (error) {
       if (!wallet.stored.partners?.length || !hasCode(error, 'unknown-member', 'bad-address')) throw error;
       const order = {...readOrder(), file: await attachment.read()};

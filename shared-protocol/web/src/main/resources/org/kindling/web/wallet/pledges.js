@@ -73,10 +73,31 @@ export class Pledges {
     return (this.#wallet.stored.partners ?? []).filter(partner => partner.state !== 'ended');
   }
 
+  /** The checked ones. */
+  get children() {
+    return this.partners.filter(each => each.isChecked && each.relation === 'child');
+  }
+
+  /** What the account owns in one of them; nothing until that is proven. @param {{id: string}} child */
+  accountsIn({id}) {
+    return this.#wallet.stored.owned?.[id + this.#wallet.address];
+  }
+
+  /** Their sum, as a text. @param {{id: string}} child */
+  balanceIn(child) {
+    const units = this.accountsIn(child)?.reduce((sum, each) => sum + each.balance, 0);
+    return units === undefined ? '…' : this.#wallet.amount(units);
+  }
+
   /** The children that any member may end, because they have been silent. */
   get silent() {
     const {nowMillis} = this.#wallet;
     return this.partners.filter(each => each.state === 'open' && nowMillis >= (each.endsByAnyoneMillis ?? Infinity));
+  }
+
+  /** Whether this is a checked child whose history differs from its parent's, so that no payment here would count. */
+  get hasDiverged() {
+    return this.partners.some(each => each.hasDiverged && each.isChecked && each.relation === 'parent');
   }
 
   /** Whether a payment to another ledger is about to arrive; no event tells of that. */

@@ -46,7 +46,7 @@ export const CODES = {
   badSignature: 'transaction-forged faulty-signature not-failed',
   notInRules:
     'rules-too-old membership-unknown no-finality not-private not-inherited not-awaited bad-uses ' +
-    'no-validators other-unit child-ledger no-payment-ids',
+    'no-validators other-unit child-ledger checked-child no-payment-ids',
   recoveryNotChosen: 'recovery-not-chosen',
   approvalsMissing: 'approvals-missing',
   changedSince: 'member-changed-since keys-changed-since file-unchanged',
@@ -85,6 +85,8 @@ export const CODES = {
   badFile: 'bad-file',
   forgedFile: 'forged-file wrong-content',
   fileAway: 'file-unavailable',
+  fileUnproven: 'content-unproven',
+  fileClaimed: 'content-claimed',
   fileGone: 'unknown-file erased-file',
   removedByAdmin: 'file-imposed',
   badCheque: 'bad-cheque bad-tab',
@@ -102,6 +104,7 @@ export const CODES = {
   unknownPartner: 'unknown-partner',
   ambiguousPartner: 'ambiguous-partner',
   partnerWaiting: 'partner-waiting',
+  partnerDiverged: 'partner-diverged',
   partnerLimit: 'partner-limit',
   partnerAway: 'partner-unreachable',
   pledgeClosed: 'pledge-closed unknown-pledge',

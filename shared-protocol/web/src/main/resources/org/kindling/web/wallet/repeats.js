@@ -1,4 +1,6 @@
 // Finds what a new payment, request or order would repeat.
+import {entries} from '../kindling/addresses.js';
+import {tagged} from '../kindling/bytes.js';
 import {
   addressOf,
   decode,
@@ -15,7 +17,8 @@ import {
   transactionOf
 } from '../kindling/index.js';
 import {paidUnder} from '../kindling/marks.js';
-import {asTold} from '../kindling/requests.js';
+import {newSerial, oneForEach} from '../kindling/payloads.js';
+import {asTold, numbersAt, storedPeriods} from '../kindling/requests.js';
 import {within} from '../kindling/waiting.js';
 import {t, when} from './language.js';
 import {areSameDues} from './plans/dues.js';
@@ -169,4 +172,33 @@ export function repetition({history, stored}, account, {to, amount, reference, i
   }
   if (onTheirWay(stored.outbox).some(isSame)) return {text: t('paidOnItsWay')};
   return isNamed && equal.some(request => request.paid) ? {text: t('paidBefore')} : undefined;
+}
+
+/** @param {number} number */
+const eightBytes = number => fromHex(number.toString(16).padStart(16, '0'));
+
+/**
+ * A shared random serial would give each payer the ids of the others' requests. A counted one must stay.
+ * @type {typeof oneForEach}
+ */
+export const apart = payload =>
+  oneForEach(payload).map(({ask}, i, all) =>
+    ask && all.length > 1 && ask.serial >= 2 ** 31
+      ? {ask: {...ask, serial: newSerial(tagged('mask', [6], eightBytes(ask.serial), ask.shares[0].payer))}}
+      : all[i]
+  );
+
+/**
+ * What stands for each request with a counted serial: itself if it exists, or else one that members cannot guess.
+ * @type {(client: Wallet['client'], all: Fields<'Request'>[]) => Promise<Fields<'Request'>[]>}
+ */
+export async function blinded(client, all) {
+  const words = [0, 1].map(entries.blinding);
+  const key = words.map((await numbersAt(client, words)).at);
+  if (!key[0]) return all;
+  const stored = await storedPeriods(client, all);
+  return all.map(terms => {
+    const pad = newSerial(tagged('mask', [5], ...key.map(eightBytes), fromHex(requestId({...terms, serial: 0}))));
+    return stored.has(requestId(terms)) ? terms : {...terms, serial: Number(BigInt(terms.serial) ^ BigInt(pad))};
+  });
 }

@@ -4,7 +4,7 @@ import {checkWriteOffs} from './debts.js';
 import {button, open, p} from './dom.js';
 import {t} from './language.js';
 import {goHome} from './navigation.js';
-import {requestsOf} from './repeats.js';
+import {apart, requestsOf} from './repeats.js';
 import {shared} from './sharing.js';
 
 /** @import {Fields} from '../kindling/schema.js' */
@@ -33,9 +33,10 @@ export async function sendOrPassOn(wallet, payload, account = wallet.account, op
   const mayBeShared = stored.proven?.hasSigners || !wallet.isOwn(account);
   const draft = () => client.draft(payload, account);
   const body = mayBeShared && (await draft().catch(() => undefined));
-  const parts = stored.books?.privateDebts ? payloads.oneForEach(payload) : [payload];
+  const parts = stored.books?.privateDebts ? apart(payload) : [payload];
   if ((body ? (body.signers?.needed ?? 1) : wallet.signersNeeded(account)) > 1) {
-    const canVote = !needsText && wallet.has('books') && wallet.members.some(member => member.key === hex(account));
+    const member = wallet.names.proven.find(each => each.key === hex(account));
+    const canVote = !needsText && wallet.has('books') && (member?.role || member?.isTreasury);
     const mark = payload.booking?.once;
     const ended = mark
       ? (await requestsOf(wallet, account)).filter(each => !each.periods && hex(termsOf(each).once ?? []) === hex(mark))

@@ -19,7 +19,7 @@ import {transact} from './database.js';
 
 /**
  * @typedef {object} Stored
- * @property {string} words
+ * @property {string} words or the seed, if the key is derived from the wallet of a parent
  * @property {string} seed
  * @property {boolean} isBackedUp whether the user has confirmed the words
  * @property {import('../kindling/client.js').Saved} client
@@ -34,6 +34,7 @@ import {transact} from './database.js';
  * @property {import('./takeover.js').Kept[]} [kept] the accounts that the treasury keeps, if the key signs for that
  * @property {boolean} [hasTabs] whether the account has been the payer of one; cheques have a database of their own
  * @property {import('../kindling/partners.js').Partner[]} [partners]
+ * @property {Record<string, import('../kindling/partners.js').ChildAccount[]>} [owned] by a child's id and the owner
  * @property {Record<string, string>} [arrivals] the state of each payment to a partner, by the word of a peer
  * @property {boolean} [hasStopped] whether the ledger is a child that has ended or lost its validators
  * @property {boolean} [needsLink] whether the trusted validators no longer lead to the present ones

@@ -2,7 +2,7 @@
 import {addressOf, fromHex} from '../kindling/index.js';
 import {browserStore} from '../kindling/stores.js';
 import {parseCheque, tabState} from '../kindling/tabs.js';
-import {Till} from '../kindling/till.js';
+import {Till, isRent} from '../kindling/till.js';
 import {camera, codeIn, linkTo} from './camera.js';
 import {VERBATIM, button, choice, confirmation, field, fill, folded, form, h, open, p, part} from './dom.js';
 import {actingFor, reviewScreen} from './fields.js';
@@ -224,6 +224,7 @@ function tillTabsScreen(wallet, account) {
       tab.isClosing
         ? p(t('beingClosed'), 'quiet')
         : wallet.signersNeeded(fromHex(account)) === 1 &&
+            !isRent(tab) &&
             button(t('closeTab'), () => open(closingScreen(wallet, account, tab)))
     );
   const show = part(list, () => (alive().length ? alive().map(line) : [h('li', {}, t('nothingYet'))]));

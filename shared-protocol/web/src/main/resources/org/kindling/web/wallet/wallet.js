@@ -20,10 +20,10 @@ import {
   isOpen,
   linkOf,
   linkText,
-  listMembers,
   movements,
   namesake,
   parseLink,
+  termsOf,
   transactionOf
 } from '../kindling/index.js';
 import {hasFeature, stateOf} from '../kindling/state.js';
@@ -32,6 +32,7 @@ import {loadBooks} from './books.js';
 import {codeOf, isLive, keptPinned, pinned} from './handover.js';
 import {readAmount, shownAmount, t, typedAmount} from './language.js';
 import {migrate} from './migration.js';
+import {Names} from './names.js';
 import {originFirst} from './origin.js';
 import {Pledges} from './pledges.js';
 import {Refusal, demand, hasCode} from './refusals.js';
@@ -52,8 +53,6 @@ const HISTORY_KEPT = 200;
 const BUSY_MILLIS = 1_500;
 const RETRY_MILLIS = 3_000;
 const QUIET_MILLIS = 30_000;
-const MEMBERS_MILLIS = 600_000;
-const RECENT_MILLIS = 60_000;
 const NEEDS_LINK = ['expired', 'untrusted', 'unproven-administrator'];
 /** With one ticket, several tabs add one join. */
 const JOIN_TICKET = 'join';
@@ -69,9 +68,6 @@ export class Wallet {
   reported = [];
   /** Proven history that is not stored. @type {storage.Stored['history']} */
   #earlier = [];
-  /** When all members were last proven since the page opened. */
-  #membersMillis = 0;
-  #membersDueMillis = Date.now() + MEMBERS_MILLIS;
   /** The newest line of the history when the names were loaded. @type {string | undefined} */
   #namedUpTo;
   #stop = new AbortController();
@@ -96,6 +92,15 @@ export class Wallet {
     );
     this.address = this.client.addressText(addressOf(this.account));
     this.outbox = this.#outboxWith(() => ({}));
+    this.names = new Names(this.client, {
+      read: () => this.stored.members,
+      write: members => {
+        // The client has learnt roles, which a closed tab must not forget.
+        const saved = this.client.save();
+        return this.store(stored => ({members, ...(saved.trust.slot >= stored.client.trust.slot && {client: saved})}));
+      },
+      onChange: () => this.#stop.signal.aborted || onChange()
+    });
     this.attachments = new Attachments(this);
     this.uploads = new Uploads(this, this.#stop.signal, onChange);
     this.pledges = new Pledges(this, () => this.#stop.signal.aborted || onChange());
@@ -103,14 +108,16 @@ export class Wallet {
 
   /** @param {(stored: storage.Stored) => Partial<storage.Stored> | undefined} along without it, nothing changes */
   #outboxWith(along) {
-    return new Outbox(this.client, this.key, {
+    /** @type {import('../kindling/outbox.js').SharedStore} */
+    const store = {
       read: () => this.stored.outbox,
       update: change =>
         this.store(stored => {
           const more = along(stored);
           return more ? {...more, outbox: keptPinned(change(stored.outbox))} : {};
         })
-    });
+    };
+    return new Outbox(this.client, this.key, store);
   }
 
   get stored() {
@@ -236,7 +243,7 @@ export class Wallet {
 
   /** A present or former member. @param {string} address */
   memberAt(address) {
-    return this.stored.members.find(member => member.address === address);
+    return this.names.ofAddress(address);
   }
 
   /** The proven name of an address; empty if there is none. @param {string} address */
@@ -247,7 +254,7 @@ export class Wallet {
   /** Whether the name of an address tells it from all others. @param {string} address */
   isKnownByName(address) {
     const member = this.memberAt(address);
-    return Boolean(member?.name) && !namesake(this.members, this.nameOf(address), member?.key);
+    return Boolean(member?.name) && !namesake(this.names.proven, this.nameOf(address), member?.key);
   }
 
   /** @param {Uint8Array} address */
@@ -301,6 +308,7 @@ export class Wallet {
    *     entry in one transaction; if it gives nothing, nothing is sent
    */
   async send(payload, sender = this.account, along = () => ({})) {
+    demand(!this.pledges.hasDiverged || !(payload.booking || payload.transfer), t('partnerDiverged'));
     const ticket = hex(random(8));
     const outbox = this.#outboxWith(stored => along(stored, ticket));
     await outbox.add(payload, sender, ticket, this.#finalNonce(this.stored, hex(sender)));
@@ -314,16 +322,17 @@ export class Wallet {
   }
 
   /** @param {boolean} [isForLabels] whether earlier proofs may serve, because nothing is decided by them */
-  async loadMembers(isForLabels) {
-    const known = this.stored.members;
-    const now = Date.now();
-    const isReused = known.length && now < (isForLabels ? this.#membersDueMillis : this.#membersMillis + RECENT_MILLIS);
-    const reuse = !isReused ? undefined : this.#membersMillis ? 'unchanged' : 'names';
-    const members = await listMembers(this.client, known, {former: true, reuse});
-    // The client has learnt roles, which a closed tab must not forget.
-    const client = this.client.save();
-    await this.store(stored => ({members, ...(client.trust.slot >= stored.client.trust.slot && {client})}));
-    if (!reuse) [this.#membersMillis, this.#membersDueMillis] = [now, now + MEMBERS_MILLIS];
+  loadMembers(isForLabels) {
+    return this.names.load(isForLabels);
+  }
+
+  /** The addresses whose names the first screen shows. */
+  #parties() {
+    const moved = this.history.flatMap(line => movements(decode('Body', fromBase64(line.body))));
+    const asking = (this.stored.requests ?? []).map(request => termsOf(request).payee);
+    const own = this.accounts.map(key => addressOf(fromHex(key)));
+    const all = [...own, ...asking, ...moved.slice(0, PAGE_LINES).flatMap(({from, to}) => [from, to])];
+    return all.map(address => this.client.addressText(address));
   }
 
   async loadOlder() {
@@ -338,6 +347,7 @@ export class Wallet {
 
   close() {
     this.#stop.abort();
+    this.names.expire();
     this.#wake();
   }
 
@@ -412,7 +422,7 @@ export class Wallet {
       await this.outbox.flush(async transaction => {
         // Otherwise the request would wait again for a moment.
         if (transaction.body.answer ?? transaction.body.cosign) await this.#loadBooks();
-        if (transaction.body.configure) this.#membersMillis = this.#membersDueMillis = 0;
+        if (transaction.body.configure) this.names.expire();
         if (transaction.body.inscription) this.attachments.expire();
         await this.uploads.onFinal(transaction);
         await this.#keep([transaction]);
@@ -425,8 +435,8 @@ export class Wallet {
     if (this.has('books')) await this.#loadBooks();
     await this.#keep(await this.#page(undefined));
     const newest = this.history[0]?.id;
-    if (newest !== this.#namedUpTo || Date.now() > this.#membersDueMillis) {
-      await this.loadMembers(true);
+    if (newest !== this.#namedUpTo || this.names.isDue) {
+      await this.names.refresh(await this.names.claimed(), this.#parties());
       this.#namedUpTo = newest;
     }
     if (this.client.charter.rules.voting === undefined) await this.#dropReverted();

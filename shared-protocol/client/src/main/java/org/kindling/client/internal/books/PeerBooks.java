@@ -19,6 +19,7 @@ import org.kindling.client.tab.Tabs;
 import org.kindling.club.BooksView;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.PublicKey;
+import org.kindling.protocol.internal.Blinding;
 import org.kindling.protocol.internal.EntryKind;
 import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Progress;
@@ -99,6 +100,12 @@ public abstract class PeerBooks implements BooksView {
         Progress stored = Progress.of(number(EntryKind.REQUEST.at(request.from(), request.id())));
         return stored.afterRemovals(
                 request.schedule(), EntryKind.stoppers(request, stored).stream().mapToLong(this::number));
+    }
+
+    @Override
+    public Request blinded(Request counted) {
+        Request twin = Blinding.in(this::number).twin(counted);
+        return twin.equals(counted) || progress(counted).equals(Progress.NONE) ? twin : counted;
     }
 
     /** Without any, no answer has to wait for the peer's index. */

@@ -103,7 +103,7 @@ export const serialOf = (dues, earlier) =>
   earlier.filter(({terms}) => requestId({...dues, serial: terms.serial}) === requestId(terms)).length;
 
 /** As few payloads as open these requests, which have one purpose. @param {Fields<'Request'>[]} requests */
-function batched(requests) {
+export function batched(requests) {
   /** @param {Fields<'Request'>} request */
   const batchOf = ({schedule, serial}) => `${schedule.firstDay} ${schedule.periods} ${serial}`;
   return [...new Set(requests.map(batchOf))].flatMap(batch => {

@@ -102,6 +102,7 @@ export default {
   refused: 'Bisher nicht angenommen. Es kann noch ausgeführt werden: Wiederhole es nur in dieser Wallet.',
   beingCancelled: 'Das Guthaben reicht nicht mehr. Die Zahlung wird storniert: Zahle noch nicht auf anderem Weg.',
   notMade: 'Nicht ausgeführt.',
+  denied: 'Als nicht bezahlt gemeldet. Blende es aus, um neu zu zahlen; es könnte doppelt zählen.',
   unproven: 'Nicht bestätigt. Sieh auf dein Guthaben, bevor du es wiederholst.',
   unseen:
     'Diese Wallet unterschreibt nicht mehr für das Konto und sieht nicht, ob dies ausgeführt wurde. Frage, wer ' +
@@ -479,6 +480,9 @@ export default {
   ordersWait:
     'Diese Aufträge brauchen eine neue Zustimmung, wenn nicht genug bleibende Schlüssel unterschrieben haben: {names}.',
   ordersGoOn: 'Bis der Verein seine Regeln erneuert, laufen diese Aufträge trotzdem weiter: {names}.',
+  childNewKey: 'Dein Schlüssel ist neu. Tritt „{name}“ zuerst mit einer neuen Einladung bei.',
+  childOfOthers: 'Dein Konto in „{name}“ läuft nicht auf dich. Nichts wurde gezahlt. Frag den Kassenwart.',
+  leaveFirst: 'Der alte Schlüssel kann ein Guthaben in „{name}“ weiter ausgeben. Hole es zurück.',
   childKeepsKeys: 'Ein Konto in „{name}“ behält seine Schlüssel. Ändere sie auch dort.',
   signersAppoint: 'Einem neuen Validator müssen zwei zustimmen, die für die Kasse unterschreiben.',
   tabStays: 'Der bisherige Schlüssel kann bei {name} noch bis zu {amount} anschreiben lassen.',
@@ -665,6 +669,8 @@ export default {
   secretFile: 'Diese Datei enthält einen Schlüssel, eine Einladung oder ein anderes Geheimnis und bleibt hier.',
   photoPlace: 'Diese Datei verrät den Ort der Aufnahme.',
   badFile: 'Der Name dieser Datei ist zu lang oder hat unsichtbare Zeichen. Benenne sie um.',
+  fileUnproven: 'Wer diese Datei hinzugefügt hat, muss sie erneut hinzufügen.',
+  fileClaimed: 'Ein anderes Mitglied hat diese Datei eingetragen. Speichere oder scanne sie neu.',
   forgedFile: 'Was ankam, ist nicht die hinzugefügte Datei und wurde verworfen. Sag es dem Kassenwart.',
   fileAway: 'Kein laufender Computer des Vereins hat die ganze Datei. Versuche es später.',
   fileGone: 'Der Computer des Vereins führt diese Datei nicht. Vielleicht wurde sie entfernt.',
@@ -851,6 +857,29 @@ export default {
   exitHow:
     'Das beendet jenes Kassenbuch endgültig, für alle seine Mitglieder. Nach einer Frist werden ihre Guthaben hier ' +
     'gezahlt, sofern einer seiner Computer noch die Daten hat.',
+  enterChild: 'Einladung verwenden',
+  childNewLink: 'Neuen Link verwenden',
+  enterHow: 'Du bekommst dafür einen eigenen Schlüssel. Gib deine 24 Wörter nie auf der Seite dort ein.',
+  childLink: 'Einladung oder Link von {name}',
+  otherChild: 'Das ist kein Link von {name}.',
+  childPage: 'Wenn diese Seite dort nicht geht',
+  childPageHow: 'Füge den Code auf der Seite von {name} ein.',
+  childCode: 'Eine Seite mit diesem Code kann das Guthaben dieses Kontos ausgeben, aber nichts beim Hauptverein.',
+  derived: 'Deine Wallet des Hauptvereins bringt diese zurück. Wartende Zahlungen können verloren gehen.',
+  childDeposit: 'Betrag für {name}',
+  childReported: 'Dein Guthaben dort, wie es dem Verein gemeldet ist. Die letzten Zahlungen können fehlen.',
+  leaveChild: '{amount} zurückholen',
+  leaveHow:
+    'Was du bei {name} noch hast, kommt sofort zurück. Bleibt die Antwort zu lange aus, endet es für alle ' +
+    'Mitglieder, und der Verein zahlt die gemeldeten Guthaben.',
+  leavesBy: 'Kommt bis {time} zurück.',
+  childMayRun: 'Es läuft vielleicht noch. Das Guthaben kommt zurück, sobald der Admin dort es beendet.',
+  checkedExitHow:
+    'Das beendet jenes Kassenbuch endgültig, für alle Mitglieder. Nach einer Frist werden ihre Guthaben hier ' +
+    'gezahlt.',
+  leaveAtParent: 'Hole es in deiner Wallet von {name} zurück. Ein Gast fragt den Kassenwart dort.',
+  ownerNamed: 'Konto eröffnet',
+  childLeft: 'Guthaben angefordert',
   childStopped: 'Hier werden keine Zahlungen mehr bestätigt. Dein Guthaben ist beim Hauptverein hinterlegt.',
   claim: 'Mein Guthaben anfordern',
   claimHow:
@@ -882,6 +911,7 @@ export default {
   unknownPartner: 'Der Verein hat keinen Partner mit diesem Namen. Sie stehen unter „Mehr“, „Andere Vereine“.',
   ambiguousPartner: 'Diese Adresse passt zu mehreren Vereinen. Hänge @ und den Namen des Vereins an.',
   partnerWaiting: 'Der andere Verein hat die Partnerschaft noch nicht bestätigt.',
+  partnerDiverged: 'Zahlungen sind gestoppt, weil sich die Bücher beider Seiten widersprechen. Sag es dem Kassenwart.',
   partnerLimit: 'Das übersteigt die Grenze zwischen den beiden Vereinen. Zahle weniger, oder frag den Kassenwart.',
   partnerAway:
     'Der Computer des anderen Vereins antwortet nicht. Versuch es später, oder nimm die Adresse des Mitglieds ' +

@@ -100,6 +100,7 @@ export default {
   refused: 'No aceptado por ahora. Aún puede realizarse: repítelo solo en este monedero.',
   beingCancelled: 'El saldo ya no alcanza. Se está anulando: no pagues aún de otra forma.',
   notMade: 'No realizado.',
+  denied: 'Consta como no pagado. Ocúltalo para pagar de nuevo; podría contar dos veces.',
   unproven: 'Sin confirmar. Mira tu saldo antes de repetirlo.',
   unseen: 'Este monedero ya no firma por la cuenta y no puede ver si esto se realizó. Pregunta a quien firma ahora.',
   cancel: 'Cancelar',
@@ -466,6 +467,9 @@ export default {
     'Hasta que el club actualice sus reglas, se cobra todo lo que venza antes del cese definitivo, también más tarde.',
   ordersWait: 'Estas órdenes deben aceptarse de nuevo, salvo que las firmaran suficientes claves que siguen: {names}.',
   ordersGoOn: 'Hasta que el club actualice sus reglas, estas órdenes siguen con cualquier clave: {names}.',
+  childNewKey: 'Tu clave ha cambiado. Únete primero a «{name}» con una invitación nueva.',
+  childOfOthers: 'Tu cuenta en «{name}» no está a tu nombre. No se pagó nada. Pregunta al tesorero.',
+  leaveFirst: 'La clave antigua aún puede gastar un saldo en {name}. Recupéralo.',
   childKeepsKeys: 'Una cuenta en «{name}» conserva sus claves. Cámbialas también allí.',
   signersAppoint: 'Un validador nuevo necesita dos firmantes de la caja.',
   tabStays: 'La clave que abrió la cuenta con {name} aún puede pagar allí hasta {amount}.',
@@ -648,6 +652,8 @@ export default {
   secretFile: 'Este archivo contiene una clave, una invitación u otro secreto. No se envía.',
   photoPlace: 'Este archivo revela el lugar donde se tomó.',
   badFile: 'El nombre de este archivo es demasiado largo o tiene caracteres invisibles. Cámbialo.',
+  fileUnproven: 'Quien añadió este archivo debe añadirlo de nuevo.',
+  fileClaimed: 'Otro miembro ha registrado este archivo. Guárdalo o escanéalo de nuevo.',
   forgedFile: 'Lo que llegó no es el archivo añadido y se ha descartado. Avisa al tesorero.',
   fileAway: 'Ningún ordenador encendido del club tiene el archivo completo. Inténtalo más tarde.',
   fileGone: 'El ordenador del club no conoce este archivo. Puede que se haya quitado.',
@@ -823,6 +829,28 @@ export default {
   exitHow:
     'Esto cierra ese libro para siempre, para todos sus miembros. Tras un plazo, sus saldos se pagan aquí, si ' +
     'alguno de sus ordenadores aún tiene los datos.',
+  enterChild: 'Usar una invitación',
+  childNewLink: 'Usar un enlace nuevo',
+  enterHow: 'Recibes una clave aparte. No escribas nunca tus 24 palabras en su página.',
+  childLink: 'Invitación o enlace de {name}',
+  otherChild: 'Este no es un enlace de {name}.',
+  childPage: 'Si esta página no funciona allí',
+  childPageHow: 'Pega el código en la página de {name}.',
+  childCode: 'Una página con este código puede gastar el saldo de esta cuenta, pero nada en el club principal.',
+  derived: 'Tu monedero del club principal recupera este. Los pagos en espera pueden perderse.',
+  childDeposit: 'Importe para {name}',
+  childReported: 'Tu saldo allí, según se comunicó a este club. Pueden faltar los últimos pagos.',
+  leaveChild: 'Recuperar {amount}',
+  leaveHow:
+    'Lo que te queda en {name} vuelve enseguida. Si no responde a tiempo, se cierra para todos sus miembros, y este ' +
+    'club paga los saldos comunicados.',
+  leavesBy: 'Vuelve a más tardar el {time}.',
+  childMayRun: 'Puede que siga funcionando. El saldo vuelve cuando su admin lo cierre.',
+  checkedExitHow:
+    'Esto cierra ese libro para siempre, para todos sus miembros. Tras un plazo, sus saldos se pagan aquí.',
+  leaveAtParent: 'Recupéralo en tu monedero de {name}. Un invitado pregunta a su tesorero.',
+  ownerNamed: 'Cuenta abierta',
+  childLeft: 'Saldo reclamado',
   childStopped: 'Aquí ya no se confirman pagos. Tu saldo está depositado en el club principal.',
   claim: 'Reclamar mi saldo',
   claimHow:
@@ -852,6 +880,7 @@ export default {
   unknownPartner: 'El club no tiene acuerdo con ninguno de ese nombre. Mira en «Más», «Otros clubes».',
   ambiguousPartner: 'Esta dirección vale para varios clubes. Añade @ y el nombre del club.',
   partnerWaiting: 'El otro club aún no ha confirmado el acuerdo.',
+  partnerDiverged: 'Los pagos se han detenido porque los libros de ambas partes no coinciden. Avisa al tesorero.',
   partnerLimit: 'Supera el límite entre los dos clubes. Paga menos o pregunta al tesorero.',
   partnerAway:
     'El ordenador del otro club no responde. Inténtalo más tarde o usa la dirección del miembro en vez del nombre.',

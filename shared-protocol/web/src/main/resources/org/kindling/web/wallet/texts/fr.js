@@ -102,6 +102,7 @@ export default {
   refused: 'Pas accepté pour l’instant. Cela peut encore aboutir : ne recommencez que dans ce portefeuille.',
   beingCancelled: 'Le solde ne suffit plus. Annulation en cours : ne payez pas encore autrement.',
   notMade: 'Non effectué.',
+  denied: 'Signalé comme non payé. Masquez-le pour payer à nouveau, au risque de payer deux fois.',
   unproven: 'Non confirmé. Regardez votre solde avant de recommencer.',
   unseen:
     'Ce portefeuille ne signe plus pour ce compte et ne voit pas si cela a été effectué. Demandez au nouveau ' +
@@ -475,6 +476,9 @@ export default {
     'Tant que le club garde ses anciennes règles, tout ce qui est dû avant l’arrêt définitif est prélevé, même après.',
   ordersWait: 'Ces ordres attendent un nouvel accord, sauf si assez de clés restantes les ont signés : {names}.',
   ordersGoOn: 'Tant que le club garde ses anciennes règles, ces ordres continuent malgré tout : {names}.',
+  childNewKey: 'Votre clé a changé. Rejoignez d’abord « {name} » avec une nouvelle invitation.',
+  childOfOthers: 'Votre compte dans « {name} » n’est pas à votre nom. Rien n’a été payé. Voyez le trésorier.',
+  leaveFirst: 'L’ancienne clé peut encore dépenser un solde à {name}. Récupérez-le.',
   childKeepsKeys: 'Un compte dans « {name} » garde ses clés. Changez-les aussi là-bas.',
   signersAppoint: 'Un nouveau validateur exige deux signataires de la caisse.',
   tabStays: 'La clé qui a ouvert l’ardoise chez {name} peut encore y payer jusqu’à {amount}.',
@@ -664,6 +668,8 @@ export default {
   secretFile: 'Ce fichier contient une clé, une invitation ou un autre secret. Il n’est pas envoyé.',
   photoPlace: 'Ce fichier révèle le lieu de la prise de vue.',
   badFile: 'Le nom de ce fichier est trop long ou contient des caractères invisibles. Renommez-le.',
+  fileUnproven: 'Le membre qui a ajouté ce fichier doit l’ajouter à nouveau.',
+  fileClaimed: 'Un autre membre a inscrit ce fichier. Enregistrez-le ou scannez-le à nouveau.',
   forgedFile: 'Ce qui est arrivé n’est pas le fichier ajouté et a été écarté. Prévenez le trésorier.',
   fileAway: 'Aucun ordinateur allumé du club n’a ce fichier en entier. Réessayez plus tard.',
   fileGone: 'L’ordinateur du club ne connaît pas ce fichier. Il a peut-être été retiré.',
@@ -845,6 +851,27 @@ export default {
   exitHow:
     'Cela met fin à ce registre pour tous ses membres. Après un préavis, leurs soldes sont payés ici, tant qu’un ' +
     'de ses ordinateurs a encore ses données.',
+  enterChild: 'Utiliser une invitation',
+  childNewLink: 'Utiliser un nouveau lien',
+  enterHow: 'Vous y recevez une clé distincte. Ne saisissez jamais vos 24 mots sur sa page.',
+  childLink: 'Invitation ou lien de {name}',
+  otherChild: 'Ce n’est pas un lien de {name}.',
+  childPage: 'Si cette page ne marche pas là-bas',
+  childPageHow: 'Collez le code sur la page de {name}.',
+  childCode: 'Une page qui a ce code peut dépenser le solde de ce compte, mais rien au club principal.',
+  derived: 'Votre portefeuille du club principal restaure celui-ci. Les paiements en attente peuvent être perdus.',
+  childDeposit: 'Montant à transférer à {name}',
+  childReported: 'Votre solde là-bas, tel que déclaré à ce club. Les derniers paiements peuvent manquer.',
+  leaveChild: 'Récupérer {amount}',
+  leaveHow:
+    'Ce qui vous reste à {name} revient aussitôt. Sans réponse à temps, ce registre prend fin pour tous ses ' +
+    'membres, et ce club paie les soldes déclarés.',
+  leavesBy: 'Revient au plus tard le {time}.',
+  childMayRun: 'Il fonctionne peut-être encore. Le solde revient dès que son admin y met fin.',
+  checkedExitHow: 'Cela met fin à ce registre pour tous ses membres. Après un préavis, leurs soldes sont payés ici.',
+  leaveAtParent: 'Récupérez-le dans votre portefeuille de {name}. Un invité s’adresse à son trésorier.',
+  ownerNamed: 'Compte ouvert',
+  childLeft: 'Solde réclamé',
   childStopped: 'Plus aucun paiement n’est confirmé ici. Votre solde est déposé au club principal.',
   claim: 'Réclamer mon solde',
   claimHow:
@@ -877,6 +904,7 @@ export default {
   unknownPartner: 'Le club n’a pas de partenaire de ce nom. Voyez « Plus », « Autres clubs ».',
   ambiguousPartner: 'Cette adresse convient à plusieurs clubs. Ajoutez @ et le nom du club.',
   partnerWaiting: 'L’autre club n’a pas encore confirmé le partenariat.',
+  partnerDiverged: 'Les paiements sont arrêtés, car les comptes des deux côtés divergent. Prévenez le trésorier.',
   partnerLimit: 'Cela dépasse la limite entre les deux clubs. Payez moins, ou demandez au trésorier.',
   partnerAway:
     'L’ordinateur de l’autre club ne répond pas. Réessayez plus tard, ou utilisez l’adresse du membre au lieu du nom.',

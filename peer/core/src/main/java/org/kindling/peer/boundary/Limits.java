@@ -2,7 +2,7 @@ package org.kindling.peer.boundary;
 
 import java.util.function.Consumer;
 
-/** All bounds of a peer, by component; {@code docs/limits.md} gives the reason for each. */
+/** All bounds of a peer, by component; decision 76 gives the reason for each. */
 public record Limits(
         Links links,
         Discovery discovery,

@@ -211,7 +211,7 @@ final class Handlers {
     private MemberHandler members(PeerComponents peer, MemberLedger ledger, Admission admission) {
         RefusalNotices notices = new RefusalNotices(peer.setup, ledger, admission);
         MemberJoin join =
-                new MemberJoin(peer.setup, ledger, admission, peer.mempool, peer.own, submissions, transactions);
+                new MemberJoin(peer.setup, ledger, admission, paths, peer.mempool, peer.own, submissions, transactions);
         OwnAppointment appointment = new OwnAppointment(peer.setup, ledger, peer.producer);
         return new MemberHandler(peer.setup, ledger, notices, join, appointment, peer.out);
     }

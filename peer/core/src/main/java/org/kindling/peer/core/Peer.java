@@ -30,6 +30,7 @@ public final class Peer implements Actor {
     private final PeerComponents components;
     private final Handlers handlers;
     private final Timers timers;
+    private final BulkTraffic bulk;
     private final PeerView view;
     private long machineMillis;
     private long nowMillis;
@@ -42,6 +43,7 @@ public final class Peer implements Actor {
         this.components = new PeerComponents(setup, storedState, nowMillis);
         this.handlers = new Handlers(components, storedState, nowMillis);
         this.timers = new Timers(components, handlers);
+        this.bulk = new BulkTraffic(components.operations);
         this.view = new CurrentPeerView(components, handlers, () -> nowMillis);
         components.mempool.refuseEarly((state, transaction) -> LateStops.holds(view, state, transaction));
         storedState.base().ifPresent(base -> handlers.snapshotJoin.resume(base, nowMillis));
@@ -61,6 +63,15 @@ public final class Peer implements Actor {
      */
     @Override
     public Step step(Instant now, Event event) {
+        return step(now, event, List.of());
+    }
+
+    /** Handles one or more submissions in one step, so that they are checked, written and sent together. */
+    public Step submit(Instant now, List<Event.Submitted> submissions) {
+        return step(now, submissions.get(0), submissions.subList(1, submissions.size()));
+    }
+
+    private Step step(Instant now, Event event, List<Event.Submitted> further) {
         long millis = now.toEpochMilli();
         Check.invariant(millis >= machineMillis, "time decreased from %s to %s", machineMillis, millis);
         machineMillis = millis;
@@ -68,19 +79,32 @@ public final class Peer implements Actor {
         components.chain.advanceTo(nowMillis);
         components.finality.advanceTo(nowMillis);
         components.rest.advanceTo(nowMillis);
-        event.visit(new EventDispatcher(components, handlers, nowMillis));
+        boolean isHeavy = bulk.isHeavyWith(event, nowMillis);
+        EventDispatcher dispatcher = new EventDispatcher(components, handlers, nowMillis);
+        event.visit(dispatcher);
+        for (Event.Submitted submission : further) {
+            isHeavy = bulk.isHeavyWith(submission, nowMillis);
+            dispatcher.submitted(submission);
+        }
+        handlers.submissions.checkSubmissions();
         if (event instanceof Event.Submitted && now.isBefore(wakeAt)) {
             // No timer depends on a submission that is refused, or not checked yet.
             return new Step(components.out.drain(), wakeAt);
         }
-        timers.wake(nowMillis);
+        boolean isPostponed = isHeavy && timers.canWait(nowMillis);
+        if (!isPostponed) {
+            timers.wake(nowMillis);
+        } else if (BulkTraffic.isOfFiles(event)) {
+            timers.wakeFiles(nowMillis);
+        }
         List<Action> actions = components.out.drain();
         for (Action action : actions) {
             if (action instanceof Action.Send send) {
                 components.sessions.sent(send.link(), send.message(), nowMillis);
             }
         }
-        long wakeMillis = components.time.machineMillis(timers.nextDeadlineMillis(nowMillis), nowMillis);
+        long deadlineMillis = isPostponed ? timers.postponedUntilMillis() : timers.nextDeadlineMillis(nowMillis);
+        long wakeMillis = components.time.machineMillis(deadlineMillis, nowMillis);
         wakeAt = Instant.ofEpochMilli(Math.max(wakeMillis, millis + 1));
         return new Step(actions, wakeAt);
     }

@@ -13,14 +13,23 @@ import org.kindling.protocol.Fault;
 import org.kindling.protocol.identity.PeerRecord;
 import org.kindling.protocol.ledger.Height;
 
-/** The timed components of one peer, in the order in which they run after an event. */
+/**
+ * The timed components of one peer, in the order in which they run after an event.
+ *
+ * <p>Heavy {@link BulkTraffic} shares one round of them among many events. A round is only postponed, never left out,
+ * so no component has to know which events concern it (decision 48).
+ */
 final class Timers {
+    /** The longest time from one round to a postponed one. */
+    static final long POSTPONED_MILLIS_MAX = 25;
+
     /** Wake-up interval after shutdown, when nothing is due any more. */
     private static final long ASLEEP_MILLIS = 3_600_000;
 
     private final PeerComponents peer;
     private final Handlers handlers;
     private final List<Timer> timers;
+    private long postponedUntilMillis;
 
     /**
      * @param wake does what is due at the given time
@@ -57,8 +66,7 @@ final class Timers {
                 Timer.of(now -> peer.ownRecord.wake(now, peer.out), peer.ownRecord::nextDeadline)
                         .onlyWhile(isWritable),
                 Timer.of(handlers.links::wake, peer.sessions::nextDeadline),
-                Timer.of(peer.traversal::wake, peer.traversal::nextDeadlineMillis)
-                        .onlyWhile(hasRecord),
+                Timer.of(this::traverse, peer.traversal::nextDeadlineMillis).onlyWhile(hasRecord),
                 Timer.of(this::discover, peer.discovery::nextDeadline).onlyWhile(hasRecord),
                 Timer.of(this::standIn, peer.discovery.standIn()::nextDeadline).onlyWhile(hasRecord),
                 Timer.withoutDeadline(now -> updateOwnRecord()),
@@ -95,6 +103,7 @@ final class Timers {
         }
     }
 
+    /** Ends a round. */
     long nextDeadlineMillis(long nowMillis) {
         if (handlers.links.isLeaving()) {
             return nowMillis + ASLEEP_MILLIS;
@@ -103,7 +112,23 @@ final class Timers {
         for (Timer timer : timers) {
             next = Math.min(next, timer.deadline().applyAsLong(nowMillis));
         }
+        postponedUntilMillis = Math.min(next, nowMillis + POSTPONED_MILLIS_MAX);
         return next;
+    }
+
+    /** Whether the next round can be postponed. What has left the mempool is followed up before any other event. */
+    boolean canWait(long nowMillis) {
+        return nowMillis < postponedUntilMillis && !peer.mempool.hasRemoved() && !handlers.links.isLeaving();
+    }
+
+    /** In place of a round that is postponed. */
+    void wakeFiles(long nowMillis) {
+        exchangeFiles(nowMillis);
+        postponedUntilMillis = Math.min(postponedUntilMillis, handlers.files.nextDeadlineMillis(nowMillis));
+    }
+
+    long postponedUntilMillis() {
+        return postponedUntilMillis;
     }
 
     private void discover(long nowMillis) {
@@ -136,6 +161,11 @@ final class Timers {
             handlers.links.penalise(late, Fault.BROKEN_PROMISE, nowMillis);
         }
         peer.gossip.confirm(peer.chain.headHeader(), nowMillis, peer.out);
+    }
+
+    private void traverse(long nowMillis) {
+        peer.traversal.wake(nowMillis);
+        peer.traversal.takeRedial().ifPresent(link -> handlers.links.close(link, Fault.TEST_CALL, nowMillis));
     }
 
     private void exchangeFiles(long nowMillis) {

@@ -4,12 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.management.ThreadMXBean;
 import java.lang.management.ManagementFactory;
+import java.time.Instant;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.kindling.peer.boundary.LinkId;
 import org.kindling.peer.boundary.Token;
+import org.kindling.peer.boundary.step.Action;
 import org.kindling.peer.boundary.step.Event;
 import org.kindling.peer.core.chain.BlockFixture;
 import org.kindling.protocol.crypto.KeyPair;
@@ -49,6 +51,23 @@ final class PaymentWorkTest {
 
         assertThat(one.peer.view().head().block()).isEqualTo(block.id());
         assertThat(one.rule.checks() - before).isEqualTo(payments.size());
+    }
+
+    @Test
+    void paymentsThatAreSubmittedTogetherTakeOneCheckOneWriteAndOneMessage() {
+        List<Transaction> some = payments.subList(0, 16);
+        List<Event.Submitted> all = some.stream()
+                .map(payment ->
+                        new Event.Submitted(new Token(-1 - payment.body().nonce()), payment))
+                .toList();
+
+        one.actions.addAll(one.peer.submit(Instant.ofEpochMilli(one.now), all).actions());
+        assertThat(one.actions).singleElement().isInstanceOf(Action.Compute.class);
+        one.computeAll();
+        assertThat(one.actions).singleElement().isInstanceOf(Action.Persist.class);
+        one.persistAll();
+
+        assertThat(one.sent(first)).containsExactly(new Message.Transactions(some));
     }
 
     /** The timers allocate memory, which counts their runs. */

@@ -5,7 +5,9 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.IdentityHashMap;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
@@ -36,6 +38,10 @@ final class CoreLoop {
     private final BiConsumer<Event, Throwable> onBug;
     private final Mailbox mailbox;
     private final IdentityHashMap<Event, Promise<Void>> processed = new IdentityHashMap<>();
+
+    /** Submissions in a row; they make one step, at the end of the batch at the latest. Urgent events go first. */
+    private final List<Event.Submitted> submissions = new ArrayList<>();
+
     private @Nullable Peer peer;
     private Instant steppedAt = Instant.EPOCH;
     private Instant wakeAt = Instant.MAX;
@@ -64,7 +70,10 @@ final class CoreLoop {
         this.clock = clock;
         this.executor = executor;
         this.onBug = onBug;
-        this.mailbox = new Mailbox(context, limits, this::take, waits, pause);
+        this.mailbox = new Mailbox(context, limits, this::take, waits, () -> {
+            submit();
+            pause.run();
+        });
     }
 
     Mailbox mailbox() {
@@ -124,21 +133,40 @@ final class CoreLoop {
     }
 
     private void take(Event event) {
+        if (event instanceof Event.Submitted submission) {
+            submissions.add(submission);
+        } else {
+            if (!Mailbox.isUrgent(event)) {
+                submit();
+            }
+            step(event);
+        }
+    }
+
+    private void submit() {
+        if (!submissions.isEmpty()) {
+            step(submissions.get(0));
+            submissions.clear();
+        }
+    }
+
+    private void step(Event event) {
         Peer running = peer;
         if (running == null || isStopped) {
             return;
         }
         try {
             steppedAt = clock.now();
-            Step step = running.step(steppedAt, event);
-            steps.incrementAndGet();
+            boolean isSubmission = event instanceof Event.Submitted;
+            Step step = isSubmission ? running.submit(steppedAt, submissions) : running.step(steppedAt, event);
+            steps.addAndGet(isSubmission ? submissions.size() : 1);
             step.actions().forEach(action -> action.visit(executor));
             wakeAt = step.wakeAt();
         } catch (RuntimeException | Error bug) {
             onBug.accept(event, bug);
             return;
         }
-        Promise<Void> done = processed.remove(event);
+        Promise<Void> done = processed.isEmpty() ? null : processed.remove(event);
         if (done != null) {
             done.tryComplete();
         }

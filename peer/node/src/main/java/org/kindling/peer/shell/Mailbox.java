@@ -178,7 +178,7 @@ final class Mailbox {
         return dropped.get();
     }
 
-    private static boolean isUrgent(Event event) {
+    static boolean isUrgent(Event event) {
         if (event instanceof Event.MessageReceived received) {
             return isUrgent(received.message());
         }

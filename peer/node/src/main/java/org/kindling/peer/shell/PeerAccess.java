@@ -3,6 +3,7 @@ package org.kindling.peer.shell;
 import io.vertx.core.Future;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -66,6 +67,13 @@ public interface PeerAccess extends OwnLedger {
     /** As {@link #submit}, but it replaces no waiting transaction. In other implementations it may. */
     default Future<Verdict> submitWithoutReplacing(Transaction transaction) {
         return submit(transaction);
+    }
+
+    /** Submits several at once, which costs less; the verdicts are in the same order. */
+    default List<Future<Verdict>> submitAll(List<Transaction> transactions, boolean mayReplace) {
+        return transactions.stream()
+                .map(each -> mayReplace ? submit(each) : submitWithoutReplacing(each))
+                .toList();
     }
 
     /**

@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -31,6 +32,7 @@ import org.kindling.peer.boundary.file.FileReply;
 import org.kindling.peer.boundary.file.FileRequest;
 import org.kindling.peer.boundary.step.Event;
 import org.kindling.peer.core.Peer;
+import org.kindling.peer.shell.PendingSubmissions.Submission;
 import org.kindling.peer.shell.diagnosis.DuplicateNode;
 import org.kindling.peer.shell.diagnosis.EventName;
 import org.kindling.peer.shell.diagnosis.LoneMinerWarning;
@@ -170,9 +172,14 @@ public final class PeerNode implements PeerAccess {
                 this::handle,
                 this::workThrew);
         this.waits = new EventWaits(openDirectory.spec().blockIntervalMillis());
-        this.loop = new CoreLoop(context, limits, clock, actionExecutor, this::breakDown, waits, transport::flush);
+        this.loop = new CoreLoop(context, limits, clock, actionExecutor, this::breakDown, waits, this::flush);
         this.addressWatch = new AddressWatch(facilities.vertx(), AddressWatch::ofThisMachine, this::addressesChanged);
         transport.onSameKey(this::sameKeyProven);
+    }
+
+    private void flush() {
+        pendingSubmissions.flush();
+        transport.flush();
     }
 
     private ServiceHost serviceHost() {
@@ -255,26 +262,30 @@ public final class PeerNode implements PeerAccess {
 
     @Override
     public Future<Verdict> submit(Transaction transaction) {
-        return submit(transaction, /* mayReplace= */ true);
+        return submitAll(List.of(transaction), /* mayReplace= */ true).get(0);
     }
 
     @Override
     public Future<Verdict> submitWithoutReplacing(Transaction transaction) {
-        return submit(transaction, /* mayReplace= */ false);
+        return submitAll(List.of(transaction), /* mayReplace= */ false).get(0);
     }
 
-    private Future<Verdict> submit(Transaction transaction, boolean mayReplace) {
-        Promise<Verdict> verdict = promise();
-        context.runOnContext(here -> {
+    @Override
+    public List<Future<Verdict>> submitAll(List<Transaction> transactions, boolean mayReplace) {
+        Context caller = Objects.requireNonNullElse(Vertx.currentContext(), context);
+        List<Submission> all = transactions.stream()
+                .map(transaction -> new Submission(transaction, promise(), caller))
+                .toList();
+        context.runOnContext(here -> all.forEach(submission -> {
             if (isEnding) {
-                verdict.fail(new PeerStopped("the peer is leaving"));
+                submission.verdict().fail(new PeerStopped("the peer is leaving"));
             } else if (pendingSubmissions.isFull()) {
-                verdict.complete(new Verdict.Rejected(Fault.TOO_FAST));
+                submission.verdict().complete(new Verdict.Rejected(Fault.TOO_FAST));
             } else {
-                loop.mailbox().put(pendingSubmissions.add(transaction, mayReplace, verdict));
+                loop.mailbox().put(pendingSubmissions.add(submission, mayReplace));
             }
-        });
-        return verdict.future();
+        }));
+        return all.stream().map(submission -> submission.verdict().future()).toList();
     }
 
     /** @deprecated as in {@link PeerAccess} */

@@ -1,7 +1,10 @@
 package org.kindling.peer.shell;
 
+import io.vertx.core.Context;
 import io.vertx.core.Promise;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import org.kindling.peer.boundary.Fact;
 import org.kindling.peer.boundary.Token;
@@ -15,8 +18,13 @@ import org.kindling.protocol.ledger.Transaction;
  */
 final class PendingSubmissions {
     private final int max;
-    private final Map<Token, Promise<Verdict>> waiting = new LinkedHashMap<>();
+    private final Map<Token, Submission> waiting = new LinkedHashMap<>();
+    private final Map<Context, List<Settled>> settled = new LinkedHashMap<>();
     private long last;
+
+    record Submission(Transaction transaction, Promise<Verdict> verdict, Context caller) {}
+
+    private record Settled(Promise<Verdict> promise, Verdict verdict) {}
 
     PendingSubmissions(int max) {
         this.max = max;
@@ -26,23 +34,33 @@ final class PendingSubmissions {
         return waiting.size() >= max;
     }
 
-    Event.Submitted add(Transaction transaction, boolean mayReplace, Promise<Verdict> verdict) {
+    Event.Submitted add(Submission submission, boolean mayReplace) {
         Token token = new Token(--last);
-        waiting.put(token, verdict);
-        return new Event.Submitted(token, transaction, mayReplace);
+        waiting.put(token, submission);
+        return new Event.Submitted(token, submission.transaction(), mayReplace);
     }
 
     void settled(Fact.SubmissionSettled fact) {
-        Promise<Verdict> verdict = waiting.remove(fact.token());
-        if (verdict != null) {
-            verdict.tryComplete(fact.verdict());
+        Submission submission = waiting.remove(fact.token());
+        if (submission != null) {
+            settled.computeIfAbsent(submission.caller(), first -> new ArrayList<>())
+                    .add(new Settled(submission.verdict(), fact.verdict()));
         }
     }
 
+    /** Hands each caller its new verdicts together, which wakes its thread once. */
+    void flush() {
+        settled.forEach((caller, all) ->
+                caller.runOnContext(there -> all.forEach(one -> one.promise().tryComplete(one.verdict()))));
+        settled.clear();
+    }
+
     void end() {
+        flush();
         waiting.values()
-                .forEach(verdict ->
-                        verdict.tryFail(new PeerStopped("the peer stopped before it decided on this transaction")));
+                .forEach(submission -> submission
+                        .verdict()
+                        .tryFail(new PeerStopped("the peer stopped before it decided on this transaction")));
         waiting.clear();
     }
 }

@@ -19,9 +19,13 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.kindling.peer.boundary.Ban;
+import org.kindling.peer.boundary.Fact;
 import org.kindling.peer.boundary.Instruction;
 import org.kindling.peer.boundary.PeerView;
 import org.kindling.peer.boundary.Verdict;
@@ -59,6 +63,25 @@ final class PeerNodeIT {
                     view -> view.isOnBestChain(head.block())
                             && view.head().stateRoot().equals(head.stateRoot()));
             assertThat(settle(indexed(other, payment))).isPresent();
+        }
+    }
+
+    @Test
+    void paymentsThatAreHandedOverTogetherAreAcknowledgedInOneStep() throws Exception {
+        try (PeerNetworkFixture network = new PeerNetworkFixture()) {
+            PeerNode peer = network.start(network.options(directory));
+            Set<Long> steps = ConcurrentHashMap.newKeySet();
+            peer.listen(fact -> {
+                if (fact instanceof Fact.SubmissionSettled) {
+                    steps.add(peer.vitals().steps());
+                }
+            });
+
+            List<Future<Verdict>> verdicts = peer.submitAll(
+                    IntStream.range(0, 16).mapToObj(network::payment).toList(), /* mayReplace= */ true);
+
+            assertThat(settle(Future.all(verdicts)).<Verdict>list()).hasSize(16).allMatch(Verdict::isAccepted);
+            assertThat(steps).hasSize(1);
         }
     }
 
@@ -213,7 +236,8 @@ final class PeerNodeIT {
             network.facilities.workers().close();
 
             Future<Future<Void>> left = peer.ask(view -> {
-                peer.submit(network.payment(0));
+                // A single payment would be checked without the workers.
+                peer.submitAll(List.of(network.payment(0), network.payment(1)), /* mayReplace= */ true);
                 return peer.close();
             });
 

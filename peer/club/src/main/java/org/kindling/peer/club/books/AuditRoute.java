@@ -6,6 +6,7 @@ import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpServerResponse;
 import io.vertx.ext.web.RoutingContext;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -14,8 +15,10 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.kindling.api.PeerRoutes;
 import org.kindling.peer.club.books.statement.AuditWriter;
+import org.kindling.peer.club.books.statement.Bookkeeper;
 import org.kindling.peer.club.books.statement.IndexedBooks;
 import org.kindling.peer.club.books.statement.StatementScope;
+import org.kindling.peer.core.chain.entry.StateView;
 import org.kindling.peer.shell.PeerAccess;
 import org.kindling.peer.shell.api.answer.ApiReply;
 import org.kindling.peer.shell.api.answer.IndexAnswer;
@@ -28,6 +31,7 @@ import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Block;
 import org.kindling.protocol.ledger.BlockHeader;
 import org.kindling.protocol.ledger.Height;
+import org.kindling.protocol.ledger.PledgeAct;
 import org.kindling.protocol.ledger.Slot;
 import org.kindling.protocol.proof.Charter;
 import org.kindling.protocol.proof.LedgerProof;
@@ -51,7 +55,11 @@ final class AuditRoute {
      *
      * @param renewalMillis the time of the last transaction that contains a secret
      */
-    private record Needs(List<Address> addresses, List<ChainPosition> namings, long renewalMillis) {}
+    private record Needs(
+            List<Address> addresses, List<ChainPosition> namings, long renewalMillis, List<PledgeAct.Open> unsealed) {}
+
+    /** @param hides whether the proof must show no secret */
+    private record Wish(long beginMillis, List<Address> also, boolean hides) {}
 
     private record Plan(LedgerProof state, Needs needs) {}
 
@@ -63,7 +71,10 @@ final class AuditRoute {
 
     /** @param also an account to prove even if it was never used */
     void answer(RoutingContext context, long beginMillis, List<Address> also) {
-        boolean mayShowSecret = Parameters.flag(context, "secret");
+        Wish wish = new Wish(
+                beginMillis,
+                also,
+                !Parameters.flag(context, "secret") && peer.spec().membership().isPrivate());
         if (!peer.spec().voting().isOn()) {
             throw ApiError.NO_FINALITY.rejection();
         }
@@ -74,11 +85,11 @@ final class AuditRoute {
         AuditWriter file = new AuditWriter(peer.spec());
         Promise<Void> sent = Promise.promise();
         books.lastFinal()
-                .compose(last -> needs(last, beginMillis, also))
-                .compose(needs -> plan(needs, beginMillis, also, 1))
+                .compose(last -> needs(last, wish))
+                .compose(needs -> plan(needs, wish, 1))
                 .map(plan -> {
-                    if (plan.needs().renewalMillis() >= beginMillis && !mayShowSecret) {
-                        throw ApiError.CONTAINS_SECRET.rejection();
+                    if (wish.hides()) {
+                        requireNoSecret(plan.needs(), beginMillis);
                     }
                     return new Download(plan, beginMillis, file);
                 })
@@ -95,26 +106,55 @@ final class AuditRoute {
         });
     }
 
-    private Future<Needs> needs(BlockHeader last, long beginMillis, List<Address> also) {
-        return books.upTo(last, StatementScope.since(beginMillis), (keeper, reached) -> {
-            Set<Address> accounts = new HashSet<>(keeper.accounts(beginMillis));
-            accounts.addAll(also);
-            return new Needs(
-                    AuditWriter.addresses(accounts, keeper.names().keys()),
-                    keeper.context(beginMillis),
-                    keeper.renewalMillis());
-        });
+    private static void requireNoSecret(Needs needs, long beginMillis) {
+        List<String> shown = new ArrayList<>();
+        if (needs.renewalMillis() >= beginMillis) {
+            shown.add(
+                    "the secret of the network was renewed since the first day, so the proof would show it; if the auditor may know it, add --with-secret (secret=true); if not, do the same, and then run 'kindling member renew-secret' before you hand over the file");
+        }
+        for (PledgeAct.Open open : needs.unsealed()) {
+            shown.add("the proof would show the password for the payments with '" + open.name() + "', which reads"
+                    + " those payments and finds members by name, but moves no money; if the auditor may know it, add"
+                    + " --with-secret (secret=true); if not, leave out --with-proof");
+        }
+        if (!shown.isEmpty()) {
+            throw ApiError.CONTAINS_SECRET.rejection(String.join(". Also, ", shown));
+        }
+    }
+
+    private Future<Needs> needs(BlockHeader last, Wish wish) {
+        return peer.ask(view -> StateView.of(view::account).treasury().map(Address::of))
+                .compose(treasury -> books.upTo(
+                        last,
+                        StatementScope.since(wish.beginMillis()),
+                        (keeper, reached) -> needs(keeper, wish, treasury)));
+    }
+
+    private static Needs needs(Bookkeeper keeper, Wish wish, Optional<Address> treasury) {
+        Set<Address> accounts = new HashSet<>(keeper.accounts(wish.beginMillis()));
+        accounts.addAll(wish.also());
+        List<ChainPosition> context = new ArrayList<>(keeper.context(wish.beginMillis()));
+        if (wish.hides()) {
+            context.removeAll(keeper.unsealed().keySet());
+        }
+        return new Needs(
+                AuditWriter.addresses(accounts, keeper.names().keys()),
+                context,
+                keeper.renewalMillis(),
+                keeper.unsealed().values().stream()
+                        .filter(open -> keeper.needs(open, wish.beginMillis(), wish.also(), treasury))
+                        .toList());
     }
 
     /** Another block may have become final meanwhile, with further accounts. */
-    private Future<Plan> plan(Needs known, long beginMillis, List<Address> also, int attempt) {
+    private Future<Plan> plan(Needs known, Wish wish, int attempt) {
         return peer.ask(view -> view.prove(known.addresses()).orElseThrow(ApiError.NO_FINAL_STATE::rejection))
-                .compose(state -> needs(state.header(), beginMillis, also).compose(needs -> {
+                .compose(state -> needs(state.header(), wish).compose(needs -> {
                     if (needs.addresses().equals(known.addresses())) {
                         return Future.succeededFuture(new Plan(state, needs));
                     }
                     return attempt < ATTEMPTS_MAX
-                            ? plan(needs, beginMillis, also, attempt + 1)
+                            ? plan(needs, wish, attempt + 1)
                             : Future.failedFuture(ApiError.NO_FINAL_STATE.rejection());
                 }));
     }

@@ -14,6 +14,7 @@ import org.kindling.api.PeerRoutes;
 import org.kindling.api.books.StatementAnswer;
 import org.kindling.api.books.StatementQuery;
 import org.kindling.files.Csv;
+import org.kindling.peer.club.books.statement.Bookkeeper;
 import org.kindling.peer.club.books.statement.Daybook;
 import org.kindling.peer.club.books.statement.StatementScope;
 import org.kindling.peer.club.books.statement.TooLarge;
@@ -143,6 +144,10 @@ final class StatementRoutes {
         Optional<String> account = account(context).map(address -> address.text(spec.addressPrefix()));
         ZoneId zone = Parameters.time(context, "zone", ZoneId::of, "a time zone such as Europe/Berlin")
                 .orElse(ZoneId.of("UTC"));
+        if (!Bookkeeper.knowsDays(spec, zone)) {
+            throw Parameters.bad(
+                    "zone", "with rewards, the zone is a multiple of 15 minutes from UTC, such as Europe/Berlin");
+        }
         Optional<LocalDate> since = Parameters.time(context, "since", LocalDate::parse, "a date such as 2026-01-01");
         LocalDate until = Parameters.time(context, "until", LocalDate::parse, "a date such as 2026-12-31")
                 .orElseGet(() -> LocalDate.now(zone));

@@ -17,6 +17,7 @@ import org.kindling.files.FileAccess;
 import org.kindling.files.FileFailure;
 import org.kindling.files.PrivateFiles;
 import org.kindling.peer.boundary.file.Volume;
+import org.kindling.peer.shell.net.PiecePool;
 import org.kindling.protocol.file.Content;
 
 /** The folder {@value #NAME} of a data directory, with a subfolder for the first two characters of each name. */
@@ -27,6 +28,10 @@ public final class DirectoryVolume implements Volume {
 
     private final Path directory;
     private final Path root;
+
+    /** Rationale: Linux lets one thread write to a file, and the others spin meanwhile. */
+    private final Object writing = new Object();
+
     private volatile boolean isClosed;
 
     private interface Work<T> {
@@ -131,6 +136,16 @@ public final class DirectoryVolume implements Volume {
         change(() -> Files.deleteIfExists(path(name)));
     }
 
+    @Override
+    public byte[] borrow(int size) {
+        return PiecePool.borrow(size);
+    }
+
+    @Override
+    public void giveBack(byte[] bytes) {
+        PiecePool.giveBack(bytes);
+    }
+
     private Path path(String name) {
         return root.resolve(name.substring(0, 2)).resolve(name);
     }
@@ -182,9 +197,12 @@ public final class DirectoryVolume implements Volume {
         @Override
         public void write(long position, byte[] bytes) {
             change(() -> {
-                ByteBuffer buffer = ByteBuffer.wrap(bytes);
-                while (buffer.hasRemaining()) {
-                    channel.write(buffer, position + buffer.position());
+                // Each thread keeps native memory of the size of its largest write.
+                for (int done = 0; done < bytes.length; ) {
+                    int count = Math.min(bytes.length - done, Content.PIECE_BYTES);
+                    synchronized (writing) {
+                        done += channel.write(ByteBuffer.wrap(bytes, done, count), position + done);
+                    }
                 }
             });
         }

@@ -15,8 +15,12 @@ import org.kindling.protocol.ledger.NetworkSpec;
 public final class FileAnswers {
     private FileAnswers() {}
 
-    /** @param namesHolders whether the reader may know which machines are linked */
-    public static FileAnswer file(NetworkSpec spec, FileStatus files, ListedFile file, boolean namesHolders) {
+    /**
+     * @param namesHolders whether the reader may know which machines are linked
+     * @param isUnproven whether this peer's copy counts as that of another peer, so that the owner uploads the file
+     */
+    public static FileAnswer file(
+            NetworkSpec spec, FileStatus files, ListedFile file, boolean namesHolders, boolean isUnproven) {
         FileEntry entry = file.entry();
         FileAnswer.State state = state(files, file);
         FileStatus.Copies copies = state == FileAnswer.State.ERASED
@@ -36,10 +40,10 @@ public final class FileAnswers {
                 state,
                 file.removal().map(removal -> removal(spec, removal)),
                 copies.storedBytes(),
-                copies.isWhole(),
+                copies.isWhole() && !isUnproven,
                 copies.count(),
                 namesHolders ? copies.checked() : List.of(),
-                copies.claimed(),
+                copies.claimed() + (copies.isWhole() && isUnproven ? 1 : 0),
                 FileStatusAnswers.isScarce(file, copies),
                 copies.refusal().map(refusal -> FileStatusAnswers.obstacle(refusal, files.space())));
     }

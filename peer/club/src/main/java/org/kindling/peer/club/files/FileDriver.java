@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.concurrent.RejectedExecutionException;
 import org.jspecify.annotations.Nullable;
 import org.kindling.peer.boundary.Fact;
+import org.kindling.peer.boundary.PeerView;
 import org.kindling.peer.boundary.file.FileEvent;
 import org.kindling.peer.boundary.file.FileReply;
 import org.kindling.peer.boundary.file.FileRequest;
@@ -28,6 +29,7 @@ final class FileDriver implements PeerService.Running, FileActions {
     private final PeerService.Core core;
     private final DirectoryVolume volume;
     private final FileListing listing;
+    private final Possession possession;
     private final Map<Long, Promise<FileReply>> asked = new HashMap<>();
     private final Promise<Void> idle = Promise.promise();
     private long lastNumber;
@@ -37,10 +39,19 @@ final class FileDriver implements PeerService.Running, FileActions {
     FileDriver(ServiceHost host, PeerService.Core core) {
         this.host = host;
         this.core = core;
+        this.possession =
+                new Possession(host.files().apply("files.proven"), host.files().apply("files.checked"));
         this.volume = new DirectoryVolume(core.options().directory());
-        this.listing = new FileListing(host, this::tell);
+        this.listing = new FileListing(host, this::tell, this::follow);
+        host.peer().ask(this::follow);
         tell(new FileEvent.Configured(core.options().files()));
         listing.wake();
+    }
+
+    private Future<?> follow(PeerView view) {
+        return possession.follow(view)
+                ? host.context().executeBlocking(possession::saveStart)
+                : Future.succeededFuture();
     }
 
     @Override
@@ -52,7 +63,7 @@ final class FileDriver implements PeerService.Running, FileActions {
 
     @Override
     public void routes(RouteTable table) {
-        new FileRoutes(host).addTo(table);
+        new FileRoutes(host, possession).addTo(table);
     }
 
     @Override

@@ -28,6 +28,7 @@ final class FileListing {
     private final ServiceHost host;
     private final PeerAccess peer;
     private final Consumer<FileEvent.Listed> core;
+    private final Consumer<PeerView> heads;
     private final IndexedRegister<FileRegister> register;
     private Optional<Hash> seen = Optional.empty();
     private boolean isLooking;
@@ -39,7 +40,8 @@ final class FileListing {
      */
     private record Look(Optional<FileEvent.Listed> listed, Optional<Hash> last) {}
 
-    FileListing(ServiceHost host, Consumer<FileEvent.Listed> core) {
+    FileListing(ServiceHost host, Consumer<FileEvent.Listed> core, Consumer<PeerView> heads) {
+        this.heads = heads;
         this.host = host;
         this.peer = host.peer();
         this.core = core;
@@ -61,7 +63,7 @@ final class FileListing {
         host.timers()
                 .after(
                         millis,
-                        () -> look().compose(look -> peer.ask(view -> looked(look, view.head())))
+                        () -> look().compose(look -> peer.ask(view -> looked(look, view)))
                                 .onFailure(busy -> lookAfter(RETRY_MILLIS)));
     }
 
@@ -86,7 +88,9 @@ final class FileListing {
     }
 
     /** @return whether it looks again */
-    private boolean looked(Look look, PeerView.Head head) {
+    private boolean looked(Look look, PeerView view) {
+        heads.accept(view);
+        PeerView.Head head = view.head();
         look.listed().ifPresent(core);
         boolean hasHead =
                 look.last().map(head.block()::equals).orElse(head.height().isGenesis());

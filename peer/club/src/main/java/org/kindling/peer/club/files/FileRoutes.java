@@ -45,8 +45,10 @@ final class FileRoutes {
     private final PeerAccess peer;
     private final CurrentFiles current;
     private final Attachments attachments;
+    private final Possession possession;
 
-    FileRoutes(ServiceHost host) {
+    FileRoutes(ServiceHost host, Possession possession) {
+        this.possession = possession;
         this.vertx = host.context().owner();
         this.peer = host.peer();
         this.current = new CurrentFiles(vertx, peer);
@@ -59,7 +61,11 @@ final class FileRoutes {
         serve(table, PeerRoutes.FILE_SPACE, FROM_MEMORY, this::space);
         table.serve(PeerRoutes.CHECK_FILES, context -> check());
         FileTransfers transfers = new FileTransfers(
-                vertx, peer, this, table.isPublic() ? FileTransfers.Bounds.WALLETS : FileTransfers.Bounds.OPERATOR);
+                vertx,
+                peer,
+                this,
+                possession,
+                table.isPublic() ? FileTransfers.Bounds.WALLETS : FileTransfers.Bounds.OPERATOR);
         table.handle(PeerRoutes.FILE_CONTENT, Readers.admitted(FROM_DISK), transfers::download);
         table.handle(PeerRoutes.FILE_UPLOAD, Readers.admitted(FROM_MEMORY), transfers::upload);
         table.keepOpen(transfers::connections);
@@ -95,7 +101,7 @@ final class FileRoutes {
                     return new FilesAnswer(
                             found.stream()
                                     .limit(count)
-                                    .map(file -> FileAnswers.file(view.spec(), files, file, audience.isOperator()))
+                                    .map(file -> answer(view, file, audience))
                                     .toList(),
                             found.size() > count
                                     ? Optional.of(found.get(count - 1).id())
@@ -112,9 +118,12 @@ final class FileRoutes {
     }
 
     private Future<FileAnswer> file(RoutingContext context, FileAudience audience) {
-        return find(id(context), audience)
-                .compose(file -> peer.ask(
-                        view -> FileAnswers.file(view.spec(), CurrentFiles.of(view), file, audience.isOperator())));
+        return find(id(context), audience).compose(file -> peer.ask(view -> answer(view, file, audience)));
+    }
+
+    private FileAnswer answer(PeerView view, ListedFile file, FileAudience audience) {
+        return FileAnswers.file(
+                view.spec(), CurrentFiles.of(view), file, audience.isOperator(), possession.isUnproven(view, file));
     }
 
     static Hash id(RoutingContext context) {

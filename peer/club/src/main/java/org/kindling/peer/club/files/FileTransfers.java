@@ -3,7 +3,6 @@ package org.kindling.peer.club.files;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
-import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpConnection;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.ext.web.RoutingContext;
@@ -41,6 +40,7 @@ final class FileTransfers {
     private final Vertx vertx;
     private final PeerAccess peer;
     private final FileRoutes files;
+    private final Possession possession;
     private final Bounds bounds;
 
     /** The client of each open transfer. */
@@ -48,6 +48,8 @@ final class FileTransfers {
 
     /** The content of each upload that waits for the disk. */
     private final List<Content> storing = new ArrayList<>();
+
+    private long openBodyBytes;
 
     /**
      * @param piecesAhead of one download
@@ -72,7 +74,8 @@ final class FileTransfers {
                 UploadAnswer.PUBLIC_BYTES_MAX);
     }
 
-    FileTransfers(Vertx vertx, PeerAccess peer, FileRoutes files, Bounds bounds) {
+    FileTransfers(Vertx vertx, PeerAccess peer, FileRoutes files, Possession possession, Bounds bounds) {
+        this.possession = possession;
         this.vertx = vertx;
         this.peer = peer;
         this.files = files;
@@ -89,6 +92,8 @@ final class FileTransfers {
         transfer(
                 context,
                 client,
+                /* bodyBytes= */ 0,
+                id -> readable(id, client),
                 file -> new FileDownload(
                                 context,
                                 file.entry(),
@@ -100,7 +105,7 @@ final class FileTransfers {
                                                         BUSY_RETRIES_MAX)
                                                 .map(reply -> ((FileReply.Piece) reply).bytes()),
                                         bounds.piecesAhead(),
-                                        () -> permitted(file.id(), client)))
+                                        () -> readable(file.id(), client)))
                         .run());
     }
 
@@ -110,6 +115,8 @@ final class FileTransfers {
         transfer(
                 context,
                 client,
+                UploadBody.room(context.request(), bounds.bodyBytesMax()),
+                id -> FileAudience.of(peer, client).compose(audience -> files.transferable(id, audience)),
                 file -> body(context.request())
                         .compose(bytes -> store(file, offset, bytes))
                         .onSuccess(received -> ApiReply.json(context, 200, new UploadAnswer(received))));
@@ -127,31 +134,61 @@ final class FileTransfers {
         if (offset == content.size() && storing.contains(content)) {
             throw ApiError.BUSY.rejection("the peer still stores or verifies this file; ask again in a second");
         }
+        return peer.ask(view -> {
+                    if (possession.isClaimed(view, file)) {
+                        throw ApiError.CONTENT_CLAIMED.rejection();
+                    }
+                    return possession.isUnproven(view, file);
+                })
+                .compose(isUnproven -> isUnproven ? prove(file, offset, bytes) : append(file, offset, bytes));
+    }
+
+    /** Afterwards the upload goes on from where this peer lacks the content. */
+    private Future<Long> prove(ListedFile file, long offset, Bytes bytes) {
+        return vertx.executeBlocking(() -> possession.add(file, offset, bytes))
+                .compose(next -> next < file.entry().content().size()
+                        ? Future.succeededFuture(next)
+                        : append(file, offset, bytes));
+    }
+
+    private Future<Long> append(ListedFile file, long offset, Bytes bytes) {
+        Content content = file.entry().content();
         storing.add(content);
         return ask(file, new FileRequest.Upload(content, offset, bytes), BUSY_RETRIES_MAX)
                 .andThen(done -> storing.remove(content))
                 .map(reply -> ((FileReply.Received) reply).bytes());
     }
 
-    private void transfer(RoutingContext context, Requester client, Function<ListedFile, Future<?>> work) {
+    private void transfer(
+            RoutingContext context,
+            Requester client,
+            int bodyBytes,
+            Function<Hash, Future<ListedFile>> permitted,
+            Function<ListedFile, Future<?>> work) {
         Hash id = FileRoutes.id(context);
         HttpServerRequest request = context.request();
         if (!request.isEnded()) {
             request.pause();
         }
-        permitted(id, client)
+        permitted
+                .apply(id)
                 .compose(file -> {
                     if (open.size() >= bounds.transfersMax()
+                            || !UploadBody.fits(bodyBytes, openBodyBytes)
                             || Collections.frequency(open.values(), client.id()) >= bounds.perClientMax()) {
                         throw ApiError.TOO_MANY_TRANSFERS.rejection();
                     }
                     open.put(request, client.id());
+                    openBodyBytes += bodyBytes;
                     return work.apply(file);
                 })
                 .onComplete(ended -> {
-                    open.remove(request);
+                    if (open.remove(request) != null) {
+                        openBodyBytes -= bodyBytes;
+                    }
                     if (!request.isEnded()) {
-                        request.handler(ignored -> {}).resume();
+                        // Both handlers of a stalled upload hold its body.
+                        request.handler(ignored -> {}).endHandler(null).resume();
                     }
                     if (ended.succeeded()) {
                         return;
@@ -164,8 +201,15 @@ final class FileTransfers {
                 });
     }
 
-    private Future<ListedFile> permitted(Hash id, Requester client) {
-        return FileAudience.of(peer, client).compose(audience -> files.transferable(id, audience));
+    private Future<ListedFile> readable(Hash id, Requester client) {
+        return FileAudience.of(peer, client)
+                .compose(audience -> files.transferable(id, audience)
+                        .compose(file -> peer.ask(view -> {
+                            if (audience.visibility().isRestricted() && possession.isUnproven(view, file)) {
+                                throw ApiError.CONTENT_UNPROVEN.rejection();
+                            }
+                            return file;
+                        })));
     }
 
     private Future<Bytes> body(HttpServerRequest request) {
@@ -176,9 +220,9 @@ final class FileTransfers {
             request.response().writeContinue();
         }
         Promise<Bytes> whole = Promise.promise();
-        Buffer body = Buffer.buffer();
+        UploadBody body = new UploadBody(request, bounds.bodyBytesMax());
         request.exceptionHandler(whole::tryFail)
-                .endHandler(end -> whole.tryComplete(Bytes.wrap(body.getBytes())))
+                .endHandler(end -> whole.tryComplete(body.bytes()))
                 .handler(part -> {
                     if (body.length() + part.length() > bounds.bodyBytesMax()) {
                         whole.tryFail(new RequestRejected(new Problem(
@@ -188,7 +232,7 @@ final class FileTransfers {
                                 "a body has at most " + bounds.bodyBytesMax()
                                         + " bytes; send the file in parts, each with its offset")));
                     } else {
-                        body.appendBuffer(part);
+                        body.append(part);
                     }
                 })
                 .resume();

@@ -16,6 +16,7 @@ import org.kindling.api.member.RoleName;
 import org.kindling.api.pledge.ExitChoice;
 import org.kindling.api.pledge.ForeignMemberAnswer;
 import org.kindling.peer.club.partners.step.PostFailure;
+import org.kindling.peer.core.chain.entry.StateView;
 import org.kindling.peer.shell.PeerAccess;
 import org.kindling.peer.shell.api.answer.ApiReply;
 import org.kindling.peer.shell.api.request.ApiError;
@@ -166,7 +167,11 @@ final class LetterRoutes {
     private Future<ForeignMemberAnswer> ownMember(RoutingContext context) {
         String called = called(context);
         return translated(admit(context)
-                .compose(pledge -> new MemberRoutes(peer).members())
+                .compose(pledge -> peer.ask(
+                        view -> StateView.of(view::account).partner(pledge).status()))
+                .compose(status -> status.hasEnded()
+                        ? Future.failedFuture(ApiError.UNKNOWN_PARTNERSHIP.rejection())
+                        : new MemberRoutes(peer).members())
                 .map(all -> only(new People(peer.spec().name(), all.members()), called))
                 .compose(member -> post.proveMember(member.key(), People.name(member))));
     }

@@ -2,9 +2,11 @@ package org.kindling.peer.club.partners;
 
 import java.time.Instant;
 import java.util.Optional;
+import org.kindling.api.pledge.ChildAccountsAnswer;
 import org.kindling.api.pledge.ForeignPaymentsAnswer;
 import org.kindling.api.pledge.PartnerAnswer;
 import org.kindling.peer.club.partners.step.Post;
+import org.kindling.peer.core.chain.entry.CheckedAccount;
 import org.kindling.peer.core.chain.entry.StateView;
 import org.kindling.peer.core.chain.entry.StoredPartner;
 import org.kindling.peer.core.chain.register.PledgeRegister;
@@ -27,7 +29,7 @@ public final class PartnerAnswers {
         PledgeAct.Open open = partner.open();
         Charter other = partner.trusted().charter().orElseThrow();
         boolean hasRunningChild =
-                open.role() == Partnership.Role.PARENT && !stored.status().hasEnded();
+                open.role() == Partnership.Role.PARENT && !stored.status().hasEnded() || stored.lacksNotice();
         return new PartnerAnswer(
                 partner.pledge().id(),
                 open.name(),
@@ -58,7 +60,25 @@ public final class PartnerAnswers {
                 contact.runsUntil(),
                 contact.problem(),
                 Instant.ofEpochMilli(partner.timeMillis()),
-                Bytes.wrap(open.terms().encoded()).hex());
+                Bytes.wrap(open.terms().encoded()).hex(),
+                Optional.of(true).filter(any -> stored.isChecked()),
+                Optional.of(stored.journal())
+                        .filter(any -> stored.isChecked())
+                        .map(journal -> stored.keepsBalances() ? journal.taken() : journal.length()),
+                Optional.of(true).filter(any -> contact.hasDiverged()));
+    }
+
+    static ChildAccountsAnswer.Owned account(StoredPartner child, String prefix, PledgeAct.Choice choice) {
+        CheckedAccount account = child.account(choice);
+        return new ChildAccountsAnswer.Owned(
+                choice.account(),
+                choice.payee().text(prefix),
+                choice.approvals().stream()
+                        .findFirst()
+                        .map(own -> own.signature().bytes().hex()),
+                account.balance(),
+                account.spent(),
+                ifSet(account.dueMillis()));
     }
 
     private static PartnerAnswer.State state(Partnership.Stage stage) {

@@ -11,8 +11,10 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.kindling.api.PeerRoutes;
+import org.kindling.api.pledge.ChildAccountsAnswer;
 import org.kindling.api.pledge.ForeignPaymentsAnswer;
 import org.kindling.api.pledge.PartnerAnswer;
+import org.kindling.api.pledge.PartnerPassword;
 import org.kindling.api.pledge.PartnersAnswer;
 import org.kindling.http.Problem;
 import org.kindling.peer.club.partners.step.Post;
@@ -28,6 +30,8 @@ import org.kindling.peer.shell.api.request.Readers;
 import org.kindling.peer.shell.api.request.RouteTable;
 import org.kindling.peer.shell.api.request.Visibility;
 import org.kindling.protocol.crypto.Hash;
+import org.kindling.protocol.internal.Feature;
+import org.kindling.protocol.internal.SealedPasswords;
 import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Partnership;
 import org.kindling.protocol.ledger.Pledge;
@@ -48,12 +52,25 @@ final class PartnerRoutes {
 
     void addTo(RouteTable table) {
         Readers members = Readers.wallets(Readers.FROM_DISK);
+        table.serve(PeerRoutes.SEAL_PASSWORD, members, (context, any) -> seal(context));
         table.serve(PeerRoutes.PARTNERS, members, (context, any) -> partners());
         table.serve(PeerRoutes.PARTNER, members, (context, any) -> partner(context));
         table.serve(
                 PeerRoutes.PARTNER_PAYMENTS,
                 members,
                 (context, requester) -> payments(context, requester.visibility()));
+        table.serve(
+                PeerRoutes.CHILD_ACCOUNTS, members, (context, requester) -> accounts(context, requester.visibility()));
+    }
+
+    /** Under earlier rules the ledger may have peers that cannot unseal it. */
+    private Future<PartnerPassword> seal(RoutingContext context) {
+        PartnerPassword plain = Parameters.body(context, PeerRoutes.SEAL_PASSWORD, "{\"password\": HEX}");
+        return host.peer()
+                .ask(view -> StateView.of(view::account).has(Feature.MASKS)
+                        ? new PartnerPassword(
+                                SealedPasswords.seal(view.spec().membership().secret(), plain.password()))
+                        : plain);
     }
 
     private Future<PartnersAnswer> partners() {
@@ -98,6 +115,21 @@ final class PartnerRoutes {
                                 .map(sent ->
                                         PartnerAnswers.payment(state.partner(partner.pledge()), prefix, partner, sent))
                                 .toList())));
+    }
+
+    private Future<ChildAccountsAnswer> accounts(RoutingContext context, Visibility visibility) {
+        String name = context.pathParam("name");
+        List<Address> owner = Parameters.addresses(context, "owner", prefix, 1);
+        owner.forEach(visibility::require);
+        return read(register -> find(register, name), (state, found) -> {
+            PledgeRegister.Partner child = require(state, found, name);
+            return new ChildAccountsAnswer(child.owners().stream()
+                    .filter(choice -> child.open().role() == Partnership.Role.PARENT
+                            && visibility.shows(choice.payee())
+                            && owner.stream().allMatch(choice.payee()::equals))
+                    .map(choice -> PartnerAnswers.account(state.partner(child.pledge()), prefix, choice))
+                    .toList());
+        });
     }
 
     private static <T> List<T> newest(List<T> all, Predicate<T> isAsked, int count) {

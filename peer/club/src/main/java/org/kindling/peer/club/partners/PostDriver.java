@@ -26,6 +26,7 @@ import org.kindling.peer.shell.PeerStopped;
 import org.kindling.peer.shell.ServiceHost;
 import org.kindling.peer.shell.api.request.RouteTable;
 import org.kindling.peer.shell.disk.Index;
+import org.kindling.peer.shell.disk.log.SmallFile;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.ledger.Block;
@@ -33,6 +34,7 @@ import org.kindling.protocol.ledger.Height;
 import org.kindling.protocol.ledger.Pledge;
 import org.kindling.protocol.ledger.Slot;
 import org.kindling.protocol.ledger.Transaction;
+import org.kindling.protocol.proof.Letter;
 import org.kindling.protocol.proof.ValidatorStep;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -69,9 +71,13 @@ public final class PostDriver implements PeerService.Running {
     }
 
     public void start() {
+        tick();
+    }
+
+    private void tick() {
         if (!isStopped) {
             host.timers()
-                    .after(Post.TICK_MILLIS, () -> step(new PostEvent.Tick()).onComplete(done -> start()));
+                    .after(Post.TICK_MILLIS, () -> step(new PostEvent.Tick()).onComplete(done -> tick()));
         }
     }
 
@@ -128,7 +134,7 @@ public final class PostDriver implements PeerService.Running {
 
     /** The member of another ledger with this name, verified. */
     public Future<ForeignMemberAnswer> askMember(PledgeRegister.Partner partner, String called) {
-        return host.onLoop(() -> members.ask(partner, called));
+        return host.onLoop(() -> members.ask(partner.unsealed(host.peer().spec()), called));
     }
 
     /** A member of this ledger, with the proof for another one. */
@@ -213,6 +219,37 @@ public final class PostDriver implements PeerService.Running {
         @Override
         public void call(PostAction.Envelope envelope, Pending<byte[]> outcome) {
             report(outcome, () -> http.post(envelope));
+        }
+
+        @Override
+        public void keep(Letter letter) {
+            Letter withoutPassword = new Letter(
+                    letter.pledge(), Hash.ZERO, letter.wish(), letter.evidence(), letter.batches(), List.of());
+            SmallFile file = kept(letter.pledge());
+            host.work(() -> {
+                        file.write(withoutPassword.encoded());
+                        return file;
+                    })
+                    .onFailure(why -> LOG.warn("{} is not written: {}", file.path(), why.getMessage()));
+        }
+
+        @Override
+        public void readKept(Pledge pledge, Pending<Optional<Letter>> outcome) {
+            report(outcome, () -> host.work(() -> kept(pledge).read(Letter::decode)));
+        }
+
+        @Override
+        public void dropKept(Pledge pledge) {
+            SmallFile file = kept(pledge);
+            host.work(() -> {
+                        file.delete();
+                        return file;
+                    })
+                    .onFailure(why -> LOG.warn("{} is not deleted: {}", file.path(), why.getMessage()));
+        }
+
+        private SmallFile kept(Pledge pledge) {
+            return host.files().apply(pledge.id().hex() + ".letter");
         }
 
         @Override

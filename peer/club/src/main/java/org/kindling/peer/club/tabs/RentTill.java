@@ -37,7 +37,7 @@ final class RentTill {
 
     RentTill(ServiceHost host) {
         this.host = host;
-        this.file = host.files().apply("rent");
+        this.file = host.files().apply(RentCheques.FILE);
         this.claims = new ClaimLoop<>(
                 host, new RentClaims(), query -> forgetEnded().map(done -> query.apply(cheques)), LOOK_MILLIS);
     }

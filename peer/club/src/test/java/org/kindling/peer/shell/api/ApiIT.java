@@ -176,6 +176,9 @@ final class ApiIT {
         assertThat(get("/v1/partners/{name}/payments", "/v1/partners/rowing/payments")
                         .status())
                 .isEqualTo(404);
+        assertThat(get("/v1/partners/{name}/accounts", "/v1/partners/camp/accounts")
+                        .status())
+                .isEqualTo(404);
         assertThat(get("/v1/partners/{name}/letter", "/v1/partners/rowing/letter")
                         .status())
                 .isEqualTo(401);
@@ -184,6 +187,9 @@ final class ApiIT {
         assertThat(post("/v1/letters", "/v1/letters", "{}").text()).contains("no letter");
         String choice = "{\"account\": \"" + NOWHERE.hex() + "\", \"payee\": \"\", \"approvals\": []}";
         assertThat(post("/v1/exit-choices", "/v1/exit-choices", choice).text()).contains("has no parent");
+        assertThat(post("/v1/sealed-passwords", "/v1/sealed-passwords", "{\"password\": \"" + NOWHERE.hex() + "\"}")
+                        .text())
+                .contains(NOWHERE.hex());
         assertThat(post("/v1/rent-cheques", "/v1/rent-cheques", "{}").status()).isEqualTo(400);
     }
 

@@ -12,9 +12,16 @@ import org.kindling.protocol.ledger.Height;
  *
  * @param attachedTo the id of a payment's transaction or of a request
  * @param added its sender is the owner
+ * @param isRelisted whether it was erased before; it keeps its place among the files
  */
 @SuppressWarnings("OptionalUsedAsFieldOrParameterType")
-public record ListedFile(Hash id, FileEntry entry, Optional<Hash> attachedTo, Act added, Optional<Removal> removal) {
+public record ListedFile(
+        Hash id, FileEntry entry, Optional<Hash> attachedTo, Act added, Optional<Removal> removal, boolean isRelisted) {
+
+    /** A file that is listed for the first time. */
+    public ListedFile(Hash id, FileEntry entry, Optional<Hash> attachedTo, Act added, Optional<Removal> removal) {
+        this(id, entry, attachedTo, added, removal, /* isRelisted= */ false);
+    }
 
     /**
      * A record in the chain.
@@ -45,6 +52,6 @@ public record ListedFile(Hash id, FileEntry entry, Optional<Hash> attachedTo, Ac
     }
 
     public ListedFile with(Optional<Removal> other) {
-        return new ListedFile(id, entry, attachedTo, added, other);
+        return new ListedFile(id, entry, attachedTo, added, other, isRelisted);
     }
 }

@@ -24,6 +24,14 @@ public interface Volume {
     /** Does nothing if there is no such file. */
     void delete(String name);
 
+    /** An array with any content, for bytes that one link will send. */
+    default byte[] borrow(int size) {
+        return new byte[size];
+    }
+
+    /** These bytes of a link or an upload are not read again, so that the runtime may reuse an array of its own. */
+    default void giveBack(byte[] bytes) {}
+
     /** An open file. What was never written reads as zeros. */
     interface Handle extends AutoCloseable {
 

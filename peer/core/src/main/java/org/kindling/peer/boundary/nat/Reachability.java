@@ -15,6 +15,8 @@ import org.kindling.protocol.identity.NodeId;
  * @param introducers the trackers that pass offers to this peer now
  * @param unlinked peers behind NAT to which the latest punch has failed and no link exists
  * @param withoutUpgrade the trackers that this peer needs as introducers, and whose proxy drops WebSockets
+ * @param isAmbiguous whether only hosts that this peer may have contacted have dialled it, which some routers permit
+ *     without an open port
  */
 @SuppressWarnings("OptionalUsedAsFieldOrParameterType")
 public record Reachability(
@@ -26,7 +28,8 @@ public record Reachability(
         Optional<PortMapping> mapping,
         List<String> introducers,
         List<Unlinked> unlinked,
-        List<String> withoutUpgrade) {
+        List<String> withoutUpgrade,
+        boolean isAmbiguous) {
     /** Nothing is known. */
     public static final Reachability UNKNOWN =
             new Reachability(Kind.UNKNOWN, 0, false, List.of(), Ports.UNKNOWN, Optional.empty(), List.of(), List.of());
@@ -86,6 +89,20 @@ public record Reachability(
         introducers = List.copyOf(introducers);
         unlinked = List.copyOf(unlinked);
         withoutUpgrade = List.copyOf(withoutUpgrade);
+    }
+
+    /** With clear evidence. */
+    public Reachability(
+            Kind kind,
+            int port,
+            boolean isPunching,
+            List<Endpoint> observed,
+            Ports ports,
+            Optional<PortMapping> mapping,
+            List<String> introducers,
+            List<Unlinked> unlinked,
+            List<String> withoutUpgrade) {
+        this(kind, port, isPunching, observed, ports, mapping, introducers, unlinked, withoutUpgrade, false);
     }
 
     /** With no tracker whose proxy drops WebSockets. */

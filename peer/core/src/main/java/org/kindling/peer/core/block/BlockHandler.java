@@ -1,6 +1,7 @@
 package org.kindling.peer.core.block;
 
 import java.util.Optional;
+import java.util.function.LongFunction;
 import org.kindling.peer.boundary.LinkId;
 import org.kindling.peer.boundary.step.Outbox;
 import org.kindling.peer.core.chain.Chain;
@@ -16,6 +17,7 @@ import org.kindling.protocol.Fault;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.ledger.Block;
 import org.kindling.protocol.ledger.BlockHeader;
+import org.kindling.protocol.ledger.Transaction;
 import org.kindling.protocol.message.Message;
 
 /** Requests and assembles the bodies of blocks, and hands complete ones to the {@link BlockImporter}. */
@@ -75,7 +77,11 @@ public final class BlockHandler {
     }
 
     private void assemble(Offer offer, long nowMillis) {
-        Assembly assembly = compactBlocks.received(offer.link(), offer.compact(), mempool::findShort, nowMillis, out);
+        LongFunction<Optional<Transaction>> known = chain.state()
+                .salts()
+                .map(salts -> salts.completing(offer.compact().shortIds(), mempool::findShort))
+                .orElse(mempool::findShort);
+        Assembly assembly = compactBlocks.received(offer.link(), offer.compact(), known, nowMillis, out);
         assembled(offer.link(), offer.compact().header().id(), assembly);
     }
 

@@ -148,7 +148,7 @@ public final class Chain {
 
     /** Whether all blocks from genesis to the head are here, the trusted ones included. */
     public boolean isComplete() {
-        return history == null && lacking().isEmpty();
+        return history == null && (required.isEmpty() || lacking().isEmpty());
     }
 
     /** The chain from genesis towards the snapshot, while it has not reached it. */

@@ -15,6 +15,7 @@ import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.internal.MemberEntry;
 import org.kindling.protocol.internal.PayloadKind;
+import org.kindling.protocol.internal.Payloads;
 import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Block;
 import org.kindling.protocol.ledger.BlockHeader;
@@ -72,7 +73,7 @@ public final class ConflictSide {
         last = block.header();
         for (Transaction transaction : block.transactions()) {
             names.add(transaction);
-            if (block.height().isAbove(shared)) {
+            if (block.height().isAbove(shared) && !Payloads.isSalt(transaction)) {
                 transactions.put(transaction.id(), transaction);
                 finalIn.put(transaction.id(), last);
             }
@@ -82,7 +83,7 @@ public final class ConflictSide {
 
     /** Adds, after all final blocks, a transaction that this side has accepted, unless those blocks have settled it. */
     public void addWaiting(Transaction transaction) {
-        if (!isVoid(transaction)) {
+        if (!isVoid(transaction) && !Payloads.isSalt(transaction)) {
             transactions.put(transaction.id(), transaction);
         }
     }

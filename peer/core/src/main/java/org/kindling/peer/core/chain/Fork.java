@@ -5,10 +5,12 @@ import java.util.Map;
 import java.util.Optional;
 import org.kindling.protocol.Bytes;
 import org.kindling.protocol.crypto.PublicKey;
+import org.kindling.protocol.internal.SealedPasswords;
 import org.kindling.protocol.ledger.Amount;
 import org.kindling.protocol.ledger.BlockHeader;
 import org.kindling.protocol.ledger.Inheritance;
 import org.kindling.protocol.ledger.NetworkSpec;
+import org.kindling.protocol.ledger.PledgeAct;
 import org.kindling.protocol.ledger.RuleSet;
 import org.kindling.protocol.ledger.Transaction;
 import org.kindling.protocol.ledger.Voting;
@@ -21,6 +23,7 @@ import org.kindling.protocol.membership.MembershipRules;
  * @param timeMillis when it begins, Unix time
  * @param rules those that are active after that block
  * @param parts members, keys, balances and books; at least one
+ * @param hasTreasury whether the balances include the stock of one
  * @param leftBehind the keys that each loss concerns; no list is empty
  * @param unfinal number of transactions in later blocks
  * @param unexplained number of entries of the state that belong to no known key; 0 unless {@link ForkState} has a gap
@@ -31,6 +34,7 @@ public record Fork(
         long timeMillis,
         RuleSet rules,
         List<Inheritance.Part> parts,
+        boolean hasTreasury,
         Map<Loss, List<PublicKey>> leftBehind,
         long unfinal,
         long unexplained) {
@@ -54,6 +58,32 @@ public record Fork(
 
     public Inheritance inheritance() {
         return Inheritance.of(old.id(), block, parts);
+    }
+
+    /** The same with the passwords of its partnerships sealed for the secret of the new network. */
+    public Fork sealedWith(Bytes secret) {
+        List<Inheritance.Part> sealed = parts.stream()
+                .map(part -> {
+                    Inheritance.Books books = part.books();
+                    List<PledgeAct> acts = books.pledges().stream()
+                            .map(act -> act instanceof PledgeAct.Open open ? sealed(open, secret) : act)
+                            .toList();
+                    return new Inheritance.Part(
+                            part.balances(),
+                            part.members(),
+                            part.keys(),
+                            new Inheritance.Books(
+                                    books.debts(), books.removed(), books.requests(), books.entries(), acts));
+                })
+                .toList();
+        return new Fork(old, block, timeMillis, rules, sealed, hasTreasury, leftBehind, unfinal, unexplained);
+    }
+
+    private PledgeAct sealed(PledgeAct.Open open, Bytes secret) {
+        PledgeAct.Open plain = SealedPasswords.unseal(old.membership().secret(), open);
+        return SealedPasswords.isPlain(plain)
+                ? open.withPassword(SealedPasswords.seal(secret, plain.password()))
+                : open;
     }
 
     /** The sum of the inherited balances. */

@@ -12,6 +12,7 @@ import java.util.TreeSet;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.kindling.peer.core.chain.entry.Bond;
+import org.kindling.peer.core.chain.entry.CheckedAccount;
 import org.kindling.peer.core.chain.entry.Pauses;
 import org.kindling.peer.core.chain.entry.StoredBytes;
 import org.kindling.peer.core.chain.entry.StoredTopics;
@@ -27,6 +28,7 @@ import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.internal.EntryKind;
 import org.kindling.protocol.internal.MemberEntry;
 import org.kindling.protocol.internal.PayloadKind;
+import org.kindling.protocol.internal.Payloads;
 import org.kindling.protocol.internal.PostBatch;
 import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Amount;
@@ -104,7 +106,9 @@ public final class ForkState {
 
     /** Notes a block above the final ones, which stays behind. */
     public void addUnfinal(Block block) {
-        unfinal += block.transactions().size();
+        unfinal += block.transactions().stream()
+                .filter(each -> !Payloads.isSalt(each))
+                .count();
         block.transactions().stream()
                 .filter(transaction -> PayloadKind.of(transaction) == PayloadKind.SET_KEYS)
                 .forEach(transaction -> objectors.add(transaction.body().sender()));
@@ -121,7 +125,7 @@ public final class ForkState {
         PostBatch.in(transaction.body().payload()).stream()
                 .flatMap(batch -> StoredTopics.entries(replay.state().accounts(), transaction.sender(), batch))
                 .forEach(ofTopics::add);
-        books.note(transaction, last.timeMillis());
+        books.note(transaction, last.timeMillis(), replay.state().accounts());
         subjects.addAll(trace(transaction, height));
     }
 
@@ -243,6 +247,7 @@ public final class ForkState {
                     nowMillis,
                     ActiveRules.of(state).rules(),
                     parts(),
+                    state.treasury().isPresent(),
                     Collections.unmodifiableMap(leftBehind),
                     unfinal,
                     unexplained.size());
@@ -262,7 +267,7 @@ public final class ForkState {
                     yield known.stream().map(Bond::guilt);
                 }
                 case PAID_BEFORE_FORK -> books.paidByHand(state);
-                case CONSENT_ROUND, LEFT_BEFORE_FORK, PROMOTED -> carried();
+                case CONSENT_ROUND, LEFT_BEFORE_FORK, PROMOTED, BLINDING -> carried();
                 case PAID_UP -> books.paidUp();
                 case BORROWED -> accounts().map(account -> kind.at(account, 0));
                 case DEBT -> takeDebts();
@@ -272,6 +277,8 @@ public final class ForkState {
                 case PLEDGES, CHILD, TAB, PARTNER, PARTNER_TERMS, PARTNER_TOTALS, PARTNER_VALIDATORS -> carried();
                 case PARTNER_SLOTS, PARTNER_NAME, CHILD_ROOT, OUTBOX, INBOX, EXITED -> carried();
                 case SENT -> pledges.marks(state);
+                case CHECKED_OWNER, CHECKED_BY, CHECKED_NETWORK, JOURNAL, JOURNAL_DIGEST, JOURNAL_MARK -> carried();
+                case CHECKED_TOTALS -> pledges.checked(state, CheckedAccount::entries);
                 // Taken with the requests.
                 case REMOVALS -> known.stream().flatMap(this::removals);
                 // These follow from the others.

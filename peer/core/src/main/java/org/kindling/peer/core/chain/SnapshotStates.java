@@ -28,7 +28,7 @@ record SnapshotStates(NetworkSpec spec) {
         if (votes.isEmpty()) {
             return Optional.empty();
         }
-        StateTrie accounts = StateTrie.of(snapshot.state());
+        StateTrie accounts = StateTrie.of(snapshot.state()).maskedFor(spec);
         return accounts.root().equals(header.stateRoot())
                 ? Optional.of(LedgerState.of(accounts, votes.get()))
                 : Optional.empty();

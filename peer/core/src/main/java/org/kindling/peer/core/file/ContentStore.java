@@ -9,9 +9,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.IntFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import org.kindling.peer.boundary.file.FileRequest;
 import org.kindling.peer.boundary.file.Volume;
 import org.kindling.protocol.Bytes;
 import org.kindling.protocol.crypto.Domain;
@@ -81,22 +83,31 @@ record ContentStore(Volume volume) {
 
     /** Empty if the piece is missing or damaged. */
     Optional<Proven> read(Content content, Slice slice) {
-        return reading(content, file -> piece(file, content, slice.piece())).map(piece -> {
-            int from = (int) (slice.offset() % Content.PIECE_BYTES);
-            Paths paths = new Paths(content, slice.piece(), piece.tree(), piece.path());
-            return new Proven(paths.of(slice), piece.bytes().slice(from, from + content.length(slice)), paths);
-        });
+        return readInto(byte[]::new, content, slice);
+    }
+
+    private Optional<Proven> readInto(IntFunction<byte[]> arrays, Content content, Slice slice) {
+        return reading(content, file -> piece(file, content, slice.piece(), arrays))
+                .map(piece -> {
+                    int from = (int) (slice.offset() % Content.PIECE_BYTES);
+                    Paths paths = new Paths(content, slice.piece(), piece.tree(), piece.path());
+                    Bytes part = piece.bytes().slice(from, from + content.length(slice));
+                    if (part.size() < piece.bytes().size()) {
+                        volume.giveBack(piece.bytes().unwrap());
+                    }
+                    return new Proven(paths.of(slice), part, paths);
+                });
     }
 
     /**
      * Reads and verifies only the slice, if an earlier read had the same piece. Rationale: a slow link asks for single
-     * blocks, and each would cost the hashes of sixteen.
+     * blocks, and each would cost the hashes of sixteen. The result is for one link, which may reuse its array.
      */
     Optional<Proven> read(Content content, Slice slice, @Nullable Paths earlier) {
         if (earlier == null
                 || earlier.piece() != slice.piece()
                 || !earlier.content().equals(content)) {
-            return read(content, slice);
+            return readInto(volume::borrow, content, slice);
         }
         byte[] bytes = new byte[content.length(slice)];
         Bytes path = earlier.of(slice);
@@ -121,7 +132,7 @@ record ContentStore(Volume volume) {
                     .bytes()
                     .update(digest);
             for (int index : challenge.pieces()) {
-                Optional<Piece> piece = piece(file, content, index);
+                Optional<Piece> piece = piece(file, content, index, byte[]::new);
                 if (piece.isEmpty()) {
                     return Optional.empty();
                 }
@@ -139,9 +150,9 @@ record ContentStore(Volume volume) {
                 .orElse(false);
     }
 
-    /** Verifies a slice from another peer, and stores it. */
+    /** Verifies a slice from another peer, and stores it. Its bytes must not be read afterwards. */
     Written write(Content content, FileStep.Delivery data, long reserveBytes, boolean isSynced) {
-        byte[] bytes = data.bytes().toArray();
+        byte[] bytes = data.bytes().unwrap();
         if (!HashTree.proves(content, data.slice(), bytes, data.path())) {
             return Written.FORGED;
         }
@@ -154,6 +165,7 @@ record ContentStore(Volume volume) {
         try (Volume.Handle file = volume.create(name(content) + PART)) {
             int end = data.path().size();
             file.write(data.slice().offset(), bytes);
+            volume.giveBack(bytes);
             file.write(
                     pathOffset(content, data.slice().piece()),
                     data.path().slice(end - pathBytes(content), end).toArray());
@@ -177,7 +189,11 @@ record ContentStore(Volume volume) {
     Examined examine(Content content) {
         if (length(name(content) + UPLOAD) >= content.size()) {
             // A power cut may undo the rename of an upload that was acknowledged.
-            append(content, content.size(), Bytes.EMPTY, 0, /* isSynced= */ false);
+            append(
+                    new FileRequest.Upload(content, content.size(), Bytes.EMPTY),
+                    new UploadHashes(),
+                    0,
+                    /* isSynced= */ false);
         }
         BitSet pieces = reading(content, file -> Optional.of(valid(file, content, 0, content.pieces())))
                 .orElseGet(BitSet::new);
@@ -190,27 +206,38 @@ record ContentStore(Volume volume) {
     }
 
     /** Continues an upload. With its last byte it is verified, and becomes the whole content or is discarded. */
-    Appended append(Content content, long offset, Bytes bytes, long reserveBytes, boolean isSynced) {
+    Appended append(FileRequest.Upload upload, UploadHashes hashes, long reserveBytes, boolean isSynced) {
+        Content content = upload.content();
+        long offset = upload.offset();
+        Bytes bytes = upload.bytes();
         if (exists(name(content))) {
             return new Appended(Written.STORED, content.size());
         }
         long length = Math.min(content.size(), length(name(content) + UPLOAD));
-        if (offset == length && !bytes.isEmpty()) {
+        if (offset < length || bytes.isEmpty()) {
+            // A client resumes, and the file may have been damaged since it stopped.
+            hashes.forget(0);
+        } else if (offset == length) {
             if (volume.freeBytes() - bytes.size() < reserveBytes) {
                 return new Appended(Written.DISK_FULL, length);
             }
             try (Volume.Handle file = volume.create(name(content) + UPLOAD)) {
-                file.write(offset, bytes.toArray());
+                file.write(offset, bytes.unwrap());
                 if (isSynced) {
                     file.sync();
                 }
+            } catch (Volume.Failed failed) {
+                // Earlier bytes may be lost too.
+                hashes.forget(0);
+                throw failed;
             }
+            hashes.written(offset, bytes);
             length += bytes.size();
         }
         if (length < content.size()) {
             return new Appended(Written.STORED, length);
         }
-        if (length > content.size() || !addPaths(content)) {
+        if (length > content.size() || !addPaths(content, hashes)) {
             volume.delete(name(content) + UPLOAD);
             return new Appended(Written.FORGED, 0);
         }
@@ -225,11 +252,17 @@ record ContentStore(Volume volume) {
     }
 
     /** @return whether the uploaded bytes have the root */
-    private boolean addPaths(Content content) {
+    private boolean addPaths(Content content, UploadHashes hashes) {
+        hashes.catchUp();
         try (Volume.Handle file = volume.create(name(content) + UPLOAD)) {
             List<Hash> tops = new ArrayList<>();
             byte[] bytes = new byte[0];
             for (int index = 0; index < content.pieces(); index++) {
+                Hash known = hashes.top(index);
+                if (known != null) {
+                    tops.add(known);
+                    continue;
+                }
                 Slice piece = content.piece(index);
                 bytes = bytes.length == content.length(piece) ? bytes : new byte[content.length(piece)];
                 if (!file.read(piece.offset(), bytes)) {
@@ -237,6 +270,7 @@ record ContentStore(Volume volume) {
                 }
                 tops.add(HashTree.ofSlice(bytes, bytes.length, piece.level()).top());
             }
+            hashes.forget(0);
             HashTree tree = HashTree.ofPieces(tops, content.height());
             boolean isRight = tree.top().equals(content.root());
             for (int index = 0; isRight && index < content.pieces(); index++) {
@@ -266,18 +300,20 @@ record ContentStore(Volume volume) {
                 });
     }
 
-    private static BitSet valid(Volume.Handle file, Content content, int from, int to) {
+    private BitSet valid(Volume.Handle file, Content content, int from, int to) {
         BitSet valid = new BitSet();
         for (int index = from; index < to; index++) {
-            valid.set(index, piece(file, content, index).isPresent());
+            Optional<Piece> piece = piece(file, content, index, volume::borrow);
+            piece.ifPresent(read -> volume.giveBack(read.bytes().unwrap()));
+            valid.set(index, piece.isPresent());
         }
         return valid;
     }
 
     /** A sector that cannot be read counts as damage. */
-    private static Optional<Piece> piece(Volume.Handle file, Content content, int index) {
+    private static Optional<Piece> piece(Volume.Handle file, Content content, int index, IntFunction<byte[]> arrays) {
         Slice slice = content.piece(index);
-        byte[] bytes = new byte[content.length(slice)];
+        byte[] bytes = arrays.apply(content.length(slice));
         byte[] path = new byte[pathBytes(content)];
         try {
             if (!file.read(pathOffset(content, index), path) || !file.read(slice.offset(), bytes)) {

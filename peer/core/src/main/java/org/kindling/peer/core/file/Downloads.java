@@ -191,7 +191,7 @@ final class Downloads {
                     });
         } else {
             disk.run(
-                    store -> HashTree.proves(content, data.slice(), data.bytes().toArray(), data.path())
+                    store -> HashTree.proves(content, data.slice(), data.bytes().unwrap(), data.path())
                             ? Written.STORED
                             : Written.FORGED,
                     result -> finished(from, request, data, result));
@@ -317,10 +317,13 @@ final class Downloads {
             deadlineMillis = Math.min(deadlineMillis, source.window.pauseEndMillis());
             return;
         }
-        // An idle link always gets a turn, so that two fast ones cannot starve the others.
+        long afterBurst = openBytes + source.window.burstBytes();
+        if (afterBurst > openBytes && (!source.window.hasRoomForBurst() || afterBurst > openBytesMax(source))) {
+            return;
+        }
         while (source.window.hasRoom()
                 && source.requests.size() < REQUESTS_MAX
-                && openBytes < (source.requests.isEmpty() ? 2 * OPEN_BYTES_MAX : OPEN_BYTES_MAX)) {
+                && openBytes < Math.max(afterBurst, openBytesMax(source))) {
             if (source.job != null && !source.job.isCurrent()) {
                 end(source.job);
                 source.job = null;
@@ -332,6 +335,11 @@ final class Downloads {
             request(source, job, nowMillis);
             source.job = job.requestedBytes < job.length() ? job : null;
         }
+    }
+
+    /** An idle link always gets a turn, so that two fast ones cannot starve the others. */
+    private static long openBytesMax(Source source) {
+        return source.requests.isEmpty() ? 2 * OPEN_BYTES_MAX : OPEN_BYTES_MAX;
     }
 
     private void request(Source source, Job job, long nowMillis) {

@@ -87,9 +87,8 @@ public final class FileRegister {
     private void apply(FileRecord record, Act act, @Nullable PublicKey admin) {
         if (record instanceof FileRecord.Add add) {
             for (FileEntry entry : add.files()) {
-                list(
-                        new ListedFile(add.id(act.sender(), entry), entry, add.attachedTo(), act, Optional.empty()),
-                        admin);
+                Hash id = add.id(act.sender(), entry);
+                list(new ListedFile(id, entry, add.attachedTo(), act, Optional.empty(), files.containsKey(id)), admin);
             }
         } else {
             FileRecord.Change change = (FileRecord.Change) record;

@@ -47,6 +47,10 @@ final class Holding {
     @Nullable
     FileRefusal refusal;
 
+    /** Null until a client uploads it, and after each change of its state. */
+    @Nullable
+    UploadHashes uploadHashes;
+
     long uploadedBytes;
     long unsyncedBytes;
 

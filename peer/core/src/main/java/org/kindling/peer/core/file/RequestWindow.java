@@ -26,6 +26,9 @@ final class RequestWindow {
 
     private static final long PAUSE_MILLIS_MAX = 3_000;
     private static final long MEMORY_MILLIS = 300_000;
+    /** A link that answers within this time loses nothing while a part of its window waits. */
+    private static final long NEAR_MILLIS = 10;
+
     private static final int SLICES = 4;
     private static final double REDUCTION = 0.6;
 
@@ -39,6 +42,7 @@ final class RequestWindow {
     private long reducedMillis;
     private long answeredMillis;
     private int lateInARow;
+    private boolean isNear;
 
     /** The shortest time of the last five to ten minutes. */
     private static final class Shortest {
@@ -65,6 +69,15 @@ final class RequestWindow {
 
     boolean hasRoom() {
         return openBytes == 0 || openBytes + (Content.BLOCK_BYTES << level()) <= windowBytes;
+    }
+
+    /** On a near and fast link, so many bytes are requested together, in one write; otherwise 0. */
+    int burstBytes() {
+        return isNear && level() == Content.PIECE_LEVEL ? (int) windowBytes / 2 : 0;
+    }
+
+    boolean hasRoomForBurst() {
+        return openBytes + burstBytes() <= windowBytes;
     }
 
     /** Nothing is requested before this time. */
@@ -96,6 +109,7 @@ final class RequestWindow {
         long tookMillis = nowMillis - requestedMillis;
         long idleMillis = (bytes < Content.BLOCK_BYTES / 2 ? ofShort : ofBlocks).add(tookMillis, nowMillis);
         idleMillis = idleMillis - BLOCK_MILLIS_MAX > pingMillis ? pingMillis + BLOCK_MILLIS_MAX : idleMillis;
+        isNear = idleMillis <= NEAR_MILLIS;
         double load = (double) (tookMillis - idleMillis) / DELAY_MILLIS_MAX;
         lateInARow = load > 1 ? Math.min(LATE_ANSWERS, lateInARow + 1) : 0;
         if (load <= 1 && wasUsed) {

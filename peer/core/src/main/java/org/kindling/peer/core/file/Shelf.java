@@ -226,6 +226,7 @@ final class Shelf {
         holding.generation++;
         holding.fetching = new BitSet(0);
         holding.refusal = null;
+        holding.uploadHashes = null;
         if (state == State.ABSENT || state == State.WHOLE) {
             holding.pieces = new BitSet(0);
             holding.uploadedBytes = 0;

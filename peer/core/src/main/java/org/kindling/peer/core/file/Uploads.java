@@ -1,10 +1,12 @@
 package org.kindling.peer.core.file;
 
+import java.util.Objects;
 import java.util.Optional;
 import org.kindling.peer.boundary.file.FileRefusal;
 import org.kindling.peer.boundary.file.FileReply;
 import org.kindling.peer.boundary.file.FileRequest;
 import org.kindling.peer.boundary.step.Outbox;
+import org.kindling.protocol.file.Content;
 
 /** Stores the bytes that local clients send. Nothing of them is served before all fit the root. */
 final class Uploads {
@@ -46,22 +48,32 @@ final class Uploads {
         int drops = holding.drops;
         long reserveBytes = room.reserveBytes();
         boolean isSynced = shelf.isSyncDue(holding, bytes);
+        UploadHashes hashes = Objects.requireNonNullElseGet(holding.uploadHashes, UploadHashes::new);
+        holding.uploadHashes = hashes;
         open++;
         openBytes += bytes;
-        disk.runAlone(
-                holding,
-                bytes,
-                store -> store.append(holding.content, upload.offset(), upload.bytes(), reserveBytes, isSynced),
-                result -> {
-                    open--;
-                    openBytes -= bytes;
-                    out.answerFiles(
-                            number,
-                            holding.drops == drops
-                                    ? result.map(appended -> reply(holding, appended))
-                                            .orElse(new FileReply.Refused(FileRefusal.DISK_FAILED))
-                                    : new FileReply.Received(0));
-                });
+        disk.runAlone(holding, bytes, store -> store.append(upload, hashes, reserveBytes, isSynced), result -> {
+            open--;
+            openBytes -= bytes;
+            out.answerFiles(
+                    number,
+                    holding.drops == drops
+                            ? result.map(appended -> reply(holding, appended))
+                                    .orElse(new FileReply.Refused(FileRefusal.DISK_FAILED))
+                            : new FileReply.Received(0));
+        });
+        if (bytes >= Content.PIECE_BYTES) {
+            // The client sends its next part meanwhile.
+            disk.runAlone(
+                    holding,
+                    0,
+                    store -> {
+                        hashes.catchUp();
+                        store.volume().giveBack(upload.bytes().unwrap());
+                        return hashes;
+                    },
+                    done -> {});
+        }
     }
 
     private FileReply reply(Holding holding, ContentStore.Appended appended) {

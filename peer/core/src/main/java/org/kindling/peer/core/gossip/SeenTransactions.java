@@ -123,11 +123,13 @@ final class SeenTransactions {
         return entry != null && !entry.isValid;
     }
 
-    void addHolder(Hash transaction, LinkId link) {
+    /** @return whether this {@link #contains} the transaction */
+    boolean addHolder(Hash transaction, LinkId link) {
         Entry entry = entries.get(transaction);
         if (entry != null && entry.holders.size() < HOLDERS_MAX && !entry.holders.contains(link)) {
             entry.holders.add(link);
         }
+        return entry == null ? included.contains(transaction) : entry.isValid;
     }
 
     boolean isHeldBy(Hash transaction, LinkId link) {

@@ -79,8 +79,7 @@ public final class ShortForms {
     /** Also notes that the link has it. */
     private boolean isKnown(long id, LinkId holder) {
         Optional<Hash> transaction = seen.withShortId(id);
-        transaction.ifPresent(known -> seen.addHolder(known, holder));
-        return transaction.map(seen::contains).orElseGet(() -> votes.containsKey(id));
+        return transaction.isPresent() ? seen.addHolder(transaction.get(), holder) : votes.containsKey(id);
     }
 
     private void answer(LinkId to, ShortLink link, List<Long> wanted, Outbox out) {

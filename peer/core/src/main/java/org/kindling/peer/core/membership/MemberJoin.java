@@ -30,6 +30,7 @@ public final class MemberJoin {
 
     private final MemberLedger ledger;
     private final Admission admission;
+    private final ValidatorPaths paths;
     private final Mempool mempool;
     private final OwnTransactions own;
     private final SubmissionHandler submissions;
@@ -46,12 +47,14 @@ public final class MemberJoin {
             PeerSetup setup,
             MemberLedger ledger,
             Admission admission,
+            ValidatorPaths paths,
             Mempool mempool,
             OwnTransactions own,
             SubmissionHandler submissions,
             TransactionHandler transactions) {
         this.ledger = ledger;
         this.admission = admission;
+        this.paths = paths;
         this.mempool = mempool;
         this.own = own;
         this.submissions = submissions;
@@ -87,7 +90,9 @@ public final class MemberJoin {
     }
 
     private boolean couldVote(long nowMillis) {
-        return ledger.isSynced() && admission.hasMemberLink(link -> true) && ledger.knowsTimeOfValidators(nowMillis);
+        return ledger.isSynced()
+                && admission.hasMemberLink(link -> true)
+                && ledger.knowsTimeOfValidators(paths, nowMillis);
     }
 
     private void send(KeyPair sender, Payload payload) {

@@ -134,14 +134,15 @@ public final class MemberLedger {
     }
 
     /**
-     * Whether the validators bear out the local clock: by a link, or by a block that is no older than their longest
-     * rest. Rationale: other members may have the same wrong time zone, and while no validator runs, waiting costs
-     * nothing.
+     * Whether the validators bear out the local clock: by a link, or by a path and a block that is no older than their
+     * longest rest. Rationale: other members may have the same wrong time zone, to a slow clock an old block looks new,
+     * and while no validator runs, waiting costs nothing.
      */
-    boolean knowsTimeOfValidators(long nowMillis) {
+    boolean knowsTimeOfValidators(ValidatorPaths paths, long nowMillis) {
         return ownVotes.isClockComparedWithVoter()
-                || nowMillis - chain.headHeader().timeMillis()
-                        <= rest.active().rules().idleMillis() + VotingClock.toleranceMillis(spec);
+                || (paths.mayReachAny()
+                        && nowMillis - chain.headHeader().timeMillis()
+                                <= rest.active().rules().idleMillis() + VotingClock.toleranceMillis(spec));
     }
 
     /**

@@ -111,6 +111,11 @@ public final class ValidatorPaths {
         }
     }
 
+    /** Whether links with agreeing clocks lead to a validator, or peers of earlier releases may hide such a path. */
+    boolean mayReachAny() {
+        return !isOn || !own.toValidators().isEmpty() || !isComplete();
+    }
+
     boolean hasTellingLink() {
         return !told.isEmpty();
     }

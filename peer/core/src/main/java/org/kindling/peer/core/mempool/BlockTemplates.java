@@ -10,6 +10,7 @@ import org.kindling.peer.core.chain.Chain;
 import org.kindling.peer.core.chain.state.ActiveRules;
 import org.kindling.peer.core.chain.state.LedgerState;
 import org.kindling.peer.core.chain.state.LedgerTransition;
+import org.kindling.peer.core.chain.trie.Salts;
 import org.kindling.peer.core.consensus.Templates;
 import org.kindling.peer.core.consensus.Templates.Template;
 import org.kindling.peer.core.consensus.finality.BranchFinality;
@@ -29,6 +30,7 @@ import org.kindling.protocol.ledger.RuleChange;
 import org.kindling.protocol.ledger.RuleChangeCodec;
 import org.kindling.protocol.ledger.Seal;
 import org.kindling.protocol.ledger.Slot;
+import org.kindling.protocol.ledger.Transaction;
 import org.kindling.protocol.ledger.TransactionList;
 import org.kindling.protocol.ledger.TwoVotes;
 import org.kindling.protocol.ledger.Vote;
@@ -116,12 +118,18 @@ public final class BlockTemplates implements Templates {
         ActiveRules active =
                 blockVotes.ruleChange().map(earlier::after).orElseGet(() -> earlier.mined(minedVersion.getAsInt()));
         int room = Block.BYTES_MAX - (blockVotes.ruleChange().isPresent() ? RuleChangeCodec.BYTES_MAX : 0);
-        TransactionList chosen = TransactionList.of(mempool.select(
+        Optional<Salts> salts = chain.state().salts();
+        if (salts.isPresent()) {
+            room = Math.min(room, chain.state().blockBytesMax()) - Salts.BYTES_MAX;
+        }
+        List<Transaction> selected = mempool.select(
                 active.opened(spec, active.storedIn(chain.state()), time),
                 height,
                 Math.min(room, bytesMax.getAsInt()),
                 changesLeft,
-                omitted));
+                omitted);
+        TransactionList chosen =
+                TransactionList.of(salts.map(own -> own.addTo(selected)).orElse(selected));
         LedgerState after = transition
                 .apply(
                         chain.ledgerState(),

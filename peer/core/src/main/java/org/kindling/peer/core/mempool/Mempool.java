@@ -33,6 +33,7 @@ import org.kindling.protocol.ledger.Expiry;
 import org.kindling.protocol.ledger.Height;
 import org.kindling.protocol.ledger.NetworkSpec;
 import org.kindling.protocol.ledger.Payload;
+import org.kindling.protocol.ledger.PledgeAct;
 import org.kindling.protocol.ledger.Transaction;
 import org.kindling.protocol.ledger.TransactionBody;
 import org.kindling.protocol.membership.MembershipRules;
@@ -108,9 +109,11 @@ public final class Mempool {
             return Verdict.ALREADY_KNOWN;
         }
         WaitingTransaction entry = WaitingTransaction.of(transaction, Long.MAX_VALUE, origin);
-        return verdict(fault(entry, state.funds(transaction), state, next)
-                .or(() -> isEarly.test(state, transaction) ? Optional.of(Fault.NOT_DUE) : Optional.empty())
-                .or(() -> roomFor(entry, state, next).suffices() ? Optional.empty() : Optional.of(Fault.MEMPOOL_FULL)));
+        Optional<Fault> fault = fault(entry, state.funds(transaction), state, next);
+        if (fault.isPresent() || isEarly.test(state, transaction)) {
+            return new Verdict.Rejected(fault.orElse(Fault.NOT_DUE));
+        }
+        return roomFor(entry, state, next).suffices() ? Verdict.ACCEPTED : new Verdict.Rejected(Fault.MEMPOOL_FULL);
     }
 
     private static Verdict verdict(Optional<Fault> fault) {
@@ -231,8 +234,8 @@ public final class Mempool {
         }
         WaitingTransaction entry = WaitingTransaction.of(transaction, ++arrivals, origin);
         Account account = state.funds(transaction);
-        Optional<Fault> fault = fault(entry, account, state, next)
-                .or(() -> isNew ? clientFault(entry, account, state, next) : Optional.empty());
+        Optional<Fault> fault = fault(entry, account, state, next);
+        fault = isNew && fault.isEmpty() ? clientFault(entry, account, state, next) : fault;
         if (fault.isPresent()) {
             return verdict(fault);
         }
@@ -246,13 +249,15 @@ public final class Mempool {
             return new Verdict.Rejected(Fault.MEMPOOL_FULL);
         }
         Optional<WaitingTransaction> rival = index.rival(entry.sender(), entry.nonce());
-        rival.ifPresent(index::evict);
+        if (rival.isPresent()) {
+            index.evict(rival.get());
+        }
         room.clear();
         SenderQueue queue = index.bySender().get(entry.sender());
         if (queue != null && queue.size() >= (long) limits.perSenderMax() * senderFactor(state)) {
             index.evict(queue.last());
         }
-        index.insert(rival.map(entry::replacing).orElse(entry), account);
+        index.insert(rival.isPresent() ? entry.replacing(rival.get()) : entry, account);
         return Verdict.ACCEPTED;
     }
 
@@ -287,7 +292,8 @@ public final class Mempool {
         fault = entry.decision().isPresent()
                 ? decisionFault(entry, state, next)
                 : payloads.fault(state, entry.transaction(), next);
-        return fault.isPresent() ? fault : accountFault(entry, account, state).or(() -> quotaFault(entry, state));
+        fault = fault.isPresent() ? fault : accountFault(entry, account, state);
+        return fault.isPresent() ? fault : quotaFault(entry, state);
     }
 
     private boolean expiresTooLate(WaitingTransaction entry, StateTrie state, Height next) {
@@ -371,9 +377,9 @@ public final class Mempool {
     }
 
     private Optional<Fault> accountFault(WaitingTransaction entry, Account account, StateTrie state) {
-        Optional<Fault> fault = senderFault(entry, account, senderFactor(state), 1)
-                .or(() ->
-                        index.rival(entry.sender(), entry.nonce()).flatMap(rival -> replacementFault(entry, rival, 1)));
+        Optional<Fault> fault = senderFault(entry, account, senderFactor(state), 1);
+        Optional<WaitingTransaction> rival = index.rival(entry.sender(), entry.nonce());
+        fault = fault.isEmpty() && rival.isPresent() ? replacementFault(entry, rival.get(), 1) : fault;
         if (fault.isPresent()) {
             return fault;
         }
@@ -489,6 +495,7 @@ public final class Mempool {
                         && readmit(transaction, Origin.UNKNOWN, state, next).isAccepted();
                 restored += isRestored ? 1 : 0;
                 if (!isRestored
+                        && !Payloads.isSalt(transaction)
                         && state.has(Feature.FAILURES)
                         && transaction.body().nonce() >= state.number(transaction.sender())) {
                     index.noteLost(transaction);
@@ -551,8 +558,9 @@ public final class Mempool {
                     BOOKING,
                     ASK,
                     ANSWER,
-                    COSIGN,
-                    PLEDGING -> false;
+                    COSIGN -> false;
+            case PLEDGING ->
+                Payloads.pledgeAct(transaction.body().payload()).orElseThrow() instanceof PledgeAct.Withdraw;
         };
     }
 
@@ -581,6 +589,10 @@ public final class Mempool {
      */
     public List<Transaction> takeRemoved() {
         return index.takeRemoved();
+    }
+
+    public boolean hasRemoved() {
+        return index.hasRemoved();
     }
 
     /**
@@ -735,10 +747,24 @@ public final class Mempool {
     }
 
     List<Transaction> select(StateTrie state, Height height, int bytesMax, int stakesMax, Optional<Address> omitted) {
-        StakesInBlock stakes = new StakesInBlock(payloads, state, height, stakesMax);
-        int room = Math.min(bytesMax, state.blockBytesMax());
-        Selection selection = new Selection(state, height, stakes, room);
+        Selection selection = selection(state, height, bytesMax, stakesMax, Block.TRANSACTIONS_MAX);
         omitted.ifPresent(selection::omit);
+        return select(selection, state, height);
+    }
+
+    /** Whether {@link #select} finds any. */
+    public boolean hasSelectable(StateTrie state, Height height, int bytesMax, int stakesMax) {
+        return !select(selection(state, height, bytesMax, stakesMax, 1), state, height)
+                .isEmpty();
+    }
+
+    private Selection selection(StateTrie state, Height height, int bytesMax, int stakesMax, int most) {
+        StakesInBlock stakes = new StakesInBlock(payloads, state, height, stakesMax);
+        return new Selection(state, height, stakes, Math.min(bytesMax, state.blockBytesMax()), most);
+    }
+
+    private List<Transaction> select(Selection selection, StateTrie state, Height height) {
+        int room = selection.bytesLeft();
         selection.prefer(urgent(state, height), Transaction.BYTES_MAX);
         if (index.free().size() == 0 || readyBytes() <= room && index.byId().size() <= Block.TRANSACTIONS_MAX) {
             return selection.of(index.byFee().values());

@@ -244,6 +244,10 @@ final class MempoolIndex {
         removed.add(transaction);
     }
 
+    boolean hasRemoved() {
+        return !removed.isEmpty();
+    }
+
     /** Returns and forgets what has left for no block. */
     List<Transaction> takeRemoved() {
         List<Transaction> taken = List.copyOf(removed);

@@ -12,7 +12,6 @@ import org.kindling.peer.core.chain.state.StakesInBlock;
 import org.kindling.peer.core.chain.trie.StateTrie;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.ledger.Address;
-import org.kindling.protocol.ledger.Block;
 import org.kindling.protocol.ledger.Height;
 import org.kindling.protocol.ledger.Transaction;
 
@@ -26,6 +25,7 @@ final class Selection {
     private final StateTrie state;
     private final Height height;
     private final StakesInBlock stakes;
+    private final int most;
     private final List<Transaction> chosen = new ArrayList<>();
     private final Map<Address, Cursor> cursors = new LinkedHashMap<>();
     private final PriorityQueue<WaitingTransaction> unblocked = new PriorityQueue<>(WaitingTransaction.BEST_FIRST);
@@ -46,11 +46,16 @@ final class Selection {
         }
     }
 
-    Selection(StateTrie state, Height height, StakesInBlock stakes, int bytesMax) {
+    Selection(StateTrie state, Height height, StakesInBlock stakes, int bytesMax, int most) {
+        this.most = most;
         this.state = state;
         this.height = height;
         this.stakes = stakes;
         this.bytesLeft = bytesMax;
+    }
+
+    int bytesLeft() {
+        return bytesLeft;
     }
 
     /** No nonce of this sender is ever next. */
@@ -81,7 +86,7 @@ final class Selection {
     private void offerAll(Collection<WaitingTransaction> bestFirst) {
         Iterator<WaitingTransaction> remaining = bestFirst.iterator();
         WaitingTransaction candidate = next(remaining);
-        while (chosen.size() < Block.TRANSACTIONS_MAX) {
+        while (chosen.size() < most) {
             WaitingTransaction unblockedBest = unblocked.peek();
             if (unblockedBest == null && candidate == null) {
                 break;
@@ -108,9 +113,7 @@ final class Selection {
             cursor.early.put(waiting.nonce(), waiting);
             return;
         }
-        boolean fits = chosen.size() < Block.TRANSACTIONS_MAX
-                && waiting.sizeBytes() <= bytesLeft
-                && !waiting.isExpired(height, state);
+        boolean fits = chosen.size() < most && waiting.sizeBytes() <= bytesLeft && !waiting.isExpired(height, state);
         if (fits && waiting.isFailure() && !takesFailures) {
             bytesLeft -= failures.put(waiting.id(), waiting) == null ? waiting.sizeBytes() : 0;
             return;

@@ -17,6 +17,10 @@ public final class PendingOperations {
         writes.put(token, write);
     }
 
+    public boolean logsSubmissions(Token token) {
+        return writes.get(token) instanceof PendingOperation.LogSubmissions;
+    }
+
     public Optional<PendingOperation.Check> takeCheck(Token token) {
         return Optional.ofNullable(checks.remove(token));
     }

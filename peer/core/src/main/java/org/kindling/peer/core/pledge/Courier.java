@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import org.kindling.peer.core.chain.entry.StateView;
 import org.kindling.peer.core.chain.entry.StoredPartner;
+import org.kindling.peer.core.chain.payload.pledge.JournalRules;
 import org.kindling.peer.core.chain.payload.pledge.ReportRule;
 import org.kindling.peer.core.chain.register.PledgeRegister;
 import org.kindling.protocol.Bytes;
@@ -20,6 +21,7 @@ import org.kindling.protocol.ledger.Remittance;
 import org.kindling.protocol.ledger.Transaction;
 import org.kindling.protocol.proof.AccountPath;
 import org.kindling.protocol.proof.Evidence;
+import org.kindling.protocol.proof.JournalPage;
 import org.kindling.protocol.proof.Letter;
 import org.kindling.protocol.proof.ProofCodec;
 import org.kindling.protocol.proof.ValidatorStep;
@@ -68,6 +70,13 @@ public final class Courier {
         if (finality.isEmpty() || status.isEmpty() || ReportRule.isClosed(stored)) {
             return Optional.empty();
         }
+        // A report confirms by the total alone. But without one, a child that is not checked is never paid out.
+        boolean needsState = stored.role() == Partnership.Role.PARENT
+                && !stored.isChecked()
+                && stored.status().hasEnded();
+        if (!needsState && new TheirHistory(letter).hasReceivedOthers(stored, partner)) {
+            return Optional.empty();
+        }
         Partnership.Anchor signed = Evidence.anchor(finality.get());
         PledgeAct.Sighting seen = new PledgeAct.Sighting(
                 header.get().stateRoot(), Optional.of(signed), header.get().timeMillis(), status.get());
@@ -98,6 +107,7 @@ public final class Courier {
         Pledge pledge = partner.pledge();
         long room = stored.available() + stored.confirmedBy(seen.status()) - stored.confirmed();
         Remittance.Batch batch = letter.batches().stream()
+                .filter(any -> !stored.keepsBalances())
                 .filter(all -> all.before() <= stored.received() && all.after() > stored.received())
                 .findFirst()
                 .flatMap(all -> all.from(stored.received()))
@@ -108,14 +118,34 @@ public final class Courier {
                                 .number(Evidence.endOf(pledge, rest), seen.root())
                                 .equals(Optional.of(rest.after())))
                 .orElse(Remittance.Batch.NONE);
-        List<AccountPath> paths =
-                Letters.entries(pledge, batch.payments().isEmpty() ? List.of() : List.of(batch)).stream()
+        List<Remittance.Batch> batches = batch.payments().isEmpty() ? List.of() : List.of(batch);
+        List<JournalPage> pages = batches.isEmpty() ? page(seen.root()).stream().toList() : List.of();
+        Remittance.Batch paid = pages.stream()
+                .map(JournalPage::remittances)
+                .filter(sent -> !sent.isEmpty())
+                .map(sent -> new Remittance.Batch(stored.inbox(), stored.received(), sent))
+                .findFirst()
+                .orElse(batch);
+        List<AccountPath> paths = new Letters.Content(partner, batches, pages, List.of())
+                .reportEntries().stream()
                         .flatMap(entry -> letter.evidence().path(entry).stream())
                         .toList();
-        Bytes evidence = new Evidence(Optional.empty(), steps, header, paths).encoded();
+        Bytes evidence = new Evidence(Optional.empty(), steps, header, paths, stored.isChecked(), pages).encoded();
         return partner.outbox()
                 .digestAt(stored.confirmedBy(seen.status()))
-                .map(confirmed -> new PledgeAct.Report(pledge, seen, confirmed, batch, evidence));
+                .map(confirmed -> new PledgeAct.Report(pledge, seen, confirmed, paid, evidence));
+    }
+
+    /** The next page in the state with this root, if a free report can bring it. */
+    private Optional<JournalPage> page(Hash root) {
+        long taken = stored.journal().taken();
+        return letter.evidence().pages().stream()
+                .flatMap(page -> page.from(taken).stream())
+                .findFirst()
+                .filter(page -> stored.isChecked()
+                        && stored.journal().takesFreePage()
+                        && letter.evidence().has(page, stored.pledge(), root)
+                        && JournalRules.fits(stored, page));
     }
 
     /** As far as fits a transaction, and as the steps lead. */

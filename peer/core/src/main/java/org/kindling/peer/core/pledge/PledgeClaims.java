@@ -1,5 +1,6 @@
 package org.kindling.peer.core.pledge;
 
+import java.util.List;
 import java.util.Optional;
 import org.kindling.peer.boundary.PeerView;
 import org.kindling.peer.core.chain.entry.Pauses;
@@ -9,6 +10,7 @@ import org.kindling.peer.core.chain.entry.StoredTabs;
 import org.kindling.peer.core.chain.register.PledgeRegister;
 import org.kindling.peer.core.chain.state.ActiveRules;
 import org.kindling.peer.core.chain.state.PayloadRules;
+import org.kindling.protocol.Bytes;
 import org.kindling.protocol.crypto.KeyPair;
 import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Amount;
@@ -18,6 +20,7 @@ import org.kindling.protocol.ledger.Partnership;
 import org.kindling.protocol.ledger.Payload;
 import org.kindling.protocol.ledger.Pledge;
 import org.kindling.protocol.ledger.PledgeAct;
+import org.kindling.protocol.ledger.Remittance;
 import org.kindling.protocol.ledger.Tab;
 import org.kindling.protocol.ledger.Transaction;
 import org.kindling.protocol.ledger.TransactionBody;
@@ -47,11 +50,13 @@ public final class PledgeClaims {
                 : Optional.empty();
     }
 
-    /** Returns the next payments of a decided partnership, and then releases its pledge if the ledger allows that. */
+    /** Pays the owners of a checked child; returns the payments of a decided partnership, and releases its pledge. */
     public static Optional<PledgeAct> due(StateView state, PledgeRegister.Partner partner) {
         StoredPartner stored = state.partner(partner.pledge());
-        if (stored.stage() != Partnership.Stage.DECIDED) {
-            return Optional.empty();
+        Optional<PledgeAct> owed =
+                stored.keepsBalances() ? exit(stored, partner.owners()) : withdrawal(stored, partner.owners());
+        if (owed.isPresent() || stored.stage() != Partnership.Stage.DECIDED) {
+            return owed;
         }
         if (stored.underWay() > 0) {
             return partner.outbox().batches(stored.confirmed() + stored.returned()).stream()
@@ -60,6 +65,35 @@ public final class PledgeClaims {
         }
         return state.treasury()
                 .map(key -> new PledgeAct.Release(partner.pledge(), Address.of(key), Amount.of(stored.held())));
+    }
+
+    private static Optional<PledgeAct> exit(StoredPartner child, List<PledgeAct.Choice> owners) {
+        boolean isDecided = child.stage() == Partnership.Stage.DECIDED;
+        List<PledgeAct.Balance> balances = owners.stream()
+                .filter(choice -> isDecided
+                        ? child.account(choice).balance() > 0
+                        : child.account(choice).isOverdue())
+                .limit(PledgeAct.Exit.BALANCES_MAX)
+                .map(choice -> new PledgeAct.Balance(
+                        choice, Amount.of(child.account(choice).balance())))
+                .toList();
+        return balances.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new PledgeAct.Exit(child.pledge(), balances, Bytes.EMPTY));
+    }
+
+    /** Serves a notice with the whole balance, once the deposits that it counts have arrived. */
+    private static Optional<PledgeAct> withdrawal(StoredPartner parent, List<PledgeAct.Choice> owners) {
+        for (PledgeAct.Choice choice : owners) {
+            Address account = Address.of(choice.account());
+            long demanded = parent.account(account).demanded();
+            Amount balance = parent.state().account(account).balance();
+            if (demanded > 0 && demanded <= balance.units()) {
+                return Optional.of(new PledgeAct.Withdraw(
+                        parent.pledge(), new Remittance(account, "", choice.payee(), balance, "")));
+            }
+        }
+        return Optional.empty();
     }
 
     /** The transaction of a claim; empty if another claim of its pledge waits, or if the ledger would refuse it. */

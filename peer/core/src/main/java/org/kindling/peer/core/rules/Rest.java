@@ -142,12 +142,11 @@ public final class Rest {
         if (mempool.readyBytes() == 0) {
             hasTransactions = false;
         } else if (mempoolChanges < 0 || !hasTransactions && mempoolChanges != mempool.changes()) {
-            hasTransactions = !mempool.select(
-                            chain.stateNow(),
-                            chain.height().next(),
-                            Transaction.BYTES_MAX,
-                            chain.votesInBlocks().changesLeft())
-                    .isEmpty();
+            hasTransactions = mempool.hasSelectable(
+                    chain.stateNow(),
+                    chain.height().next(),
+                    Transaction.BYTES_MAX,
+                    chain.votesInBlocks().changesLeft());
         }
         mempoolChanges = mempool.changes();
         return hasTransactions;

@@ -46,10 +46,11 @@ final class SnapshotDownload {
         private long pausedUntilMillis;
     }
 
-    private SnapshotDownload(SnapshotStep.Offer offer, BranchFinality votes) {
+    private SnapshotDownload(NetworkSpec spec, SnapshotStep.Offer offer, BranchFinality votes) {
         this.offer = offer;
         this.votes = votes;
-        this.assembly = new TrieAssembly(offer.base().stateRoot());
+        this.assembly =
+                new TrieAssembly(offer.base().stateRoot(), spec.membership().secret());
     }
 
     /**
@@ -77,7 +78,7 @@ final class SnapshotDownload {
                 && offer.certificate().isTrulySigned(SignatureRule.best());
         try {
             return isTrue
-                    ? Optional.of(new SnapshotDownload(offer, BranchFinality.of(rules, offer.finality())))
+                    ? Optional.of(new SnapshotDownload(spec, offer, BranchFinality.of(rules, offer.finality())))
                     : Optional.empty();
         } catch (MalformedException e) {
             return Optional.empty();

@@ -115,7 +115,6 @@ public final class SubmissionHandler {
         backpressure.taken(transaction, nowMillis);
         undecided++;
         submissions.add(event);
-        checkSubmissions();
     }
 
     /** Why this peer takes no further transaction like this one now. */
@@ -132,8 +131,8 @@ public final class SubmissionHandler {
                 : Optional.of(Fault.TOO_FAST);
     }
 
-    /** Submissions that arrive during a check are checked, written and published together. */
-    private void checkSubmissions() {
+    /** Called in every step. Submissions that arrive during a check are checked, written and published together. */
+    public void checkSubmissions() {
         if (checksOfSubmissions > 0) {
             return;
         }
@@ -175,7 +174,6 @@ public final class SubmissionHandler {
         }
         checked.forEachRemaining(this::reportForged);
         log(worthLogging);
-        checkSubmissions();
     }
 
     /** Rationale for those being written: once both are on disk, a restart lets the refused one compete. */

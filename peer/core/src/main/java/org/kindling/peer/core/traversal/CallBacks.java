@@ -1,5 +1,6 @@
 package org.kindling.peer.core.traversal;
 
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -71,6 +72,6 @@ final class CallBacks {
     }
 
     long nextDeadlineMillis() {
-        return calls.values().stream().mapToLong(Long::longValue).min().orElse(Long.MAX_VALUE);
+        return calls.isEmpty() ? Long.MAX_VALUE : Collections.min(calls.values());
     }
 }

@@ -198,6 +198,7 @@ final class OwnReachability {
                 evidence.mapping(),
                 channels.trackers(),
                 unlinked,
-                channels.withoutUpgrade());
+                channels.withoutUpgrade(),
+                evidence.isReached(nowMillis) && isHidden(nowMillis));
     }
 }

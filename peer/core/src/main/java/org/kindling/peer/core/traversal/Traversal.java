@@ -20,6 +20,7 @@ import org.kindling.peer.boundary.step.Outbox;
 import org.kindling.peer.boundary.step.PeerSetup;
 import org.kindling.peer.core.discovery.Discovery;
 import org.kindling.peer.core.discovery.addressbook.Contact;
+import org.kindling.peer.core.discovery.dial.ListeningPort;
 import org.kindling.peer.core.discovery.resilience.Topology;
 import org.kindling.peer.core.discovery.selfaddress.LocalAddress;
 import org.kindling.peer.core.discovery.task.RandomChoices;
@@ -79,6 +80,9 @@ public final class Traversal {
     private boolean needsPunching;
     private boolean isSeeking;
     private long reviewMillis;
+    private long redialMillis;
+    private long redialPauseMillis = ListeningPort.HOLE_MILLIS;
+    private Optional<LinkId> toRedial = Optional.empty();
 
     public Traversal(
             PeerSetup setup,
@@ -328,7 +332,37 @@ public final class Traversal {
         }
         if (needsPunching) {
             plan.offer(neighbours.all().isEmpty(), nowMillis, out);
+            if (nowMillis >= redialMillis && introducers.stream().noneMatch(Introducer::seesListeningPort)) {
+                chooseRedial(nowMillis);
+            }
         }
+    }
+
+    /** After a failed first dial, a link leaves from any port. Offers then only guess the port of the router. */
+    private void chooseRedial(long nowMillis) {
+        boolean isBlocked = punches.failures(nowMillis).stream()
+                .anyMatch(failure -> failure.cause() == Reachability.Cause.BLOCKED && failure.tries() > 1);
+        toRedial = neighbours.all().stream()
+                .filter(neighbour -> isBlocked
+                        && neighbour.origin() == LinkOrigin.DIALLED
+                        && neighbour.isInInternet()
+                        && !neighbour.isIpv6()
+                        && neighbour.report().isPresent())
+                .map(Neighbour::session)
+                .filter(session -> !discovery.listeningPort().hasHole(session.remote()::equals, nowMillis))
+                .map(Session::link)
+                .findFirst();
+        if (toRedial.isPresent()) {
+            redialMillis = nowMillis + redialPauseMillis;
+            redialPauseMillis *= 2;
+        }
+    }
+
+    /** A link to close, so that the next dial leaves from the listening port and shows how the router maps it. */
+    public Optional<LinkId> takeRedial() {
+        Optional<LinkId> link = toRedial;
+        toRedial = Optional.empty();
+        return link;
     }
 
     private void report(Reachability.Kind kind) {

@@ -66,4 +66,14 @@ record EvidenceCheck(SignatureRule rule) implements PledgeAct.Cases<Boolean> {
     public Boolean release(PledgeAct.Release act) {
         return true;
     }
+
+    @Override
+    public Boolean leave(PledgeAct.Leave act) {
+        return act.choice().isTrulySigned(act.pledge(), rule);
+    }
+
+    @Override
+    public Boolean withdraw(PledgeAct.Withdraw act) {
+        return true;
+    }
 }

@@ -34,6 +34,7 @@ import org.kindling.protocol.crypto.KeyPair;
 import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.internal.EntryKind;
 import org.kindling.protocol.ledger.AccountKeys;
+import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Amount;
 import org.kindling.protocol.ledger.Charge;
 import org.kindling.protocol.ledger.Height;
@@ -104,6 +105,22 @@ final class ChargesTest {
             club.settle();
             club.skip(Duration.ofDays(Math.min(6, left)));
             club.grow();
+        }
+    }
+
+    @Test
+    void underPrivateDebtsNoEntryConfirmsAGuessedDepositAndEachIsReversedOnceAlsoInAFork() {
+        Hash earlier = deposit(ANNA, 5);
+        club.must(FOUNDER, Payload.Configure.of(Setting.PRIVATE_DEBTS, 1));
+        Hash hidden = deposit(ANNA, 7);
+        Address guessed = EntryKind.REVERSIBLE.at(address(ANNA), Charge.mark(hidden, DEPOSIT));
+
+        assertThat(club.state().number(guessed)).isZero();
+        assertThat(StoredCharges.reversibleUntil(club.state(), guessed)).isZero();
+        club = club.fork();
+        for (Hash id : List.of(earlier, hidden)) {
+            assertThat(take(FOUNDER, reversal(ANNA, id, DEPOSIT, 5))).isEmpty();
+            assertThat(take(FOUNDER, reversal(ANNA, id, DEPOSIT, 1))).contains(Fault.NOT_REVERSIBLE);
         }
     }
 

@@ -8,6 +8,7 @@ import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.kindling.peer.boundary.KeyStatus;
 import org.kindling.peer.core.chain.BlockFixture;
@@ -25,6 +26,7 @@ import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.KeyPair;
 import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.crypto.SignatureRule;
+import org.kindling.protocol.internal.Payloads;
 import org.kindling.protocol.ledger.AccountKeys;
 import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Amount;
@@ -89,7 +91,11 @@ public final class ClubFixture {
     }
 
     public ClubFixture(String name, RuleSet rules, int adminsNeeded) {
-        this(spec(name, rules, adminsNeeded));
+        this(name, rules, adminsNeeded, UnaryOperator.identity());
+    }
+
+    ClubFixture(String name, RuleSet rules, int adminsNeeded, UnaryOperator<NetworkSpec> change) {
+        this(change.apply(spec(name, rules, adminsNeeded)));
         KeyPair invitation = BlockFixture.key("invitation");
         Grant.Content grant = new Grant.Content(spec.id(), invitation.publicKey(), MemberRole.MEMBER, 3, LAST, "");
         for (KeyPair member : List.of(ANNA, BEN, CLEO)) {
@@ -300,7 +306,10 @@ public final class ClubFixture {
             return Optional.of(refused.fault());
         }
         chain.order(transaction);
-        assertThat(grow().transactions()).as("the next block").containsExactly(transaction);
+        assertThat(grow().transactions())
+                .as("the next block")
+                .filteredOn(each -> !Payloads.isSalt(each))
+                .containsExactly(transaction);
         return Optional.empty();
     }
 

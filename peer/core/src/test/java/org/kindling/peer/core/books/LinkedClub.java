@@ -96,7 +96,7 @@ public final class LinkedClub {
                 Hash.ZERO);
     }
 
-    private static List<LinkedClub> opened(ClubFixture one, PledgeAct first, ClubFixture other, PledgeAct second) {
+    static List<LinkedClub> opened(ClubFixture one, PledgeAct first, ClubFixture other, PledgeAct second) {
         one.must(FOUNDER, Payload.Pledging.of(first));
         other.must(FOUNDER, Payload.Pledging.of(second));
         List<LinkedClub> both = List.of(new LinkedClub(one, first.pledge()), new LinkedClub(other, second.pledge()));
@@ -167,17 +167,21 @@ public final class LinkedClub {
         BlockHeader header = blocks.get(blocks.size() - 2).header();
         StateTrie state =
                 club.chain().chain().stateAfter(header.id()).orElseThrow().accounts();
-        List<Remittance.Batch> batches = Letters.batches(partner(), wish, header.height(), Letter.BATCHES_MAX);
+        Letters.Content content = Letters.content(
+                partner(),
+                wish,
+                new LedgerProof(Optional.empty(), List.of(), Optional.of(finality), header, List.of(), List.of()),
+                Letter.BATCHES_MAX);
         LedgerProof proof = new LedgerProof(
                 Optional.empty(),
                 Letters.steps(Charter.of(club.spec()), wish.get(), finality, () -> steps),
                 Optional.of(finality),
                 header,
-                Letters.entries(pledge, batches).stream()
+                content.entries().stream()
                         .map(entry -> state.proof(entry).pathOf(entry))
                         .toList(),
                 List.of());
-        return Letters.of(partner(), Letters.wish(club.state(), partner()), proof, batches);
+        return Letters.of(content, Letters.wish(club.state(), partner()), proof);
     }
 
     /** The answer of a copy of this child to its decided parent. */

@@ -37,8 +37,9 @@ import org.kindling.protocol.membership.NetworkSecret;
 public record SampleChain(NetworkSpec spec, List<Block> blocks) {
     public static List<SampleChain> all() {
         ClubFixture books = BooksHistoryTest.history();
-        Stream<ClubFixture> linked =
-                Stream.of(partners(), family()).flatMap(List::stream).map(side -> side.club);
+        Stream<ClubFixture> linked = Stream.of(checkedFamily(), partners(), family())
+                .flatMap(List::stream)
+                .map(side -> side.club);
         return Stream.concat(
                         Stream.concat(Stream.of(books, books.fork(), administered()), linked)
                                 .map(club -> new SampleChain(
@@ -78,6 +79,31 @@ public record SampleChain(NetworkSpec spec, List<Block> blocks) {
         assertThat(camp.end(EVE)).isEmpty();
         club.exchange(camp);
         club.take(camp.exit(club, List.of(PledgeAct.Choice.same(BEN.publicKey()))));
+        return both;
+    }
+
+    /** A parent with two reports that pay Ben. The second also has a payment within the child. */
+    public static SampleChain withReports() {
+        List<LinkedClub> both = CheckedChildTest.family();
+        LinkedClub club = both.get(0);
+        LinkedClub camp = both.get(1);
+        assertThat(club.pay(ANNA, ANNA, 300)).isEmpty();
+        club.exchange(camp);
+        assertThat(camp.pay(ANNA, BEN, 5)).isEmpty();
+        club.exchange(camp);
+        camp.club.must(ANNA, ClubFixture.transfer(CLEO, 7));
+        assertThat(camp.pay(ANNA, BEN, 6)).isEmpty();
+        club.exchange(camp);
+        return new SampleChain(club.club.spec(), club.club.chain().blocks());
+    }
+
+    private static List<LinkedClub> checkedFamily() {
+        List<LinkedClub> both = CheckedChildTest.family();
+        LinkedClub club = both.get(0);
+        assertThat(club.pay(ANNA, ANNA, 300)).isEmpty();
+        assertThat(club.act(ANNA, new PledgeAct.Leave(club.pledge(), PledgeAct.Choice.same(ANNA.publicKey()), 300)))
+                .isEmpty();
+        club.exchange(both.get(1));
         return both;
     }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -15,6 +16,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.kindling.peer.boundary.file.FileRequest;
 import org.kindling.peer.boundary.file.Volume;
 import org.kindling.peer.core.file.ContentStore.Appended;
 import org.kindling.peer.core.file.ContentStore.Written;
@@ -35,7 +37,9 @@ final class ContentStoreTest {
     private static final long FREE_BYTES = 10_000_000;
 
     private final Map<String, byte[]> files = new TreeMap<>();
-    private final ContentStore store = new ContentStore(new Folder(files));
+    private final List<Integer> reads = new ArrayList<>();
+    private final UploadHashes hashes = new UploadHashes();
+    private final ContentStore store = new ContentStore(new Folder(files, reads));
 
     private static Bytes bytes(int size) {
         byte[] bytes = new byte[size];
@@ -53,7 +57,7 @@ final class ContentStoreTest {
     }
 
     private Appended append(long offset, Bytes bytes) {
-        return store.append(CONTENT, offset, bytes, 0, /* isSynced= */ false);
+        return store.append(new FileRequest.Upload(CONTENT, offset, bytes), hashes, 0, /* isSynced= */ false);
     }
 
     private static FileStep.Delivery delivery(Slice slice) {
@@ -84,6 +88,44 @@ final class ContentStoreTest {
             assertThat(new FileStep.Delivery(CONTENT.id(), slice, read.path(), read.bytes()))
                     .isEqualTo(delivery(slice));
         }
+    }
+
+    @Test
+    void theEndOfAnUploadReadsOnlyWhatCameInNoWholePiece() {
+        append(0, BYTES.slice(0, Content.PIECE_BYTES));
+        hashes.catchUp();
+
+        assertThat(append(Content.PIECE_BYTES, BYTES.slice(Content.PIECE_BYTES, BYTES.size()))
+                        .bytes())
+                .isEqualTo(BYTES.size());
+        assertThat(reads).containsExactly(20_000);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, 0", "262144, 0", "544288, 0", "0, 262144"})
+    void aResumedUploadIsVerifiedFromTheDisk(int offset, int size) {
+        append(0, BYTES.slice(0, Content.PIECE_BYTES));
+        hashes.catchUp();
+        Objects.requireNonNull(files.get(NAME + ".upload"))[4_096] ^= 1;
+
+        int next = (int) append(offset, BYTES.slice(offset, offset + size)).bytes();
+
+        assertThat(append(next, BYTES.slice(next, BYTES.size()))).isEqualTo(new Appended(Written.FORGED, 0));
+    }
+
+    @Test
+    void theHashesOfIgnoredOrLostBytesCoverNoWrongOnes() {
+        Bytes right = BYTES.slice(0, Content.PIECE_BYTES);
+        append(0, right);
+        hashes.catchUp();
+        store.erase(CONTENT);
+        append(0, Bytes.of((byte) 9));
+        append(1, right.slice(1, right.size()));
+        append(0, right);
+        hashes.catchUp();
+
+        assertThat(append(right.size(), BYTES.slice(right.size(), BYTES.size())))
+                .isEqualTo(new Appended(Written.FORGED, 0));
     }
 
     @Test
@@ -140,7 +182,11 @@ final class ContentStoreTest {
 
     @Test
     void nothingIsWrittenIntoTheReserve() {
-        assertThat(store.append(CONTENT, 0, BYTES, FREE_BYTES - BYTES.size() + 1, /* isSynced= */ false))
+        assertThat(store.append(
+                        new FileRequest.Upload(CONTENT, 0, BYTES),
+                        hashes,
+                        FREE_BYTES - BYTES.size() + 1,
+                        /* isSynced= */ false))
                 .isEqualTo(new Appended(Written.DISK_FULL, 0));
         assertThat(write(delivery(CONTENT.piece(0)), FREE_BYTES - 1)).isEqualTo(Written.DISK_FULL);
         assertThat(files).isEmpty();
@@ -176,7 +222,7 @@ final class ContentStoreTest {
                 Long.parseLong(fields[2]),
                 Stream.of(fields[4].split(",", -1)).map(Integer::valueOf).toList());
         NodeId holder = new NodeId(Bytes.fromHex(fields[3]));
-        store.append(content, 0, bytes, 0, /* isSynced= */ false);
+        store.append(new FileRequest.Upload(content, 0, bytes), hashes, 0, /* isSynced= */ false);
 
         assertThat(store.digest(content, challenge, holder)).contains(Hash.fromHex(fields[5]));
         files.values().forEach(file -> file[bytes.size() - 1] ^= 1);
@@ -184,7 +230,7 @@ final class ContentStoreTest {
     }
 
     /** A disk that never fails; the lab has one that does. */
-    private record Folder(Map<String, byte[]> files) implements Volume {
+    private record Folder(Map<String, byte[]> files, List<Integer> reads) implements Volume {
 
         @Override
         public List<String> names() {
@@ -204,7 +250,7 @@ final class ContentStoreTest {
         @Override
         public Handle create(String name) {
             files.putIfAbsent(name, new byte[0]);
-            return new Opened(files, name);
+            return new Opened(files, reads, name);
         }
 
         @Override
@@ -218,7 +264,7 @@ final class ContentStoreTest {
         }
     }
 
-    private record Opened(Map<String, byte[]> files, String name) implements Volume.Handle {
+    private record Opened(Map<String, byte[]> files, List<Integer> reads, String name) implements Volume.Handle {
 
         private byte[] all() {
             return Objects.requireNonNull(files.get(name));
@@ -231,6 +277,7 @@ final class ContentStoreTest {
 
         @Override
         public boolean read(long position, byte[] into) {
+            reads.add(into.length);
             boolean fits = position + into.length <= length();
             if (fits) {
                 System.arraycopy(all(), (int) position, into, 0, into.length);

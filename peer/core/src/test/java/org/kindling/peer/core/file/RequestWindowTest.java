@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.function.IntToLongFunction;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.kindling.protocol.file.Content;
 
 final class RequestWindowTest {
@@ -28,6 +30,23 @@ final class RequestWindowTest {
     @Test
     void lateAnswersAmongFastOnesDoNotSlowATransfer() {
         assertThat(paused(answer -> answer % 3 == 0 ? PING_MILLIS : 200)).isZero();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"2, 8", "40, 0"})
+    void onlyANearLinkGetsItsRequestsInBursts(long tripMillis, int pieces) {
+        RequestWindow window = new RequestWindow();
+        assertThat(window.burstBytes()).isZero();
+
+        for (int answer = 0; answer < ANSWERS; answer++) {
+            while (window.hasRoom()) {
+                window.requested(Content.PIECE_BYTES, 0);
+            }
+            window.answered(Content.PIECE_BYTES, 0, tripMillis, tripMillis);
+        }
+
+        assertThat(window.burstBytes()).isEqualTo(pieces * Content.PIECE_BYTES);
+        assertThat(window.hasRoomForBurst()).isEqualTo(pieces == 0);
     }
 
     @Test

@@ -231,6 +231,18 @@ class TraversalTest {
     }
 
     @Test
+    void aCallBackAloneLeavesOpenWhetherStrangersCanDial() {
+        register();
+        home.pass(10_000);
+        assertThat(home.peer.view().reachability().isAmbiguous()).isFalse();
+
+        signal(new Signal.CalledBack(OWN.port(), true));
+
+        assertThat(home.peer.view().reachability().kind()).isEqualTo(Reachability.Kind.PUBLIC);
+        assertThat(home.peer.view().reachability().isAmbiguous()).isTrue();
+    }
+
+    @Test
     void aStrangerThatComesFromItsListeningPortIsNoSignOfAnOpenPort() {
         register();
 

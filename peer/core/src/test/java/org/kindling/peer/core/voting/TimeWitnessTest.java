@@ -9,6 +9,7 @@ import static org.kindling.peer.core.voting.LoneValidator.signedWithin;
 import static org.kindling.peer.core.voting.LoneValidator.spec;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import org.junit.jupiter.api.BeforeEach;
@@ -44,6 +45,7 @@ import org.kindling.protocol.membership.MemberChange;
 import org.kindling.protocol.membership.MemberRole;
 import org.kindling.protocol.membership.MembershipRules;
 import org.kindling.protocol.message.Message;
+import org.kindling.protocol.message.ValidatorDistances;
 
 /** The only validator finds its clock far beyond its newest block. */
 final class TimeWitnessTest {
@@ -256,6 +258,33 @@ final class TimeWitnessTest {
     @ParameterizedTest
     @CsvSource({"600000, 1", "7200000, 0"})
     void withoutALinkToAValidatorACandidateSaysThatItIsReadyOnlyNearTheTimeOfABlock(long laterMillis, int signs) {
+        PeerFixture candidate = appointed(laterMillis);
+        candidate.linked(1);
+        signedWithin(10, candidate);
+
+        assertThat(candidate.peer.view().mempoolSize()).isEqualTo(signs);
+    }
+
+    /** A member with the same slow clock has the same old blocks, but no path of agreeing clocks. */
+    @Test
+    void aCandidateWithASlowClockWaitsForAPathToAValidator() {
+        PeerFixture candidate = appointed(600_000);
+        LinkId member = candidate.linked(1);
+        candidate.hear(member, new Message.Distances(ValidatorDistances.NONE));
+        signedWithin(10, candidate);
+        assertThat(candidate.peer.view().mempoolSize()).isZero();
+
+        long validator =
+                ValidatorDistances.idOf(candidate.peer.view().voters().get(0).key());
+        candidate.hear(
+                member,
+                new Message.Distances(new ValidatorDistances(ValidatorDistances.UNREACHABLE, Map.of(validator, 1))));
+        signedWithin(10, candidate);
+
+        assertThat(candidate.peer.view().mempoolSize()).isOne();
+    }
+
+    private PeerFixture appointed(long laterMillis) {
         KeyPair admin = BlockFixture.key("admin");
         KeyPair key = BlockFixture.key("candidate");
         NetworkSpec spec = spec(1).with(new MembershipRules(
@@ -277,12 +306,7 @@ final class TimeWitnessTest {
                         .sign(admin)));
         signedWithin(20, founder);
 
-        PeerFixture candidate =
-                running(founder.restartedWith(laterMillis, StoredState.Signatures.ON_DISK, to -> to.validator = key));
-        candidate.linked(1);
-        signedWithin(10, candidate);
-
-        assertThat(candidate.peer.view().mempoolSize()).isEqualTo(signs);
+        return running(founder.restartedWith(laterMillis, StoredState.Signatures.ON_DISK, to -> to.validator = key));
     }
 
     @Test

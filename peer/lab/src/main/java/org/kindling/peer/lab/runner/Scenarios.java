@@ -73,6 +73,7 @@ import org.kindling.peer.lab.scenario.membership.InvitationUsedTwice;
 import org.kindling.peer.lab.scenario.membership.MembersOnly;
 import org.kindling.peer.lab.scenario.membership.RandomAdministration;
 import org.kindling.peer.lab.scenario.membership.SecretsMissed;
+import org.kindling.peer.lab.scenario.pledge.CheckedChildIsRobbed;
 import org.kindling.peer.lab.scenario.pledge.ChildLosesValidators;
 import org.kindling.peer.lab.scenario.pledge.LedgersDivideLoad;
 import org.kindling.peer.lab.scenario.rules.AdministratorsRecover;
@@ -202,7 +203,8 @@ public final class Scenarios {
             new FilesErased(),
             new TwoLedgersAtRandom(),
             new LedgersDivideLoad(),
-            new ChildLosesValidators());
+            new ChildLosesValidators(),
+            new CheckedChildIsRobbed());
 
     private Scenarios() {}
 

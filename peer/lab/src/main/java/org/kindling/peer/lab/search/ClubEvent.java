@@ -8,6 +8,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.kindling.peer.lab.model.RandomStreams;
 import org.kindling.protocol.Printable;
 import org.kindling.protocol.Slug;
 
@@ -186,9 +187,13 @@ public record ClubEvent(Kind kind, int machine) {
         /** The treasury books one with each partner that it has or had. */
         BANK_TRANSFER(FOUNDER),
         SNAPSHOT(SECOND),
+        /** Debts become private, which masks the state, or public again. */
+        PRIVACY(FOUNDER),
         /** The club was founded with version 3 of the rules, and changes to the latest only now. */
         UPGRADE_FROM_3(FOUNDER),
-        UPGRADE_FROM_2(FOUNDER);
+        UPGRADE_FROM_2(FOUNDER),
+        /** As {@code child}, but checked if both ledgers can; at an odd machine, a member also leaves it. */
+        CHECKED_CHILD(FOUNDER);
 
         private final int usualMachine;
 
@@ -245,12 +250,22 @@ public record ClubEvent(Kind kind, int machine) {
         return new ClubEvent(OF_PLEDGES.get(random.nextInt(OF_PLEDGES.size())), random.nextInt(MACHINES_MAX));
     }
 
+    /** For one seed of three, each event of pledges in this history follows one of a checked child. */
+    static List<ClubEvent> withCheckedChild(List<ClubEvent> events, long seed) {
+        SplittableRandom random = new RandomStreams(seed).stream("checked child");
+        return events.stream()
+                .flatMap(event -> Math.floorMod(seed, 3) == 2 && event.isOfPledges()
+                        ? Stream.of(new ClubEvent(Kind.CHECKED_CHILD, random.nextInt(MACHINES_MAX)), event)
+                        : Stream.of(event))
+                .toList();
+    }
+
     static ClubEvent drawOfPlans(SplittableRandom random) {
         return new ClubEvent(OF_PLANS.get(random.nextInt(OF_PLANS.size())), random.nextInt(MACHINES_MAX));
     }
 
     boolean isOfPledges() {
-        return OF_PLEDGES.contains(kind);
+        return OF_PLEDGES.contains(kind) || kind == Kind.CHECKED_CHILD;
     }
 
     /** Whether it concerns neither the books, files nor pledges. */

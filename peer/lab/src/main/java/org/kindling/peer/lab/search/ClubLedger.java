@@ -62,7 +62,7 @@ final class ClubLedger {
     }
 
     boolean isChild() {
-        return club.founding().kind() == Founding.Kind.CHILD;
+        return club.founding().kind().isChild();
     }
 
     boolean isGone() {
@@ -170,7 +170,7 @@ final class ClubLedger {
                 club.simulation().peers().stream()
                         .map(machine -> machine.plan().validator())
                         .toList(),
-                Founding.addressOf(Founding.EVE),
+                Founding.EVE,
                 random);
     }
 

@@ -101,7 +101,10 @@ public final class ClubSearch {
             // Early, because version 2 has no books.
             events.add(place / 4, new ClubEvent(ClubEvent.Kind.UPGRADE_FROM_2, 0));
         }
-        return new ClubHistory(size, stall, seed, events);
+        if (Math.floorMod(seed, 3) == 1) {
+            events.add(powers.nextInt(events.size() / 4 + 1), new ClubEvent(ClubEvent.Kind.PRIVACY, 0));
+        }
+        return new ClubHistory(size, stall, seed, ClubEvent.withCheckedChild(events, seed));
     }
 
     /** Runs one history on this thread. */

@@ -73,7 +73,7 @@ final class ForkCheck {
 
     /** Empty for a child, which has no fork. */
     static Optional<Forked> run(SmallClub club, LabPeer at) {
-        if (club.founding().kind() == Founding.Kind.CHILD) {
+        if (club.founding().kind().isChild()) {
             return Optional.empty();
         }
         ForkCheck check = new ForkCheck(club, view(at));

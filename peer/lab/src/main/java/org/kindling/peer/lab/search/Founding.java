@@ -28,6 +28,7 @@ import org.kindling.protocol.membership.Grant;
 import org.kindling.protocol.membership.Invitation;
 import org.kindling.protocol.membership.MemberRole;
 import org.kindling.protocol.membership.MembershipRules;
+import org.kindling.protocol.proof.JournalPage;
 
 /**
  * The rules, keys and machines of a club as {@code kindling init} makes it. The founder's machine runs with the wallet
@@ -47,7 +48,13 @@ record Founding(int validators, Voting.Stall stall, Kind kind, int version) {
         /** It begins with version 2 of the rules. */
         OLD_PARTNER,
         /** Its treasury has all its units. */
-        CHILD
+        CHILD,
+        /** The same without a change of keys. */
+        CHECKED_CHILD;
+
+        boolean isChild() {
+            return this == CHILD || this == CHECKED_CHILD;
+        }
     }
 
     static final Duration SLOT = Duration.ofMillis(500);
@@ -97,7 +104,7 @@ record Founding(int validators, Voting.Stall stall, Kind kind, int version) {
 
     /** The second ledgers. Rationale for so few: each is founded once, which costs more than a history. */
     static List<Founding> others(Kind kind) {
-        return kind == Kind.CHILD
+        return kind.isChild()
                 ? List.of(new Founding(1, Voting.Stall.WAIT, kind), new Founding(2, Voting.Stall.WAIT, kind))
                 : List.of(
                         new Founding(1, Voting.Stall.WAIT, Kind.OLD_PARTNER),
@@ -140,7 +147,7 @@ record Founding(int validators, Voting.Stall stall, Kind kind, int version) {
                         Slug.of(kind),
                         Simulation.ORIGIN.toEpochMilli(),
                         "club",
-                        /* branch= */ 1,
+                        kind == Kind.CHECKED_CHILD ? JournalPage.RULES_ID : 1,
                         new NetworkSpec.Rules.Stake(),
                         Amount.ZERO,
                         Amount.ZERO,

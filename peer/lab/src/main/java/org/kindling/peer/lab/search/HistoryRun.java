@@ -123,12 +123,15 @@ final class HistoryRun {
         club.heal();
         commands.admitMembers(first);
         club.await(() -> view(first).memberKey(Founding.ANNA.publicKey()).role().isPresent(), COMMAND_SLOTS);
-        commands.allowRecovery(first);
+        boolean changesKeys = founding.kind() != Founding.Kind.CHECKED_CHILD;
+        if (changesKeys) {
+            commands.allowRecovery(first);
+        }
         club.simulation().run(AGE.dividedBy(2));
         Check.invariant(
                 club.awaitRest(1)
                         && view(first).turnout(0).validators() == founding.validators()
-                        && view(first).keys(Founding.addressOf(Founding.ANNA)).isPresent(),
+                        && view(first).keys(Founding.addressOf(Founding.ANNA)).isPresent() == changesKeys,
                 "the club was not founded: %s",
                 club.log());
         club.machines().forEach(club::stop);
@@ -243,7 +246,8 @@ final class HistoryRun {
             for (KeyPair pair : Stream.concat(commands.keysOfAnna().stream(), Stream.of(Founding.BOB))
                     .toList()) {
                 PublicKey key = pair.publicKey();
-                boolean signs = present.contains(key)
+                // A ledger that began anew after the loss of all disks may never have admitted the account.
+                boolean signs = present.contains(key) && audited.known().contains(account)
                         || view.memberKey(key).role().isPresent()
                                 && view.keys(Address.of(key)).isEmpty();
                 boolean isFormer = audited.isReplaced(key) || audited.isBarred(key);
@@ -305,15 +309,25 @@ final class HistoryRun {
             case ROT -> () -> place.ifPresent(files::damage);
             case FILL_DISK -> () -> files.fillOrFree(machine);
             case POWER_CUT -> () -> place.ifPresent(files::cutPower);
-            case TAB, PARTNER, CHILD, ELSEWHERE, NEW_VALIDATORS, UPGRADE, CUT, END, BETRAY, VANISH, MOVE ->
-                () -> pledges().perform(event);
+            case TAB,
+                    PARTNER,
+                    CHILD,
+                    CHECKED_CHILD,
+                    ELSEWHERE,
+                    NEW_VALIDATORS,
+                    UPGRADE,
+                    CUT,
+                    END,
+                    BETRAY,
+                    VANISH,
+                    MOVE -> () -> pledges().perform(event);
             case ADOPT, DEPOSIT, SPEND, LIMIT, ASK, SPLIT_BILL, PAY_REQUEST, DECLINE, WITHDRAW, ORDER -> command;
             case DUES, STOP, COSIGN, PAY_BACK, WRITE_OFF, CONFIGURE -> command;
             case HAND_OVER, RECOVER_TREASURY, OTHER_KEY -> command;
             case SET_DUES, FORGIVE, SEE_OFF, PASS_ON, IMPORT, RENT -> command;
             case COPY_KEY, PROMOTE, SIGNERS, OVERREACH, STOP_IN_OUTAGE, HOLD_UP -> command;
             case REVERSE, CLOSE_ACCOUNT, KEEP_ACCOUNT, BANK_TRANSFER -> command;
-            case SNAPSHOT, UPGRADE_FROM_3, UPGRADE_FROM_2 -> command;
+            case PRIVACY, SNAPSHOT, UPGRADE_FROM_3, UPGRADE_FROM_2 -> command;
         };
     }
 
@@ -344,6 +358,7 @@ final class HistoryRun {
             case PAY_BACK -> office.payBack();
             case WRITE_OFF -> office.writeOff();
             case CONFIGURE -> office.configure();
+            case PRIVACY -> office.switchPrivacy();
             case HAND_OVER -> office.handOver();
             case RECOVER_TREASURY -> office.recoverTreasury();
             case OTHER_KEY -> office.useOtherKey();

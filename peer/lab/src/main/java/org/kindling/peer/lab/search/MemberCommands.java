@@ -66,7 +66,7 @@ final class MemberCommands {
         join(at, "Eve", MemberRole.ADMIN);
         join(at, "Anna", MemberRole.MEMBER);
         join(at, "Bob", MemberRole.MEMBER);
-        for (LabPeer machine : club.founding().kind() == Founding.Kind.CHILD ? List.<LabPeer>of() : club.machines()) {
+        for (LabPeer machine : club.founding().kind().isChild() ? List.<LabPeer>of() : club.machines()) {
             submissions.submit(
                     at,
                     FOUNDER,

@@ -19,6 +19,7 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.kindling.peer.core.chain.entry.StateView;
 import org.kindling.peer.core.chain.entry.StoredPartner;
 import org.kindling.peer.lab.engine.LabPeer;
 import org.kindling.peer.lab.engine.Simulation;
@@ -28,11 +29,13 @@ import org.kindling.peer.lab.scenario.pledge.LyingValidators;
 import org.kindling.peer.lab.scenario.pledge.PledgeTrace;
 import org.kindling.peer.lab.scenario.pledge.SimulatedLedger;
 import org.kindling.peer.lab.scenario.pledge.SimulatedTabs;
+import org.kindling.peer.lab.scenario.rules.LabTreasurer;
 import org.kindling.protocol.Bytes;
 import org.kindling.protocol.Slug;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.KeyPair;
 import org.kindling.protocol.crypto.PublicKey;
+import org.kindling.protocol.internal.Feature;
 import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Amount;
 import org.kindling.protocol.ledger.Block;
@@ -45,6 +48,7 @@ import org.kindling.protocol.ledger.PledgeAct;
 import org.kindling.protocol.ledger.Remittance;
 import org.kindling.protocol.ledger.Voting;
 import org.kindling.protocol.proof.Charter;
+import org.kindling.protocol.proof.Evidence;
 import org.kindling.protocol.proof.Introduction;
 
 /** The tabs of a small club, and its partner or child, which is founded by the first event that needs it. */
@@ -64,6 +68,10 @@ final class PledgesCheck {
     private static final int LIMIT = 5_000;
     private static final List<KeyPair> MEMBERS = List.of(Founding.ANNA, Founding.BOB, Founding.EVE);
 
+    /** The accounts of a checked child. */
+    private static final List<KeyPair> CAMPERS =
+            List.of(Founding.key("camper 0"), Founding.key("camper 1"), Founding.key("camper 2"));
+
     private final SmallClub club;
     private final SplittableRandom random;
     private final Lockstep lockstep;
@@ -80,6 +88,7 @@ final class PledgesCheck {
 
     private final Map<ClubLedger, Long> disturbed = new HashMap<>();
     private boolean isCut;
+    private boolean isChecked;
     private int payments;
 
     PledgesCheck(HistoryRun run) {
@@ -127,6 +136,7 @@ final class PledgesCheck {
             case TAB -> home.place(machine).ifPresent(at -> tabs.use(at, home.office(at), home::watch));
             case PARTNER -> trade(Founding.Kind.PARTNER, machine);
             case CHILD -> trade(Founding.Kind.CHILD, machine);
+            case CHECKED_CHILD -> tradeChecked(machine);
             case ELSEWHERE -> disturbOther(machine);
             case NEW_VALIDATORS -> changeValidators(machine);
             case UPGRADE -> upgrade(machine);
@@ -147,6 +157,17 @@ final class PledgesCheck {
             open(machine);
         }
         payBothWays(machine);
+    }
+
+    private void tradeChecked(int machine) {
+        isChecked |= sides.size() == 1
+                && Feature.CHECKED_CHILDREN.isIn(club.founding().version());
+        trade(isChecked ? Founding.Kind.CHECKED_CHILD : Founding.Kind.CHILD, machine);
+        home.place(machine).filter(any -> isChecked && machine % 2 == 1).ifPresent(at -> leave(at, anyOf(CAMPERS)));
+    }
+
+    private void leave(LabPeer at, KeyPair account) {
+        SimulatedLedger.leave(at, latest(), account, Founding.addressOf(anyOf(MEMBERS)));
     }
 
     /** Any event of a small club happens to the other ledger, and payments follow. */
@@ -316,7 +337,10 @@ final class PledgesCheck {
                     : text.accept(own, "other");
             side.watch(open.pledge().address());
             pledges.add(open.pledge());
-            side.place(machine).ifPresent(at -> side.administer(at, Payload.Pledging.of(open)));
+            CAMPERS.stream().filter(any -> isChecked).map(Founding::addressOf).forEach(side::watch);
+            side.place(machine)
+                    .ifPresent(
+                            at -> side.administer(at, Payload.Pledging.of(isChecked ? Evidence.checked(open) : open)));
         }
         lockstep.await(() -> sides.stream().allMatch(side -> stage(side, latest()) == Stage.OPEN), ROUND);
     }
@@ -333,11 +357,36 @@ final class PledgesCheck {
                 PublicKey payer = anyOf(MEMBERS).publicKey();
                 KeyPair payee = random.nextInt(4) == 0 ? Founding.key("peer 0") : anyOf(MEMBERS);
                 long units = 100L + random.nextInt(side.isChild() ? LIMIT / 10 : LIMIT / 2);
+                KeyPair camper = isChecked ? anyOf(CAMPERS) : payee;
+                if (isChecked && side.isChild()) {
+                    payAsCamper(side.office(at), camper, payee, Amount.of(units));
+                    continue;
+                }
                 Remittance payment = new Remittance(
-                        Address.of(payer), "", Founding.addressOf(payee), Amount.of(units), "No. " + payments++);
+                        Address.of(payer), "", Founding.addressOf(camper), Amount.of(units), "No. " + payments++);
                 side.office(at).send(payer, Payload.Pledging.of(new PledgeAct.Send(latest(), payment, "")));
             }
         });
+    }
+
+    private void payAsCamper(LabTreasurer office, KeyPair camper, KeyPair payee, Amount amount) {
+        Remittance out = new Remittance(Founding.addressOf(camper), "", Founding.addressOf(payee), amount, "");
+        office.sendAlone(
+                camper,
+                random.nextInt(3) == 0
+                        ? Payload.Pledging.of(new PledgeAct.Send(latest(), out, ""))
+                        : Payload.Transfer.to(Founding.addressOf(anyOf(CAMPERS)), amount));
+    }
+
+    /** Whether each notice is served, and the parent of a checked child has the balances of the child. */
+    private boolean isMirrored(Pledge pledge) {
+        StoredPartner parent = SimulatedLedger.state(home.best().orElseThrow()).partner(pledge);
+        StateView child = SimulatedLedger.state(sides.get(1).best().orElseThrow());
+        return CAMPERS.stream()
+                .map(Founding::addressOf)
+                .allMatch(camper -> parent.account(camper).demanded() == 0
+                        && parent.account(camper).balance()
+                                == child.account(camper).balance().units());
     }
 
     private <T> T anyOf(List<T> all) {
@@ -388,9 +437,10 @@ final class PledgesCheck {
                 .anyMatch(side ->
                         !side.isOriginal() || hasEnded(side, pledge) || !side.isTrue() || hasLeakedAway(side, pledge));
         BooleanSupplier hasArrived = () -> sides.stream()
-                .flatMap(side -> side.best().stream())
-                .map(at -> SimulatedLedger.state(at).partner(pledge))
-                .allMatch(stored -> stored.stage() == Stage.OPEN && stored.underWay() == 0);
+                        .flatMap(side -> side.best().stream())
+                        .map(at -> SimulatedLedger.state(at).partner(pledge))
+                        .allMatch(stored -> stored.stage() == Stage.OPEN && stored.underWay() == 0)
+                && (!isChecked || isExcused.getAsBoolean() || isMirrored(pledge));
         lockstep.await(() -> sides.stream().allMatch(PledgesCheck::isFinal), ROUND);
         if (!hasArrived.getAsBoolean() && !isExcused.getAsBoolean()) {
             sides.forEach(side ->
@@ -425,7 +475,7 @@ final class PledgesCheck {
         }
     }
 
-    /** A fork cannot freeze its child, so it pays only after three rests without a block of it. */
+    /** A fork cannot freeze its child, and its operator gives that up after three rests without a block. */
     private void outwaitChild() {
         if (hasMoved() && sides.stream().anyMatch(side -> side.isChild() && side.isGone())) {
             club.count("child-outwaited");
@@ -438,12 +488,20 @@ final class PledgesCheck {
     private void exit(ClubLedger child) {
         home.best().ifPresent(at -> {
             StoredPartner stored = SimulatedLedger.state(at).partner(latest());
+            if (isChecked) {
+                CAMPERS.forEach(camper -> leave(at, camper));
+                if (stored.lacksNotice() && stored.status().hasEnded()) {
+                    home.administer(at, Payload.Pledging.of(new PledgeAct.End(latest())));
+                }
+                return;
+            }
             if (stored.stage() == Stage.DECIDED) {
                 child.choose(latest(), stored.root());
-                freezeIfRunning(at, child);
             }
+            freezeIfRunning(at, child);
+            boolean needsOperator = child.isGone() || hasMoved() && stored.stage() == Stage.DECIDED;
             Predicate<LabPeer> mayShow =
-                    copy -> child.isGone() && home.ledger().mayExit(at, latest(), child.ledger(), copy);
+                    copy -> needsOperator && home.ledger().mayExit(at, latest(), child.ledger(), copy);
             child.best().filter(mayShow).ifPresent(copy -> {
                 Consumer<byte[]> back = answer -> home.ledger().offer(at, answer, /* isOperator= */ true, last -> {});
                 home.ledger()
@@ -472,7 +530,7 @@ final class PledgesCheck {
                 .findFirst();
     }
 
-    /** What no copy of a child can prove stays in its parent for 400 days. */
+    /** What no copy of an unchecked child can prove stays in its parent for 400 days. */
     private boolean mustEnd(ClubLedger side, Pledge pledge) {
         Stage stage = stage(side, pledge);
         if (side.isGone() || side.isChild() || stage == Stage.UNKNOWN || stage == Stage.ENDED) {
@@ -480,6 +538,7 @@ final class PledgesCheck {
         }
         ClubLedger other = otherThan(side);
         return !other.isChild()
+                || isChecked
                 || stage.isBefore(Stage.ENDING)
                 || side.isTrue() && other.isTrue() && !hasLeakedAway(other, pledge);
     }
@@ -497,6 +556,13 @@ final class PledgesCheck {
         ClubLedger other = sides.get(1);
         List<Block> blocks = other.blocks();
         PledgeTrace ours = new PledgeTrace(pledge, home.blocks());
+        if (isChecked) {
+            PledgeTrace inner = new PledgeTrace(pledge, blocks);
+            if (!ours.explains(inner) || !inner.explains(ours)) {
+                club.fail(ClubProperty.PLEDGES, "a payment arrives twice, or was never sent");
+            }
+            return;
+        }
         if (other.isChild()) {
             Hash root = SimulatedLedger.state(home.best().orElseThrow())
                     .partner(pledge)

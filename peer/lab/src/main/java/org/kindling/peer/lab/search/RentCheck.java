@@ -95,9 +95,7 @@ final class RentCheck {
         long nowMillis = RentPlan.nowMillis(
                 view(at).head().timeMillis(), view(at).rules().active().idleMillis(), at.clockMillis());
         RentPlan.Instalment due = plan.pay(tab, List.copyOf(book.values()), holder, nowMillis);
-        if (due.added() > 0) {
-            book.put(tab.id(), due.entry());
-        }
+        book.put(tab.id(), due.entry());
         due.cheque().ifPresent(cheque -> {
             FileStep.Rent rent = new FileStep.Rent(plan.tab(holder), cheque);
             club.count(due.added() > 0 ? "rent-paid" : "rent-sent-again");
@@ -119,7 +117,8 @@ final class RentCheck {
     private List<FileAnswer> files(LabPeer at) {
         FileStatus status = at.files().status().orElseThrow();
         return status.all().stream()
-                .map(file -> FileAnswers.file(club.spec(), status, file, /* namesHolders= */ true))
+                .map(file ->
+                        FileAnswers.file(club.spec(), status, file, /* namesHolders= */ true, /* isUnproven= */ false))
                 .filter(file -> file.state() == FileAnswer.State.PRESENT)
                 .toList();
     }

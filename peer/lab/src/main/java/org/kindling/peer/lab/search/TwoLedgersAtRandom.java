@@ -31,7 +31,11 @@ public final class TwoLedgersAtRandom extends Scenario {
             events.add(ClubEvent.drawOfPledges(random));
         }
         List<Voting.Stall> stalls = List.of(Voting.Stall.values());
-        return new ClubHistory(1 + random.nextInt(2), stalls.get(random.nextInt(stalls.size())), seed, events);
+        return new ClubHistory(
+                1 + random.nextInt(2),
+                stalls.get(random.nextInt(stalls.size())),
+                seed,
+                ClubEvent.withCheckedChild(events, seed));
     }
 
     @Override

@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.kindling.peer.boundary.PeerView;
+import org.kindling.peer.core.chain.trie.Masks;
 import org.kindling.peer.lab.engine.LabPeer;
 import org.kindling.peer.lab.scenario.ProofFromFounders;
 import org.kindling.protocol.Slug;
@@ -23,6 +24,7 @@ import org.kindling.protocol.ledger.Certificate;
 import org.kindling.protocol.ledger.Slot;
 import org.kindling.protocol.ledger.Validators;
 import org.kindling.protocol.ledger.Voting;
+import org.kindling.protocol.proof.AccountPath;
 import org.kindling.protocol.proof.Charter;
 import org.kindling.protocol.proof.KnownRoles;
 import org.kindling.protocol.proof.LedgerProof;
@@ -65,6 +67,7 @@ final class Verifiers {
         ValidatorStep.Certified finality = finalityOf(proof.get());
         List<ValidatorStep> steps = stepsOf(view(machine));
         latest = finality.slot();
+        expectMasked(view(machine));
         wallets.get(0).expectAccepted(proof.get(), steps);
         wallets.get(0).review(view(machine));
         if (!finality.certificate().electorate().root().equals(electorate)) {
@@ -105,6 +108,25 @@ final class Verifiers {
                 .map(wallet -> new VerifierCase(
                         wallet.name, wallet.link, club.simulation().now().toEpochMilli(), wallet.offers))
                 .toList();
+    }
+
+    /** Under private debts, no path ends in a foreign leaf. */
+    private void expectMasked(PeerView view) {
+        LedgerProof proof = view.prove(club.people().stream()
+                        .map(person -> EntryKind.DEBT.at(Founding.addressOf(person), 0))
+                        .toList())
+                .orElseThrow();
+        if (view.stateAfter(proof.header().id())
+                .filter(state -> Masks.applyTo(state::account))
+                .isPresent()) {
+            club.count("masked-proof");
+            for (AccountPath path : proof.accounts()) {
+                if (path.verify(proof.header().stateRoot()).isEmpty()
+                        || path.end().stream().anyMatch(leaf -> !leaf.address().equals(path.address()))) {
+                    club.fail(ClubProperty.GENUINE_PROOFS, "a masked path is false, or shows a foreign leaf");
+                }
+            }
+        }
     }
 
     private static Optional<LedgerProof> proofOf(LabPeer machine) {

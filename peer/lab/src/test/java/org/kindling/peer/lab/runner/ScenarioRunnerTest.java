@@ -132,7 +132,8 @@ final class ScenarioRunnerTest {
                         "files-erased",
                         "two-ledgers-at-random",
                         "ledgers-divide-load",
-                        "child-loses-validators");
+                        "child-loses-validators",
+                        "checked-child-is-robbed");
         assertThat(Scenarios.all()).allSatisfy(scenario -> {
             assertThat(scenario.sentence()).endsWith(".");
             assertThat(Scenarios.find(scenario.name())).contains(scenario);

@@ -2,16 +2,22 @@ package org.kindling.peer.lab.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Duration;
+import java.util.List;
 import java.util.OptionalInt;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.kindling.peer.lab.engine.LabPeer;
+import org.kindling.peer.lab.model.PeerPlan;
+import org.kindling.peer.lab.nat.HomeKind;
 import org.kindling.peer.lab.report.RunReport;
 import org.kindling.peer.lab.report.ScenarioReport;
 import org.kindling.peer.lab.runner.ScenarioRunner;
 import org.kindling.peer.lab.runner.Scenarios;
 import org.kindling.peer.lab.scenario.homes.HomesComeBack;
+import org.kindling.peer.lab.scenario.homes.RouterPairs;
 import org.kindling.peer.lab.scenario.setup.HomeShare;
 
 /** Peers behind routers. */
@@ -36,6 +42,31 @@ final class HomesStory {
     @Seeds(3)
     void homesMeetByTheClockAfterAllHaveRestarted(long seed) {
         passes("homes-restart", seed, 3);
+    }
+
+    @Seeds(3)
+    void homesWhoseFirstDialFailedStillLearnThePortsOfTheirRouters(long seed) {
+        Scenario lateIntroducer = new Scenario("late-introducer", 3, "Two homes start before the public peer.") {
+            @Override
+            public PeerPlan place(PeerPlan usual, int index, ScenarioRun run) {
+                PeerPlan plan = RouterPairs.byNeighbour().place(usual, index, run);
+                return index == 0 ? plan : plan.atHome(HomeKind.CHANGED_PORT);
+            }
+
+            @Override
+            public void execute(ScenarioRun run) {
+                List<LabPeer> peers = run.simulation().peers();
+                run.startPeers(peers.subList(1, 3));
+                run.simulation().run(Duration.ofSeconds(20));
+                run.startPeers(peers.subList(0, 1));
+                run.simulation().run(Duration.ofMinutes(2));
+                run.expect(!peers.get(1).isLinkedTo(peers.get(2)), "the homes have guessed their ports");
+                run.simulation().run(Duration.ofMinutes(4));
+                run.expect(peers.get(1).isLinkedTo(peers.get(2)), "the homes have no direct link");
+            }
+        };
+
+        ScenarioAssert.passes(lateIntroducer, seed, 3);
     }
 
     /** With this seed, former neighbours come in through old holes of two kinds of routers. */

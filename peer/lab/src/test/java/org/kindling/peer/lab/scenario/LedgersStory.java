@@ -17,7 +17,7 @@ final class LedgersStory {
         ScenarioAssert.passes(scenario, seed, scenario.peers());
     }
 
-    @Seeds(8)
+    @Seeds(12)
     void eachPaymentToAnotherLedgerArrivesOnceOrComesBack(long seed) {
         passes("two-ledgers-at-random", seed);
     }
@@ -41,5 +41,10 @@ final class LedgersStory {
     @Test
     void aParentRepaysAllAccountsOfAChildWithoutValidators() {
         passes("child-loses-validators", 1);
+    }
+
+    @Seeds(8)
+    void theValidatorsOfACheckedChildTakeNothing(long seed) {
+        passes("checked-child-is-robbed", seed);
     }
 }

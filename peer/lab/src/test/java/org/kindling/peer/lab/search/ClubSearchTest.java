@@ -26,7 +26,7 @@ final class ClubSearchTest {
 
     @Test
     void everyKindIsDrawnAndReadAsItIsPrinted() {
-        List<ClubEvent> events = Stream.of(1L, 2L, 3L)
+        List<ClubEvent> events = Stream.of(1L, 2L, 3L, 5L)
                 .flatMap(seed -> ClubSearch.random(2_000, List.of(1), RULES, seed).events().stream())
                 .toList();
 

@@ -29,6 +29,8 @@ final class PowersStory {
             keep-account:1 signers keep-account fork | kept-account-tried
             partner bank-transfer end bank-transfer | bank-transfer-tried
             spend dues snapshot                     | restart-after-snapshot
+            privacy spend snapshot partner fork     | masked-proof
+            privacy upgrade-from-3 child vanish privacy | masked-proof
             promote copy-key upgrade-from-3 deposit | former-key-tried
             change-key upgrade-from-2 reverse       | reversal-tried
             """)

@@ -76,6 +76,8 @@ final class SmallClubsStory {
             cheques stay good in a fork | 1 | WAIT | tab tab tab fork | cheque-accepted
             a ledger follows its partner's validators | 1 | WAIT | partner new-validators partner | act-follow
             a vanished child is repaid | 1 | WAIT | child child vanish end | act-exit
+            a member leaves a checked child | 1 | WAIT | checked-child checked-child:1 checked-child:1 | act-withdraw
+            a fork repays a checked child | 1 | WAIT | checked-child checked-child betray vanish move move | act-exit
             """)
     @Tag("processes")
     void aFixedSequenceKeepsAllProperties(
@@ -97,7 +99,7 @@ final class SmallClubsStory {
     @ValueSource(longs = {43, 238, 241, 467, 758, 806, 878, 1062})
     @Tag("processes")
     void seedsThatFoundAFault(long seed) {
-        ClubHistory drawn = ClubSearch.random(12, List.of(1, 2, 3, 4), RULES, seed);
+        ClubHistory drawn = asFound(seed);
         List<ClubEvent> events =
                 drawn.events().stream().filter(ClubEvent::isGeneral).toList();
 
@@ -106,12 +108,14 @@ final class SmallClubsStory {
 
     /**
      * A tab beside a treasury that cannot sign; a payment after the loss of all disks and a handover; a fork beside an
-     * upgrade that is not final; a side branch with a removal; a rival that is on no disk.
+     * upgrade that is not final; a side branch with a removal; a rival that is on no disk; new keys of an
+     * account whose join was lost with all disks.
      */
     @ParameterizedTest
     @CsvSource({
         "1, OPERATOR, 70081, other-key:3 tab:3 expel:1",
         "1, OPERATOR, 70063, remove:1 restore:3 other-key:3",
+        "1, OPERATOR, 6500067, remove:3 restore:2 copy-key:1 advice:2 see-off:1 rent:3",
         "2, WAIT, 70201, power-cut:3 sleep:1 child upgrade:1 fork:3",
         "3, WAIT, 810154, object:0 linger split:1 fill-disk:3 spend:3 alone:3 fill-disk:3 remove:3 pay other-key:3"
                 + " ahead:1 dues expel:2 exclude:2",
@@ -126,19 +130,19 @@ final class SmallClubsStory {
     @Test
     @Tag("processes")
     void aValidatorThatIsRemovedWhileItsAppointmentWaitsMayNotStopYet() {
-        expectNoFinding(Stream.of(ClubSearch.random(12, List.of(1, 2, 3, 4), RULES, 6_000_086)));
+        expectNoFinding(Stream.of(asFound(6_000_086)));
     }
 
     @Test
     @Tag("processes")
     void twoVoidActsOfAnAdministratorAreBothReported() {
-        expectNoFinding(Stream.of(ClubSearch.random(12, List.of(1, 2, 3, 4), RULES, 6_100_006)));
+        expectNoFinding(Stream.of(asFound(6_100_006)));
     }
 
     @Test
     @Tag("processes")
     void aLongerBranchThatWasAbandonedDelaysNoErasure() {
-        expectNoFinding(Stream.of(ClubSearch.random(12, List.of(1, 2, 3, 4), RULES, 6_300_012)));
+        expectNoFinding(Stream.of(asFound(6_300_012)));
     }
 
     @ParameterizedTest(name = "{0}")
@@ -151,7 +155,7 @@ final class SmallClubsStory {
         "future blocks outlast their clocks, 6400580, 33"
     })
     void theChecksRaiseNoFalseAlarmIf(String what, long seed, int events) {
-        ClubHistory all = ClubSearch.random(12, List.of(1, 2, 3, 4), RULES, seed);
+        ClubHistory all = asFound(seed);
 
         expectNoFinding(Stream.of(new ClubHistory(
                 all.validators(),
@@ -242,5 +246,18 @@ final class SmallClubsStory {
                 .map(ClubSearch::shrunk)
                 .map(found -> found.failure() + "; replay: " + found.history().replay())
                 .isEmpty();
+    }
+
+    /** The random history of a seed that has found a fault, which it did without masks and checked children. */
+    private static ClubHistory asFound(long seed) {
+        ClubHistory drawn = ClubSearch.random(12, List.of(1, 2, 3, 4), RULES, seed);
+        return new ClubHistory(
+                drawn.validators(),
+                drawn.stall(),
+                seed,
+                drawn.events().stream()
+                        .filter(event ->
+                                event.kind() != ClubEvent.Kind.PRIVACY && event.kind() != ClubEvent.Kind.CHECKED_CHILD)
+                        .toList());
     }
 }

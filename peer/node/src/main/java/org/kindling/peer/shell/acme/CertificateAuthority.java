@@ -8,6 +8,7 @@ import java.io.InputStream;
 import java.io.StringReader;
 import java.io.StringWriter;
 import java.net.URI;
+import java.net.URL;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -43,9 +44,12 @@ import org.shredzone.acme4j.Problem;
 import org.shredzone.acme4j.Session;
 import org.shredzone.acme4j.Status;
 import org.shredzone.acme4j.challenge.TlsAlpn01Challenge;
+import org.shredzone.acme4j.connector.Connection;
+import org.shredzone.acme4j.connector.Resource;
 import org.shredzone.acme4j.exception.AcmeException;
 import org.shredzone.acme4j.exception.AcmeLazyLoadingException;
 import org.shredzone.acme4j.exception.AcmeNetworkException;
+import org.shredzone.acme4j.toolbox.AcmeUtils;
 import org.shredzone.acme4j.util.KeyPairUtils;
 
 /** Orders one certificate at a time from an ACME server. Blocks. */
@@ -98,10 +102,7 @@ final class CertificateAuthority {
     /** Continues an order from the status that the authority names (RFC 8555 §7.4), or else creates one. */
     Issued order(Optional<OpenOrder> open, boolean isByOperator) throws OrderFailed, InterruptedException {
         KeyPair account = accountKey();
-        AuthorityHttp http = new AuthorityHttp(
-                options.root().isEmpty()
-                        ? Optional.empty()
-                        : Optional.of(trusting(options.root().get())));
+        AuthorityHttp http = http();
         try {
             Login login = new AccountBuilder()
                     .agreeToTermsOfService()
@@ -125,6 +126,48 @@ final class CertificateAuthority {
             throw failure(
                     e instanceof AcmeLazyLoadingException && e.getCause() instanceof AcmeException cause ? cause : e,
                     http.latest().retryAfter());
+        }
+    }
+
+    private AuthorityHttp http() throws OrderFailed {
+        return new AuthorityHttp(
+                options.root().isEmpty()
+                        ? Optional.empty()
+                        : Optional.of(trusting(options.root().get())));
+    }
+
+    /**
+     * @param isDue whether the window for renewal has begun, by the authority's clock. That of a revoked certificate
+     *     lies in the past
+     * @param retryAfter zero if the authority names none
+     */
+    record RenewalAdvice(boolean isDue, Duration retryAfter) {}
+
+    /** Fetches the renewal information (RFC 9773) of a stored certificate; not due if the authority offers none. */
+    RenewalAdvice advice(Path certificateFile, Instant now) throws OrderFailed {
+        String pem = read(certificateFile).orElse("");
+        AuthorityHttp http = http();
+        Session session = new Session(options.authority(), http);
+        try (Connection connection = session.connect()) {
+            Optional<URL> base = session.resourceUrlOptional(Resource.RENEWAL_INFO);
+            if (base.isEmpty()) {
+                return new RenewalAdvice(/* isDue= */ false, Duration.ZERO);
+            }
+            byte[] chain = pem.substring(pem.indexOf("-----BEGIN CERTIFICATE")).getBytes(UTF_8);
+            String id = AcmeUtils.getRenewalUniqueIdentifier((X509Certificate)
+                    CertificateFactory.getInstance("X.509").generateCertificate(new ByteArrayInputStream(chain)));
+            connection.sendRequest(URI.create(base.get() + "/" + id).normalize().toURL(), session, null);
+            Instant start = connection
+                    .readJsonResponse()
+                    .get("suggestedWindow")
+                    .asObject()
+                    .get("start")
+                    .asInstant();
+            return new RenewalAdvice(
+                    start.isBefore(http.latest().date().orElse(now)),
+                    http.latest().retryAfter());
+        } catch (AcmeException | GeneralSecurityException | IOException | RuntimeException e) {
+            throw failure(e, http.latest().retryAfter());
         }
     }
 

@@ -14,6 +14,7 @@ import org.kindling.api.json.Json;
 import org.kindling.api.json.MalformedJsonException;
 import org.kindling.api.wallet.WalletsAnswer.Warning;
 import org.kindling.peer.shell.acme.CertificateAuthority.Issued;
+import org.kindling.peer.shell.acme.CertificateAuthority.RenewalAdvice;
 import org.kindling.peer.shell.acme.OrderFailed.Reason;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.tracker.tls.CertifiedHosts;
@@ -33,6 +34,11 @@ final class Renewal {
     /** A pause is stored so often. Rationale: a machine without a clock cannot tell at its start what is left. */
     private static final long SAVE_MILLIS = 600_000;
 
+    /** Between requests for renewal information. A Retry-After can prolong that to a day. */
+    private static final long ADVICE_MILLIS = 6 * 3_600_000;
+
+    private static final long ADVICE_MILLIS_MAX = 86_400_000;
+
     private final AcmeOptions options;
     private final int port;
     private final Path certificateFile;
@@ -47,6 +53,8 @@ final class Renewal {
     private Instant announced = Instant.EPOCH;
     private long savedAtMillis;
     private long countedMillis;
+    private long nextAdviceMillis = Long.MIN_VALUE;
+    private boolean isRecalled;
     private boolean isLoaded;
     private boolean isAskedFor;
     private boolean isSaved = true;
@@ -100,6 +108,7 @@ final class Renewal {
             countDown();
             if (retryFile.toFile().delete()) {
                 isAskedFor = true;
+                nextAdviceMillis = Long.MIN_VALUE;
                 LOG.info("ends its own pause between orders, because '{}' was created", retryFile);
                 schedule = schedule.withoutOwnPause();
                 isSaved = false;
@@ -108,14 +117,34 @@ final class Renewal {
             if (!isSaved || failure.isPresent() && (sinceSaved < 0 || sinceSaved >= SAVE_MILLIS)) {
                 save();
             }
+            if (inUse.isPresent() && !isRecalled && !schedule.isDue(clock.instant(), inUse)) {
+                askForAdvice();
+            }
             // An order is finished even if a crash came after its certificate was stored.
-            Optional<CertifiedHosts> settled = inUse.filter(any -> order.isEmpty());
+            Optional<CertifiedHosts> settled = inUse.filter(any -> order.isEmpty() && !isRecalled);
             return schedule.isDue(clock.instant(), settled) && attempt()
                     ? new Outcome(true, Optional.empty())
                     : new Outcome(false, warning(settled));
         } catch (OrderFailed storage) {
             return new Outcome(false, Optional.of(described(storage)));
         }
+    }
+
+    /** A recalled certificate counts as missing, so an authority that recalls each one issues one a day. */
+    private void askForAdvice() {
+        if (countedMillis < nextAdviceMillis || schedule.demandedMillis() > 0) {
+            return;
+        }
+        Duration demanded;
+        try {
+            RenewalAdvice advice = authority.advice(certificateFile, clock.instant());
+            isRecalled = advice.isDue();
+            demanded = advice.retryAfter();
+        } catch (OrderFailed failed) {
+            LOG.info("cannot ask whether its certificate is revoked: {}", failed.getMessage());
+            demanded = failed.retryAfter();
+        }
+        nextAdviceMillis = countedMillis + Math.max(ADVICE_MILLIS, Math.min(ADVICE_MILLIS_MAX, demanded.toMillis()));
     }
 
     private boolean attempt() throws OrderFailed, InterruptedException {
@@ -144,6 +173,8 @@ final class Renewal {
         }
         order = Optional.empty();
         failure = Optional.empty();
+        isRecalled = false;
+        nextAdviceMillis = countedMillis + ADVICE_MILLIS;
         save();
         return true;
     }
@@ -206,9 +237,11 @@ final class Renewal {
         String sooner = schedule.demandedMillis() > 0
                 ? ", and the authority has asked for a pause"
                 : ", or at once after: touch '" + retryFile + "'";
-        return failure.or(() -> inUse.isPresent()
-                        ? Optional.empty()
-                        : Optional.of(new Warning("'" + certificateFile + "' cannot be used", "check its permissions")))
+        Warning unusable = isRecalled
+                ? new Warning(
+                        "the authority has revoked the certificate, or wants it replaced", "keep the peer running")
+                : new Warning("'" + certificateFile + "' cannot be used", "check its permissions");
+        return failure.or(() -> Optional.of(unusable).filter(any -> inUse.isEmpty()))
                 .map(cause ->
                         new Warning(cause.words(), cause.remedy() + "; the peer tries again at " + announced + sooner));
     }

@@ -100,9 +100,17 @@ public record NatSituation(
                         : "not known yet" + (isHidden() ? "; it is behind " + obstacle() : "");
             case LOCAL ->
                 isLoopbackOnly ? "only from this machine" : "local network: it has met no peer in the internet";
-            case PUBLIC -> "public: others can dial it" + at;
+            case PUBLIC ->
+                (reachability.isAmbiguous()
+                                ? "public so far: hosts that it has contacted can dial it"
+                                : "public: others can dial it")
+                        + at;
             case MAPPED -> "mapped" + byProtocol() + ": others can dial it" + at;
-            case PUNCHED -> "punched: it is behind " + obstacle() + ", and links to others by hole punching";
+            case PUNCHED ->
+                "punched: it is behind " + obstacle() + ", and links to others by hole punching"
+                        + (reachability.isAmbiguous()
+                                ? "; some can also dial it, so if its port is forwarded, add --advertise"
+                                : "");
             case OUTBOUND_ONLY -> outboundOnly(at);
         };
     }

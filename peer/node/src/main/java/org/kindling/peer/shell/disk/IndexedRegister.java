@@ -5,6 +5,7 @@ import io.vertx.core.Promise;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.ledger.Address;
@@ -22,6 +23,7 @@ public final class IndexedRegister<R> {
     private final Set<Address> followed;
     private final Supplier<R> empty;
     private final Adder<R> adder;
+    private final Predicate<R> readsAll;
     private R register;
     private Height height = Height.GENESIS;
     private Hash block = Hash.ZERO;
@@ -33,6 +35,12 @@ public final class IndexedRegister<R> {
 
     /** @param followed the register gets at least the transactions in the histories of these addresses */
     public IndexedRegister(Set<Address> followed, Supplier<R> empty, Adder<R> adder) {
+        this(followed, empty, adder, register -> false);
+    }
+
+    /** @param readsAll whether it needs every transaction from now on */
+    IndexedRegister(Set<Address> followed, Supplier<R> empty, Adder<R> adder, Predicate<R> readsAll) {
+        this.readsAll = readsAll;
         this.followed = followed;
         this.empty = empty;
         this.adder = adder;
@@ -71,8 +79,11 @@ public final class IndexedRegister<R> {
 
     /** Whether no block of the index is missing in the register. */
     public synchronized boolean isComplete(Index index) {
-        return followed.stream()
-                .allMatch(address -> index.nextWith(address, height.next()).isAbove(index.height()));
+        return readsAll.test(register)
+                ? !index.height().isAbove(height)
+                : followed.stream()
+                        .allMatch(address ->
+                                index.nextWith(address, height.next()).isAbove(index.height()));
     }
 
     private boolean turn(Index index) {
@@ -87,7 +98,8 @@ public final class IndexedRegister<R> {
             block = Hash.ZERO;
         }
         for (long started = System.nanoTime(); System.nanoTime() - started < nanosMax; ) {
-            List<Excerpt> next = index.excerpts(height.next(), followed);
+            boolean isWhole = readsAll.test(register);
+            List<Excerpt> next = isWhole ? nextBlock(index) : index.excerpts(height.next(), followed);
             if (next.isEmpty()) {
                 return true;
             }
@@ -96,8 +108,17 @@ public final class IndexedRegister<R> {
                 excerpt.transactions().forEach(each -> adder.add(register, each.transaction(), header));
                 height = header.height();
                 block = header.id();
+                if (isWhole != readsAll.test(register)) {
+                    break;
+                }
             }
         }
         return false;
+    }
+
+    private List<Excerpt> nextBlock(Index index) {
+        return index.height().isAbove(height)
+                ? index.block(height.next()).map(Excerpt::all).stream().toList()
+                : List.of();
     }
 }

@@ -10,6 +10,10 @@ public record Registers(IndexedRegister<RequestRegister> requests, IndexedRegist
     public Registers() {
         this(
                 new IndexedRegister<>(Set.of(EntryKind.REQUESTS.at()), RequestRegister::new, RequestRegister::add),
-                new IndexedRegister<>(Set.of(EntryKind.PLEDGES.at()), PledgeRegister::new, PledgeRegister::add));
+                new IndexedRegister<>(
+                        Set.of(EntryKind.PLEDGES.at()),
+                        PledgeRegister::new,
+                        PledgeRegister::add,
+                        PledgeRegister::readsAll));
     }
 }

@@ -10,7 +10,6 @@ import io.netty.handler.ssl.SslHandler;
 import io.netty.util.ReferenceCountUtil;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
-import io.vertx.core.buffer.Buffer;
 import io.vertx.core.internal.net.NetSocketInternal;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -26,7 +25,7 @@ import org.kindling.protocol.Fault;
 import org.kindling.protocol.MalformedException;
 import org.kindling.protocol.wire.Frame;
 import org.kindling.protocol.wire.FrameReader;
-import org.kindling.protocol.wire.MessageReader;
+import org.kindling.protocol.wire.internal.SplitFrame;
 
 /**
  * The socket of one secured link: decodes bytes into messages and sends frames in as few writes as possible. Not
@@ -49,6 +48,9 @@ final class LinkSocket {
 
     private static final long FIN_DELAY_MILLIS = 500;
 
+    /** Below the limit for one key of AES-GCM (RFC 8446 §5.5). Native TLS never updates its keys; a new link does. */
+    private static final long SENT_BYTES_MAX = 1L << 38;
+
     private final LinkId link;
     private final NetSocketInternal socket;
     private final Channel channel;
@@ -61,6 +63,7 @@ final class LinkSocket {
     private long sentBytes;
     private long progressNanos;
     private boolean isClosed;
+    private boolean isUnreadable;
     private String reason = "the other end closed the connection";
 
     LinkSocket(LinkId link, NetSocketInternal socket, int magic, NetLimits limits, Listener listener) {
@@ -76,28 +79,33 @@ final class LinkSocket {
     void open() {
         socket.exceptionHandler(failure -> reason = ConnectionFailureText.of(failure));
         socket.closeHandler(closed -> lose(reason));
-        socket.handler(this::read);
         socket.resume();
+        channel.config().setAutoRead(true);
+        LinkInput input = channel.pipeline().get(LinkInput.class);
+        if (input != null) {
+            input.open(this::read);
+        }
     }
 
-    private void read(Buffer chunk) {
-        if (isClosed) {
+    private void read(ByteBuffer chunk) {
+        if (isClosed || isUnreadable) {
             return;
         }
-        Optional<Fault> fault = reader.feed(ByteBuffer.wrap(chunk.getBytes()), this::decode);
+        Optional<Fault> fault = reader.feed(chunk, PiecePool::borrow, this::decode);
         if (fault.isPresent() && !isClosed) {
-            socket.pause();
+            isUnreadable = true;
+            channel.config().setAutoRead(false);
             listener.happened(new Event.DecodeFailed(link, fault.get()));
         }
     }
 
-    private void decode(byte[] payload) {
+    private void decode(byte[] start, byte[] tail) {
         if (isClosed) {
             return;
         }
         try {
-            int sizeBytes = Frame.HEADER_BYTES + payload.length;
-            listener.happened(new Event.MessageReceived(link, MessageReader.decode(payload), sizeBytes));
+            int sizeBytes = Frame.HEADER_BYTES + start.length + tail.length;
+            listener.happened(new Event.MessageReceived(link, SplitFrame.decode(start, tail), sizeBytes));
         } catch (MalformedException malformed) {
             listener.happened(new Event.DecodeFailed(link, malformed.fault()));
         }
@@ -106,7 +114,7 @@ final class LinkSocket {
     /**
      * Queues a frame for the next {@link #flush}; closes the link if too much is queued.
      *
-     * @param frame complete, and never modified afterwards
+     * @param frame or a part of one; it returns to the {@link PiecePool} if it is from there
      */
     void queue(byte[] frame) {
         if (isClosed) {
@@ -124,6 +132,11 @@ final class LinkSocket {
         if (queued.isEmpty() || isClosed) {
             return;
         }
+        if (sentBytes > SENT_BYTES_MAX) {
+            drop();
+            listener.lost(link, "it has carried 256 GiB, and needs new keys");
+            return;
+        }
         long bytes = queuedBytes;
         byte[][] frames = queued.toArray(new byte[0][]);
         queued = new ArrayList<>();
@@ -133,6 +146,9 @@ final class LinkSocket {
         sentBytes += bytes;
         socket.writeMessage(Unpooled.wrappedBuffer(frames.length, frames)).onComplete(written -> {
             unsentBytes -= bytes;
+            for (int i = 0; i < frames.length && written.succeeded(); i++) {
+                PiecePool.giveBack(frames[i]);
+            }
             progressNanos = System.nanoTime();
         });
         boolean isStalled = nowNanos - progressNanos > TimeUnit.MILLISECONDS.toNanos(limits.stallMillis());

@@ -13,6 +13,7 @@ import java.security.cert.Certificate;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.util.Arrays;
+import java.util.Optional;
 import java.util.concurrent.Executor;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
@@ -22,6 +23,7 @@ import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.TrustManager;
 import org.kindling.peer.boundary.Direction;
+import org.kindling.peer.shell.net.tls.BoringSsl;
 import org.kindling.peer.shell.net.tls.CountedTasks;
 import org.kindling.peer.shell.net.tls.NodeKeySource;
 import org.kindling.peer.shell.net.tls.NodeKeySource.NodeCertificate;
@@ -39,7 +41,7 @@ import org.kindling.protocol.crypto.PublicKey;
  * <p>Rationale for upgrading an open socket instead of using a TLS server: connections with an unfinished handshake
  * must be counted and limited, and a TLS server reports a connection only afterwards.
  *
- * <p>Java's TLS supports no early data, and engines created without a host name do not resume sessions as a client.
+ * <p>Neither kind of TLS sends early data, and engines created without a host name do not resume sessions as a client.
  */
 final class TlsUpgrade {
     static final String PROTOCOL = "kindling/1";
@@ -50,16 +52,21 @@ final class TlsUpgrade {
     private final PublicKey ownKey;
     private final X509Certificate ownCertificate;
     private final SSLContext context;
+    private final Optional<BoringSsl> boring;
     private final Executor handshakes;
     private final CountedTasks inboundHandshakes;
     private final long handshakeMillis;
 
-    /** @param handshakes runs the cryptography of handshakes */
-    TlsUpgrade(KeyPair node, Executor handshakes, long handshakeMillis) {
+    /**
+     * @param handshakes runs the cryptography of handshakes; of native ones only signing and certificates
+     * @param prefersNative whether to use {@link BoringSsl} if it loads
+     */
+    TlsUpgrade(KeyPair node, Executor handshakes, long handshakeMillis, boolean prefersNative) {
         NodeCertificate minted = NodeCertificate.mint(node, new SecureRandom());
         this.ownKey = node.publicKey();
         this.ownCertificate = minted.certificate();
         this.context = context(minted);
+        this.boring = prefersNative ? BoringSsl.of(minted, TLS, PROTOCOL) : Optional.empty();
         this.handshakes = handshakes;
         this.inboundHandshakes = new CountedTasks(handshakes);
         this.handshakeMillis = handshakeMillis;
@@ -79,15 +86,21 @@ final class TlsUpgrade {
     }
 
     /**
-     * Secures a socket that nothing was read from yet; the socket stays paused. Called on the event loop of the socket.
+     * Secures a socket that nothing was read from yet; a {@link LinkInput} keeps what arrives. Called on the event loop
+     * of the socket.
      *
      * @return the node key that the other end has proven; fails if the handshake fails, and then the socket is closed
      */
     Future<PublicKey> secure(NetSocketInternal socket, Direction direction) {
         socket.pause();
         socket.exceptionHandler(early -> {});
-        SSLEngine engine = engine(direction);
-        SslHandler handler = new SslHandler(engine, direction == Direction.INBOUND ? inboundHandshakes : handshakes);
+        Channel channel = socket.channelHandlerContext().channel();
+        boolean isServer = direction == Direction.INBOUND;
+        Executor tasks = isServer ? inboundHandshakes : handshakes;
+        SslHandler handler = boring.map(
+                        both -> (isServer ? both.server() : both.client()).newHandler(channel.alloc(), tasks))
+                .orElseGet(() -> new SslHandler(engine(direction), tasks));
+        SSLEngine engine = handler.engine();
         handler.setHandshakeTimeoutMillis(handshakeMillis);
         Promise<PublicKey> proven = Promise.promise();
         handler.handshakeFuture().addListener(handshake -> {
@@ -97,8 +110,10 @@ final class TlsUpgrade {
                 proven.fail(handshake.cause());
             }
         });
-        Channel channel = socket.channelHandlerContext().channel();
-        channel.pipeline().addFirst("ssl", handler).addAfter("ssl", "failure-filter", new FailureFilter());
+        channel.pipeline()
+                .addFirst("input", new LinkInput())
+                .addFirst("ssl", handler)
+                .addAfter("ssl", "failure-filter", new FailureFilter());
         return proven.future()
                 .recover(failure -> failure instanceof SameKeyException && direction == Direction.OUTBOUND
                         ? failOnceClosed(channel, failure)

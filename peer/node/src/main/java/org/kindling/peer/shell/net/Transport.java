@@ -37,9 +37,11 @@ import org.kindling.peer.boundary.step.Event;
 import org.kindling.peer.shell.net.simulation.SimulatedRouter;
 import org.kindling.protocol.crypto.KeyPair;
 import org.kindling.protocol.crypto.PublicKey;
+import org.kindling.protocol.file.FileStep;
 import org.kindling.protocol.identity.Endpoint;
 import org.kindling.protocol.message.Message;
 import org.kindling.protocol.wire.Frame;
+import org.kindling.protocol.wire.internal.SplitFrame;
 
 /**
  * All sockets of one peer. All calls and all events run on the event loop of the context given at construction.
@@ -99,13 +101,33 @@ public final class Transport {
             WayOut wayOut,
             Supplier<Instant> clock,
             Consumer<Event> events) {
+        this(
+                vertx,
+                context,
+                new TlsUpgrade(node, handshakes, limits.handshakeMillis(), /* prefersNative= */ true),
+                magic,
+                limits,
+                wayOut,
+                clock,
+                events);
+    }
+
+    Transport(
+            Vertx vertx,
+            Context context,
+            TlsUpgrade tls,
+            int magic,
+            NetLimits limits,
+            WayOut wayOut,
+            Supplier<Instant> clock,
+            Consumer<Event> events) {
         this.vertx = vertx;
         this.context = context;
         this.magic = magic;
         this.limits = limits;
         this.clock = clock;
         this.events = events;
-        this.tls = new TlsUpgrade(node, handshakes, limits.handshakeMillis());
+        this.tls = tls;
         this.handshakeLimiter = new HandshakeLimiter(limits, tls::openInboundTasks, System.nanoTime());
         this.httpPassthrough = new HttpPassthrough(limits);
         this.wayOut = wayOut;
@@ -388,17 +410,25 @@ public final class Transport {
         opened.open();
     }
 
-    /** Queues a message for a link; it is sent with the next {@link #flush}. Does nothing if the link is closed. */
+    /**
+     * Queues a message for a link; it is sent with the next {@link #flush}. Does nothing if the link is closed. A piece
+     * from the {@link PiecePool} returns there, so it can be sent only once.
+     */
     public void send(LinkId link, Message message) {
         LinkSocket socket = links.get(link);
         if (socket == null) {
             return;
         }
-        if (message != lastSent) {
-            lastFrame = Frame.of(magic, message);
-            lastSent = message;
+        if (message instanceof Message.Files files && files.step() instanceof FileStep.Delivery delivery) {
+            socket.queue(SplitFrame.head(magic, delivery));
+            socket.queue(delivery.bytes().unwrap());
+        } else {
+            if (message != lastSent) {
+                lastFrame = Frame.of(magic, message);
+                lastSent = message;
+            }
+            socket.queue(lastFrame);
         }
-        socket.queue(lastFrame);
         unflushed.add(socket);
     }
 

@@ -87,6 +87,7 @@ final class TrackerHttp implements AutoCloseable {
         configuration.setNumOfThreads(1);
         configuration.setShutdownQuietPeriod(Duration.ZERO);
         configuration.getSslConfiguration().setEnabled(hasTls);
+        configuration.getSslConfiguration().setPreferOpenssl(false);
         return Future.fromCompletionStage(
                 CompletableFuture.supplyAsync(() -> HttpClientWithResolver.open(configuration, reachable)));
     }

@@ -447,6 +447,18 @@ paths:
         "400": {$ref: "#/components/responses/Problem"}
         "404": {$ref: "#/components/responses/Problem"}
         "503": {$ref: "#/components/responses/Problem"}
+  /v1/partners/{name}/accounts:
+    get:
+      operationId: childAccounts
+      summary: "The accounts of a checked child that have an owner in this ledger"
+      parameters:
+        - {$ref: "#/components/parameters/Partner"}
+        - {name: owner, in: query, description: "only those of this address", schema: {type: string}}
+      responses:
+        "200": {description: "Oldest first", content: {application/json: {schema: {$ref: "#/components/schemas/ChildAccounts"}}}}
+        "400": {$ref: "#/components/responses/Problem"}
+        "404": {$ref: "#/components/responses/Problem"}
+        "503": {$ref: "#/components/responses/Problem"}
   /v1/partners/{name}/letter:
     get:
       operationId: partnerLetter
@@ -491,6 +503,18 @@ paths:
         "403": {$ref: "#/components/responses/Problem"}
         "404": {$ref: "#/components/responses/Problem"}
         "409": {$ref: "#/components/responses/Problem"}
+        "503": {$ref: "#/components/responses/Problem"}
+  /v1/sealed-passwords:
+    post:
+      operationId: sealPassword
+      summary: "The form in which this ledger stores the password of a partnership, so that no proof shows it"
+      requestBody: {required: true, content: {application/json: {schema: {$ref: "#/components/schemas/PartnerPassword"}}}}
+      responses:
+        "200": {description: "Unchanged, unless the network is private and has version 4 of the rules", content: {application/json: {schema: {$ref: "#/components/schemas/PartnerPassword"}}}}
+        "400": {$ref: "#/components/responses/Problem"}
+        "413": {$ref: "#/components/responses/Problem"}
+        "415": {$ref: "#/components/responses/Problem"}
+        "429": {$ref: "#/components/responses/Problem"}
         "503": {$ref: "#/components/responses/Problem"}
   /v1/exit-choices:
     post:
@@ -2154,6 +2178,9 @@ components:
         problem: {type: string, description: "why this peer's latest exchange failed, with a remedy"}
         made: {$ref: "#/components/schemas/Time"}
         termsHex: {type: string, description: "the encoding of the terms, whose hash is the id"}
+        checked: {type: boolean, description: "true for a checked child, and for its parent"}
+        payments: {type: integer, minimum: 0, description: "of a checked child: how many it has made; in its parent, how many are reported"}
+        diverged: {type: boolean, description: "true while the two ledgers disagree about past payments, for partners also after the end; do not pay"}
       additionalProperties: false
     ForeignMember:
       type: object
@@ -2163,6 +2190,23 @@ components:
         address: {type: string, description: "with the prefix of its ledger"}
         name: {type: string}
         proofHex: {type: string, description: "a proof of its role and name, with the charter and all steps from the founders on"}
+      additionalProperties: false
+    ChildAccounts:
+      type: object
+      required: [accounts]
+      properties:
+        accounts: {type: array, items: {$ref: "#/components/schemas/ChildAccount"}}
+      additionalProperties: false
+    ChildAccount:
+      type: object
+      required: [key, owner, balance, spent]
+      properties:
+        key: {type: string, pattern: "^[0-9a-f]{64}$", description: "its first key in the child"}
+        owner: {type: string, description: "the account that this key has named, perhaps without its consent"}
+        signatureHex: {type: string, description: "with which it has done that; absent for its own address"}
+        balance: {type: integer, minimum: 0, description: "after all deposits, and all reported payments"}
+        spent: {type: integer, minimum: 0, description: "the running total of all that has left it"}
+        due: {type: string, format: date-time, description: "when its notice ends the child, unless that serves it before"}
       additionalProperties: false
     ForeignPayments:
       type: object
@@ -2191,6 +2235,12 @@ components:
         payee: {type: string, description: "with the prefix of the parent"}
         approvals: {type: array, items: {$ref: "#/components/schemas/ExitApproval"}, description: "of as many of its signers as are needed, ascending by key"}
       additionalProperties: false
+    PartnerPassword:
+      type: object
+      required: [password]
+      properties:
+        password: {$ref: "#/components/schemas/Hash"}
+      additionalProperties: false
     ExitApproval:
       type: object
       required: [key, signatureHex]
@@ -2202,7 +2252,7 @@ components:
       type: object
       required: [act, id, address, moves]
       properties:
-        act: {type: string, description: "open-tab, notice, settle, close-tab, open, locate, send, follow, report, end, return, exit or release"}
+        act: {type: string, description: "open-tab, notice, settle, close-tab, open, locate, send, follow, report, end, return, exit, release, leave or withdraw"}
         id: {type: string, pattern: "^[0-9a-f]{64}$", description: "of the tab or the partnership"}
         address: {type: string, description: "where its units are"}
         moves: {type: array, items: {$ref: "#/components/schemas/PledgeMove"}, description: "in a history, only those of its address"}

@@ -30,6 +30,7 @@ import org.shredzone.acme4j.util.KeyPairUtils;
 final class RenewalTest {
     private static final Duration MINUTE = Duration.ofMinutes(1);
     private static final Duration YEAR = Duration.ofDays(365);
+    private static final Renewal.Outcome QUIET = new Renewal.Outcome(false, Optional.empty());
 
     /** Rationale: an RSA key is slow to make, and signs each request slowly. One test lets the peer make its own. */
     private static final StringWriter ACCOUNT = new StringWriter();
@@ -237,6 +238,50 @@ final class RenewalTest {
         Files.delete(renewal.certificateFile());
         restart();
         assertThat(after(Duration.ZERO).isRenewed()).isTrue();
+    }
+
+    @Test
+    void aRevokedCertificateIsReplacedAtTheNextRequestForAdvice() throws Exception {
+        after(Duration.ZERO);
+        assertThat(inUseAfter(Duration.ofDays(2))).isEqualTo(QUIET);
+
+        authority.renewFrom = Instant.EPOCH;
+
+        assertThat(inUseAfter(Duration.ofHours(5))).isEqualTo(QUIET);
+        assertThat(inUseAfter(Duration.ofHours(1)).isRenewed()).isTrue();
+        assertThat(inUseAfter(MINUTE)).isEqualTo(QUIET);
+        assertThat(authority.count("advice")).isEqualTo(2);
+    }
+
+    @Test
+    void anAuthorityThatRevokesEachCertificateIssuesOneADayUnlessTheOperatorAsks() throws Exception {
+        authority.renewFrom = Instant.EPOCH;
+        after(Duration.ZERO);
+        restart();
+
+        assertThat(inUseAfter(Duration.ofHours(23)).warning().orElseThrow().words())
+                .contains("revoked");
+        assertThat(inUseAfter(Duration.ofHours(1)).isRenewed()).isTrue();
+
+        Files.createFile(data.resolve("https/retry"));
+        assertThat(inUseAfter(MINUTE).isRenewed()).isTrue();
+    }
+
+    @Test
+    void adviceThatFailsKeepsTheCertificateAndItsRetryAfterCounts() throws Exception {
+        after(Duration.ZERO);
+        authority.spoil("advice", 503, "36000");
+
+        assertThat(inUseAfter(Duration.ofDays(2))).isEqualTo(QUIET);
+        assertThat(inUseAfter(Duration.ofHours(9))).isEqualTo(QUIET);
+        assertThat(authority.steps).containsOnlyOnce("advice", "new");
+    }
+
+    /** With a certificate that is far from half of its life. */
+    private Renewal.Outcome inUseAfter(Duration time) throws InterruptedException {
+        pass(time);
+        return renewal.advance(
+                Optional.of(new CertifiedHosts(List.of(StubAuthority.NAME), List.of(), now, now.plus(YEAR))));
     }
 
     private void restart() {

@@ -32,6 +32,7 @@ final class StubAuthority implements AutoCloseable {
     final List<String> steps = new CopyOnWriteArrayList<>();
     volatile Consumer<String> beforeAnswer = step -> {};
     volatile Instant expiry = EXPIRY;
+    volatile Instant renewFrom = ISSUED.plus(Duration.ofDays(60));
     volatile String afterFinalize = "valid";
     volatile String afterCreation = "ready";
     volatile String status = "";
@@ -68,7 +69,7 @@ final class StubAuthority implements AutoCloseable {
         while (!server.isClosed()) {
             try (Socket socket = server.accept()) {
                 BufferedReader in = new BufferedReader(new InputStreamReader(socket.getInputStream(), US_ASCII));
-                String step = in.readLine().replaceAll(".* /(.*) .*", "$1");
+                String step = in.readLine().replaceAll(".* /(\\w+)(/[\\w-]{27}\\.[\\w-]+)? .*", "$1");
                 int length = 0;
                 for (String line = in.readLine(); !line.isEmpty(); line = in.readLine()) {
                     length = line.startsWith("Content-Length: ") ? Integer.parseInt(line.substring(16)) : length;
@@ -110,7 +111,17 @@ final class StubAuthority implements AutoCloseable {
                 Map.of("type", "tls-alpn-01", "url", url("challenge"), "token", "abcd", "status", proven);
         return switch (step) {
             case "directory" ->
-                Json.write(Map.of("newNonce", url("nonce"), "newAccount", url("account"), "newOrder", url("new")));
+                Json.write(Map.of(
+                        "newNonce",
+                        url("nonce"),
+                        "newAccount",
+                        url("account"),
+                        "newOrder",
+                        url("new"),
+                        "renewalInfo",
+                        url("advice/")));
+            case "advice" ->
+                Json.write(Map.of("suggestedWindow", Map.of("start", renewFrom, "end", renewFrom.plusSeconds(60))));
             case "nonce" -> "";
             case "account" -> Json.write(Map.of("status", "valid"));
             case "authorization" ->

@@ -35,6 +35,7 @@ final class NatDiagnosisTest {
     private Kind kind = Kind.OUTBOUND_ONLY;
     private int port = 7000;
     private boolean isPunching = true;
+    private boolean isAmbiguous;
     private boolean isLoopbackOnly;
     private List<Endpoint> observed = List.of(new Endpoint("203.0.113.7", 7000));
     private Optional<IpAddress> lanAddress = IpAddress.parse("192.168.1.11");
@@ -187,6 +188,16 @@ final class NatDiagnosisTest {
     }
 
     @Test
+    void theStatusClaimsNoMoreThanItsEvidence() {
+        isAmbiguous = true;
+        kind = Kind.PUBLIC;
+        assertThat(situation().words()).startsWith("public so far: hosts that it has contacted");
+
+        kind = Kind.PUNCHED;
+        assertThat(situation().words()).endsWith("if its port is forwarded, add --advertise");
+    }
+
+    @Test
     void mappedPeerNamesTheProtocol() {
         kind = Kind.MAPPED;
         mapping = Optional.of(PortMapping.granted(Protocol.NAT_PMP, observed.get(0)));
@@ -256,7 +267,8 @@ final class NatDiagnosisTest {
                 mapping,
                 introducers,
                 unlinked,
-                withoutUpgrade);
+                withoutUpgrade,
+                isAmbiguous);
         return new NatSituation(
                 reachability,
                 lanAddress,

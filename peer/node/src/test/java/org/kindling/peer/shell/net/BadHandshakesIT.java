@@ -23,6 +23,8 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.kindling.peer.boundary.step.Event;
@@ -31,12 +33,17 @@ import org.kindling.peer.shell.net.tls.NodeKeySource;
 import org.kindling.peer.shell.net.tls.NodeKeySource.NodeCertificate;
 import org.kindling.protocol.crypto.KeyPair;
 
+@ParameterizedClass(name = "native TLS: {0}")
+@ValueSource(booleans = {true, false})
 final class BadHandshakesIT {
     private static final Vertx VERTX = Vertx.vertx();
     private static final String GOOD_ALPN = TlsUpgrade.PROTOCOL;
 
     private final KeyPair node = KeyPair.generate(new SecureRandom());
     private TransportFixture peer;
+
+    @Parameter
+    private boolean prefersNative;
 
     @AfterAll
     static void stop() throws Exception {
@@ -45,7 +52,8 @@ final class BadHandshakesIT {
 
     @BeforeEach
     void listen() throws Exception {
-        peer = TransportFixture.listening(VERTX, 1, NetLimits.standard());
+        peer = new TransportFixture(VERTX, 1, NetLimits.standard(), WayOut.DIRECT, prefersNative)
+                .listen("127.0.0.1", 0);
     }
 
     /**

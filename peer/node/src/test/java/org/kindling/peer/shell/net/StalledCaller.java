@@ -67,6 +67,10 @@ final class StalledCaller implements AutoCloseable {
 
     @Override
     public void close() throws IOException {
+        if (!socket.isClosed()) {
+            // With a timeout, closing waits for one more byte.
+            socket.setSoTimeout(0);
+        }
         socket.close();
     }
 }

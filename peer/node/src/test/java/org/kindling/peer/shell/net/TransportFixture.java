@@ -40,12 +40,17 @@ final class TransportFixture implements AutoCloseable {
     }
 
     TransportFixture(Vertx vertx, int seed, NetLimits limits, WayOut wayOut) throws Exception {
+        this(vertx, seed, limits, wayOut, /* prefersNative= */ true);
+    }
+
+    TransportFixture(Vertx vertx, int seed, NetLimits limits, WayOut wayOut, boolean prefersNative) throws Exception {
         byte[] bytes = new byte[KeyPair.SEED_SIZE];
         bytes[0] = (byte) seed;
         this.key = KeyPair.fromSeed(Bytes.wrap(bytes));
         this.context = ((VertxInternal) vertx).createEventLoopContext();
-        this.transport = settle(Future.future(made -> context.runOnContext(here -> made.complete(
-                new Transport(vertx, context, key, MAGIC, limits, Runnable::run, wayOut, Instant::now, events::add)))));
+        TlsUpgrade tls = new TlsUpgrade(key, Runnable::run, limits.handshakeMillis(), prefersNative);
+        this.transport = settle(Future.future(made -> context.runOnContext(here ->
+                made.complete(new Transport(vertx, context, tls, MAGIC, limits, wayOut, Instant::now, events::add)))));
     }
 
     static TransportFixture listening(Vertx vertx, int seed, NetLimits limits) throws Exception {
@@ -53,10 +58,12 @@ final class TransportFixture implements AutoCloseable {
     }
 
     static TransportFixture listening(Vertx vertx, int seed, NetLimits limits, String host, int port) throws Exception {
-        TransportFixture fixture = new TransportFixture(vertx, seed, limits);
-        fixture.port = settle(fixture.<Future<Integer>>on(transport -> transport.listen(host, port))
-                .compose(listening -> listening));
-        return fixture;
+        return new TransportFixture(vertx, seed, limits).listen(host, port);
+    }
+
+    TransportFixture listen(String host, int number) throws Exception {
+        port = settle(this.<Future<Integer>>on(own -> own.listen(host, number)).compose(listening -> listening));
+        return this;
     }
 
     NodeId node() {

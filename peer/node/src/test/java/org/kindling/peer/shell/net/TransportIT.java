@@ -3,12 +3,15 @@ package org.kindling.peer.shell.net;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vertx.core.Vertx;
+import java.lang.reflect.AccessibleObject;
+import java.lang.reflect.Field;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterAll;
@@ -80,6 +83,25 @@ final class TransportIT {
             sender.say(new byte[8 << 20]);
 
             assertThat(sender.hearAll()).isEqualTo(Frame.of(TransportFixture.MAGIC, lastWords));
+        }
+    }
+
+    @Test
+    void aLinkEndsBeforeItsKeysWearOut() throws Exception {
+        try (TransportFixture alice = new TransportFixture(VERTX, 1, LIMITS);
+                TransportFixture bob = TransportFixture.listening(VERTX, 2, LIMITS)) {
+            LinkId toBob = alice.dial(bob.endpoint(), Optional.empty());
+            bob.next(Event.Connected.class);
+            alice.next(Event.Connected.class);
+            Field links = Transport.class.getDeclaredField("links");
+            Field sent = LinkSocket.class.getDeclaredField("sentBytes");
+            AccessibleObject.setAccessible(new Field[] {links, sent}, true);
+            sent.setLong(((Map<?, ?>) links.get(alice.seen(own -> own))).get(toBob), 257L << 30);
+
+            alice.send(toBob, new Message.Ping(1));
+
+            assertThat(alice.next(Event.Disconnected.class).reason()).contains("needs new keys");
+            bob.next(Event.Disconnected.class);
         }
     }
 

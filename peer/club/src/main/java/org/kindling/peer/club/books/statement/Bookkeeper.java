@@ -1,10 +1,13 @@
 package org.kindling.peer.club.books.statement;
 
 import java.time.LocalDate;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -24,6 +27,7 @@ import org.kindling.peer.shell.disk.ChainPosition;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.internal.PayloadKind;
 import org.kindling.protocol.internal.Payloads;
+import org.kindling.protocol.internal.SealedPasswords;
 import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Amount;
 import org.kindling.protocol.ledger.Block;
@@ -33,6 +37,7 @@ import org.kindling.protocol.ledger.Movement;
 import org.kindling.protocol.ledger.NetworkSpec;
 import org.kindling.protocol.ledger.Payload;
 import org.kindling.protocol.ledger.PaymentReference;
+import org.kindling.protocol.ledger.PledgeAct;
 import org.kindling.protocol.ledger.Purpose;
 import org.kindling.protocol.ledger.Request;
 import org.kindling.protocol.ledger.Schedule;
@@ -65,6 +70,8 @@ public final class Bookkeeper {
     private final Map<Address, ChainPosition> openings = new HashMap<>();
     private final List<ChainPosition> adjustments = new ArrayList<>();
     private final ReceiptLog receipts = new ReceiptLog();
+    private final Map<ChainPosition, PledgeAct.Open> unsealed = new LinkedHashMap<>();
+    private long unsealedMillis = Long.MIN_VALUE;
     private long renewalMillis = Long.MIN_VALUE;
 
     /** What the postings after the selection have added to the balances. */
@@ -107,6 +114,13 @@ public final class Bookkeeper {
                 || !spec.voting().staking().voteReward().isZero();
     }
 
+    /** Whether no day of a zone begins within the rewards of one posting. */
+    public static boolean knowsDays(NetworkSpec spec, ZoneId zone) {
+        return !paysRewards(spec)
+                || !(zone.normalized() instanceof ZoneOffset fixed)
+                || fixed.getTotalSeconds() * 1_000L % REWARD_MILLIS == 0;
+    }
+
     /** @throws TooLarge above {@link #POSTINGS_MAX} */
     public void add(Block block) {
         BlockHeader header = block.header();
@@ -142,6 +156,10 @@ public final class Bookkeeper {
         }
         receipts.add(new ReceiptLog.Entry(body, header, index));
         for (Address pledge : PledgeNames.opened(body)) {
+            for (PledgeAct.Open open : SealedPasswords.plainIn(body.payload())) {
+                unsealed.put(new ChainPosition(header.height(), index), open);
+                unsealedMillis = header.timeMillis();
+            }
             openings.put(pledge, new ChainPosition(header.height(), index));
         }
         if (givesNames(body)) {
@@ -379,6 +397,31 @@ public final class Bookkeeper {
     /** The time of the last transaction that contains a secret of the network; the least number if there is none. */
     public long renewalMillis() {
         return renewalMillis;
+    }
+
+    /** The openings that show a password. */
+    public Map<ChainPosition, PledgeAct.Open> unsealed() {
+        return new LinkedHashMap<>(unsealed);
+    }
+
+    /**
+     * Whether a statement from this time on needs the opening of a partnership: for a row, an amount or a block.
+     *
+     * @param asked its account; none for the club
+     */
+    public boolean needs(PledgeAct.Open open, long beginMillis, List<Address> asked, Optional<Address> treasury) {
+        Address other = open.pledge().address();
+        boolean isOfClub =
+                asked.isEmpty() || asked.contains(other) || treasury.stream().anyMatch(asked::contains);
+        return beginMillis <= unsealedMillis
+                || postings.stream()
+                        .filter(posting -> posting.timeMillis() >= beginMillis
+                                && posting.accounts().anyMatch(other::equals))
+                        .anyMatch(posting -> isOfClub || posting.accounts().anyMatch(asked::contains))
+                || isOfClub
+                        && (balances.getOrDefault(other, 0L) != 0
+                                || pledges.debt(other, 0, beginMillis, treasury) != 0
+                                || pledges.debt(other, 0, Long.MAX_VALUE, treasury) != 0);
     }
 
     /** Each known account, with its balance less its debt if the blocks began at genesis or were settled. */

@@ -7,6 +7,7 @@ import java.util.function.BiPredicate;
 import java.util.function.Function;
 import org.kindling.peer.boundary.PeerView;
 import org.kindling.peer.core.chain.entry.StateView;
+import org.kindling.peer.core.chain.entry.StoredPartner;
 import org.kindling.peer.core.chain.entry.StoredTabs;
 import org.kindling.peer.core.chain.register.PledgeRegister;
 import org.kindling.peer.core.pledge.PledgeClaims;
@@ -30,8 +31,11 @@ public record EndingPledges<T>(
     public static final EndingPledges<PledgeRegister.Partner> PARTNERS = new EndingPledges<>(
             PledgeRegister::partners,
             (state, partner) -> {
-                Partnership.Status status = state.partner(partner.pledge()).status();
-                return status.hasEnded() && status.stage() != Partnership.Stage.ENDED;
+                StoredPartner stored = state.partner(partner.pledge());
+                return stored.status().hasEnded()
+                        ? stored.stage() != Partnership.Stage.ENDED
+                        : partner.owners().stream()
+                                .anyMatch(choice -> stored.account(choice).demanded() > 0);
             },
             PledgeClaims::due);
 

@@ -9,6 +9,7 @@ import org.kindling.protocol.ledger.Partnership;
 import org.kindling.protocol.ledger.Remittance;
 import org.kindling.protocol.ledger.Slot;
 import org.kindling.protocol.proof.Evidence;
+import org.kindling.protocol.proof.JournalPage;
 import org.kindling.protocol.proof.LedgerProof;
 import org.kindling.protocol.proof.Letter;
 import org.kindling.protocol.proof.ProofRefused;
@@ -16,7 +17,8 @@ import org.kindling.protocol.proof.ProofRefused;
 /**
  * A letter of the other ledger, after the check of its signatures.
  *
- * @param reach the running total up to which it proves payments that follow those which have arrived
+ * @param reach the running total up to which it proves payments that follow those which have arrived, plus the same
+ *     length of a journal
  */
 record Arrival(Letter letter, Arrival.Kind kind, long reach, Hash mark) {
 
@@ -41,7 +43,7 @@ record Arrival(Letter letter, Arrival.Kind kind, long reach, Hash mark) {
         return new Arrival(
                 letter,
                 kind,
-                kind == Kind.SIGNED ? reach(letter, own.received()) : 0,
+                kind == Kind.SIGNED ? reach(letter, own.received()) + journalReach(letter, own.taken()) : 0,
                 LetterWriter.mark(letter, partner.open().terms()));
     }
 
@@ -50,7 +52,13 @@ record Arrival(Letter letter, Arrival.Kind kind, long reach, Hash mark) {
         if (evidence.header().isEmpty()) {
             return own.decided().flatMap(letter::status).isPresent() ? Kind.EXIT : Kind.EMPTY;
         }
-        if (evidence.finality().isEmpty() || letter.status().isEmpty()) {
+        if (evidence.finality().isEmpty()
+                || letter.status().isEmpty()
+                || partner.isChecked()
+                        && evidence.number(
+                                        JournalPage.lengthOf(letter.pledge()),
+                                        evidence.header().get().stateRoot())
+                                .isEmpty()) {
             return Kind.UNTRUSTED;
         }
         // Before the slots are compared, because those of a fork begin anew.
@@ -91,6 +99,18 @@ record Arrival(Letter letter, Arrival.Kind kind, long reach, Hash mark) {
                 break;
             }
             reach = Math.max(reach, batch.after());
+        }
+        return reach;
+    }
+
+    private static long journalReach(Letter letter, long taken) {
+        Hash root = letter.evidence().header().orElseThrow().stateRoot();
+        long reach = taken;
+        for (JournalPage page : letter.evidence().pages()) {
+            if (page.before() > reach || !letter.evidence().has(page, letter.pledge(), root)) {
+                break;
+            }
+            reach = Math.max(reach, page.after());
         }
         return reach;
     }

@@ -11,12 +11,17 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import org.kindling.peer.boundary.Verdict;
 import org.kindling.peer.core.chain.entry.StateView;
+import org.kindling.peer.core.chain.entry.StoredJournal;
+import org.kindling.peer.core.chain.entry.StoredPartner;
 import org.kindling.peer.core.chain.register.PledgeRegister;
 import org.kindling.peer.core.pledge.ChildExit;
 import org.kindling.peer.core.pledge.PledgeClaims;
+import org.kindling.peer.core.pledge.TheirHistory;
 import org.kindling.protocol.Bytes;
 import org.kindling.protocol.crypto.Hash;
+import org.kindling.protocol.ledger.Height;
 import org.kindling.protocol.ledger.Partnership;
+import org.kindling.protocol.ledger.Pledge;
 import org.kindling.protocol.ledger.PledgeAct;
 import org.kindling.protocol.ledger.Transaction;
 import org.kindling.protocol.proof.Letter;
@@ -33,6 +38,9 @@ final class Correspondence {
     /** Twice the longest pause of a caller whose calls fail. */
     private static final long RECALL_MILLIS = 120_000;
 
+    private static final String COMPARISON =
+            "the treasurers compare the debts in 'kindling partner list', find the missing payments with 'kindling wallet history' of the payees, and book the difference";
+
     private final Surroundings around;
     private final LetterWriter writer;
     private final Exits exits;
@@ -46,8 +54,19 @@ final class Correspondence {
     private Optional<Partnership.Status> theirStatus = Optional.empty();
     private Optional<Hash> theirRoot = Optional.empty();
     private Optional<Letter.Wish> theirWish = Optional.empty();
+    private Optional<TheirHistory> theirHistory = Optional.empty();
+    private boolean hasDiverged;
+
+    /** Whether a contradicting letter is on disk. One that is there at the end stays, to warn those who settle. */
+    private boolean hasKept;
+
+    /** The contradiction, as long as catching up may still resolve it. */
+    private Optional<TheirHistory> ahead = Optional.empty();
+
+    private final Arrears arrears = new Arrears();
     private long contactMillis;
     private long calledMillis;
+    private boolean hasRefusedPage;
 
     /** In a parent: until when the latest state of the child shows that it runs. */
     private long runsUntilMillis;
@@ -56,6 +75,9 @@ final class Correspondence {
 
     /** Until then a running child may not have called again since this peer started. */
     private final long unheardUntilMillis;
+
+    /** Whether the other ledger is a child of the one that this is a fork of, so that no end here freezes it. */
+    private final boolean isInheritedChild;
 
     enum Source {
         /** The answer of a URL that the ledger names. */
@@ -68,8 +90,9 @@ final class Correspondence {
      * It changes whenever there is something to tell.
      *
      * @param root of the state that the parent pays, once it has named one
+     * @param diverged the final height while the ledgers disagree; a later state shows that to the other one
      */
-    private record Edition(LetterWriter.News news, Optional<Hash> root, long exitVersion) {}
+    private record Edition(LetterWriter.News news, Optional<Hash> root, long exitVersion, Optional<Height> diverged) {}
 
     Correspondence(
             Surroundings around, LetterWriter writer, Exits exits, PledgeRegister.Partner partner, Standing standing) {
@@ -79,11 +102,29 @@ final class Correspondence {
         this.exits = exits;
         this.partner = partner;
         this.standing = standing;
+        this.isInheritedChild = partner.open().role() == Partnership.Role.PARENT
+                && partner.open().terms().roleOf(writer.fingerprint()).isEmpty();
         this.caller = new Caller(around.timerMillis());
     }
 
     PledgeRegister.Partner partner() {
         return partner;
+    }
+
+    /** Reads the letter that was verified before a restart, so that a peer without a connection goes on refusing. */
+    void recall() {
+        Pledge pledge = partner.pledge();
+        around.<Optional<Letter>>ask((driver, outcome) -> driver.readKept(pledge, outcome))
+                .whenDone(done -> done.value()
+                        .flatMap(kept -> kept)
+                        .filter(kept -> kept.pledge().equals(pledge)
+                                && kept.status().isPresent()
+                                && kept.evidence().finality().isPresent())
+                        .ifPresent(kept -> {
+                            hasKept = true;
+                            theirHistory = theirHistory.or(() -> Optional.of(new TheirHistory(kept)));
+                            around.wake();
+                        }));
     }
 
     boolean hasPassword(Hash password) {
@@ -98,12 +139,21 @@ final class Correspondence {
                 Optional.of(Math.max(runsUntilMillis, unheardUntilMillis))
                         .filter(any -> partner.open().role() == Partnership.Role.PARENT && !hasEndedThere())
                         .map(Instant::ofEpochMilli),
-                exits.problem()
+                divergence()
+                        .or(exits::problem)
                         .or(this::distrust)
+                        .or(this::refusedPage)
                         .or(this::runningChild)
                         .or(() -> caller.problem()
                                 .filter(any -> !isCalled)
-                                .map(failure -> unreachable(failure, inWords))));
+                                .map(failure -> unreachable(failure, inWords))),
+                hasDiverged || hasEndedDiverged());
+    }
+
+    private boolean hasEndedDiverged() {
+        return hasKept
+                && partner.open().role() == Partnership.Role.PARTNER
+                && !standing.stage().isBefore(Partnership.Stage.ENDING);
     }
 
     private String unreachable(Caller.Failure failure, Function<Throwable, String> inWords) {
@@ -123,6 +173,51 @@ final class Correspondence {
                         + " no payment is confirmed; if it has continued as a fork, an administrator here must run:"
                         + " kindling " + (partner.open().role() == Partnership.Role.PARTNER ? "partner" : "child")
                         + " end " + name + " WALLET");
+    }
+
+    /** Arrears prove no loss, so they only warn. */
+    private Optional<String> divergence() {
+        String name = partner.open().name();
+        if (hasDiverged) {
+            return Optional.of("this peer and '" + name
+                    + "' disagree about past payments, because this peer is behind or a backup was restored; "
+                    + recovery());
+        }
+        if (hasEndedDiverged()) {
+            return Optional.of("this peer and '" + name + "' disagreed about past payments at the end, so the debt may"
+                    + " be wrong; before settling, " + COMPARISON);
+        }
+        return Optional.of("the only peer of '" + name + "' that answers lacks confirmed payments; " + recovery())
+                .filter(any -> standing.stage() == Partnership.Stage.OPEN && arrears.persist(around.timerMillis()));
+    }
+
+    private String recovery() {
+        String end =
+                "start any peer that has the missing blocks; if there is none, an administrator of each ledger runs: kindling ";
+        if (partner.open().role() == Partnership.Role.PARTNER) {
+            return end + "partner end NAME WALLET; then " + COMPARISON;
+        }
+        return end + "child end NAME WALLET; "
+                + (partner.isChecked()
+                        ? "the parent then repays the balances that it keeps, after the notice at the latest"
+                        : "if the child lacks a deposit, the parent pays out nothing: its treasurer repays the members, and gets the child's money after 400 days; if the parent lacks one, it pays the whole balances that it can cover, and its treasurer gets the rest from that depositor");
+    }
+
+    private String remedy() {
+        String child = partner.open().role() == Partnership.Role.PARENT
+                ? partner.open().name()
+                : "NAME";
+        return "an administrator of the parent repays the reported balances with: kindling child end " + child
+                + " WALLET";
+    }
+
+    private Optional<String> refusedPage() {
+        String name = partner.open().name();
+        return Optional.of("'" + name
+                        + "' reports payments that this ledger refuses: they are forged, follow a restored backup,"
+                        + " or need a deposit or a notice that a fork lacks; no later one counts, so stop paying there; "
+                        + remedy() + "; a member alone uses: kindling child leave " + name + " WALLET")
+                .filter(any -> hasRefusedPage && standing.stage().isBefore(Partnership.Stage.DECIDED));
     }
 
     private Optional<String> runningChild() {
@@ -154,7 +249,12 @@ final class Correspondence {
     void advance(PledgeRegister.Partner latest, Standing now, int partnerships) {
         partner = latest;
         standing = now;
-        Edition next = new Edition(now.news(), theirRoot.filter(any -> hasStopped()), exits.version());
+        compareHistories();
+        Edition next = new Edition(
+                now.news(),
+                theirRoot.filter(any -> hasStopped()),
+                exits.version(),
+                Optional.of(around.view().finality().lastHeight()).filter(any -> hasDiverged));
         if (!edition.equals(Optional.of(next))) {
             edition = Optional.of(next);
             release(true);
@@ -167,11 +267,33 @@ final class Correspondence {
         caller.next(around.timerMillis(), situation).ifPresent(this::call);
     }
 
+    private void compareHistories() {
+        boolean runs = standing.stage().isBefore(Partnership.Stage.ENDING);
+        StateView state = PledgeClaims.state(around.view(), around.now());
+        Predicate<TheirHistory> isAhead = theirs -> theirs.isAhead(state.partner(partner.pledge()));
+        hasDiverged = runs && theirHistory.stream().anyMatch(theirs -> theirs.differs(state, partner));
+        // A peer can catch up with the missing payments and the end in one step.
+        boolean keeps = runs ? hasDiverged : hasKept && ahead.stream().allMatch(isAhead);
+        ahead = runs ? theirHistory.filter(isAhead) : ahead;
+        if (hasKept != keeps) {
+            hasKept = keeps;
+            Letter proof = theirHistory.orElseThrow().letter();
+            around.add(hasKept ? driver -> driver.keep(proof) : driver -> driver.dropKept(proof.pledge()));
+        }
+    }
+
     private void claim(Inbox.Kept kept) {
         PledgeRegister.Partner known = partner;
         StateView state = PledgeClaims.lastingState(around.view(), around.now());
-        around.work(() -> kept.claim(state, known))
-                .then(claim -> submit(kept, claim))
+        around.work(() -> kept.claim(state, known).filter(act -> !confirmsBlindly(act, state, known)))
+                .then(claim -> {
+                    StoredJournal journal = state.partner(known.pledge()).journal();
+                    if (journal.takesFreePage()
+                            && kept.arrival.letter().evidence().hasPageAfter(journal.taken())) {
+                        hasRefusedPage = claim.isEmpty();
+                    }
+                    return submit(kept, claim);
+                })
                 .whenDone(done -> {
                     done.failure().ifPresent(why -> {
                         around.add(driver -> driver.note(
@@ -184,6 +306,19 @@ final class Correspondence {
                         around.wake();
                     }
                 });
+    }
+
+    /**
+     * After an end, a total above what was sent confirms all. Only a checked child can do without that report; other
+     * ledgers would take back payments that have arrived.
+     */
+    private boolean confirmsBlindly(PledgeAct claim, StateView state, PledgeRegister.Partner known) {
+        StoredPartner stored = state.partner(known.pledge());
+        return claim instanceof PledgeAct.Report report
+                && report.seen().status().received() > stored.sent()
+                && stored.underWay() > 0
+                && stored.isChecked()
+                && known.open().terms().roleOf(writer.fingerprint()).isPresent();
     }
 
     /** Fails if the claim is refused. */
@@ -259,6 +394,15 @@ final class Correspondence {
                 untrusted.add(source);
             } else if (arrival.kind() == Arrival.Kind.SIGNED) {
                 untrusted.removeIf(earlier -> earlier == source || earlier != Source.FETCHED);
+                long received = Math.max(
+                        letter.wish().received(), letter.status().orElseThrow().received());
+                if (source != Source.OPERATOR) {
+                    arrears.note(received < known.outbox().before(), around.timerMillis());
+                }
+                TheirHistory told = new TheirHistory(letter);
+                theirHistory = theirHistory
+                        .filter(old -> old.slot().isAfter(told.slot()))
+                        .or(() -> Optional.of(told));
             }
             calledMillis = isProven && source == Source.PUBLIC ? around.now() : calledMillis;
             arrival.status()
@@ -270,10 +414,19 @@ final class Correspondence {
             }
             theirWish = source == Source.FETCHED ? Optional.of(letter.wish()) : theirWish;
             boolean isRunning = noteLife(arrival, source);
-            inbox.add(arrival, source == Source.FETCHED, source == Source.OPERATOR || !isRunning);
+            boolean mayPay = source == Source.OPERATOR || (isInheritedChild ? isFrozen(letter, own) : !isRunning);
+            if (mayPay || arrival.kind() != Arrival.Kind.EXIT) {
+                inbox.add(arrival, source == Source.FETCHED, mayPay);
+            }
             around.wake();
             return arrival;
         });
+    }
+
+    /** Whether the state in a letter of a child is its last. Rationale: silent validators may return. */
+    private static boolean isFrozen(Letter letter, Letter.Wish own) {
+        return letter.status().or(() -> own.decided().flatMap(letter::status)).stream()
+                .anyMatch(Partnership.Status::hasEnded);
     }
 
     /**
@@ -323,7 +476,8 @@ final class Correspondence {
                         ? Pending.of(encoded)
                         : change(written, deadlineMillis).then(hasChanged -> {
                             // Pages of unnamed accounts have the same mark, which earlier releases compute, too.
-                            if (isExit && exits.turn() != turn) {
+                            // So has the later state that shows a divergence.
+                            if (isExit && exits.turn() != turn || hasChanged && hasDiverged) {
                                 return answer(wish, source, Optional.empty(), deadlineMillis);
                             }
                             return hasChanged ? answer(wish, source, after, deadlineMillis) : Pending.of(encoded);

@@ -16,6 +16,7 @@ import org.kindling.protocol.crypto.SignatureRule;
 import org.kindling.protocol.ledger.Inheritance;
 import org.kindling.protocol.ledger.Partnership;
 import org.kindling.protocol.ledger.PledgeAct;
+import org.kindling.protocol.ledger.Transaction;
 import org.kindling.protocol.proof.Letter;
 
 /** Keeps the best letters of one other ledger, and decides which claim of them comes next, and when. */
@@ -60,7 +61,7 @@ final class Inbox {
         /** Verifies signatures, so it belongs on a worker thread. */
         Optional<PledgeAct> claim(StateView state, PledgeRegister.Partner partner) {
             StoredPartner stored = state.partner(partner.pledge());
-            boolean mayReport = place != Place.RUNNING || !Standing.awaitsLastState(stored);
+            boolean mayReport = place != Place.RUNNING || stored.isChecked() || !Standing.awaitsLastState(stored);
             return Courier.next(state, partner, completed(state, stored.root()), SignatureRule.best())
                     .filter(claim -> mayReport || !(claim instanceof PledgeAct.Report));
         }
@@ -121,7 +122,10 @@ final class Inbox {
 
     /** Whether this claim has to wait. */
     boolean isPaced(long now, PledgeAct claim) {
-        return claim instanceof PledgeAct.Report && claim.payouts().size() < LARGE_PAYMENTS && !pace.allows(now);
+        return claim instanceof PledgeAct.Report report
+                && claim.payouts().size() < LARGE_PAYMENTS
+                && report.evidence().size() < Transaction.BYTES_MAX / 2
+                && !pace.allows(now);
     }
 
     void accepted(Kept kept) {

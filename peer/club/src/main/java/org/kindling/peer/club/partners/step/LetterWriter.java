@@ -22,6 +22,7 @@ import org.kindling.protocol.ledger.Remittance;
 import org.kindling.protocol.ledger.Slot;
 import org.kindling.protocol.proof.Charter;
 import org.kindling.protocol.proof.Evidence;
+import org.kindling.protocol.proof.JournalPage;
 import org.kindling.protocol.proof.LedgerProof;
 import org.kindling.protocol.proof.Letter;
 import org.kindling.protocol.proof.ValidatorStep;
@@ -42,10 +43,14 @@ final class LetterWriter {
         this.charter = Charter.of(spec);
     }
 
+    Hash fingerprint() {
+        return charter.fingerprint();
+    }
+
     /**
      * What makes a letter worth sending.
      *
-     * @param sent the running total of the outbox at the end of its batches
+     * @param sent the running total of the outbox at the end of its batches, plus the length of the journal
      * @param period of its block. Rationale: a parent needs the heartbeats of its child, and a partner takes no
      *     payments from an old state
      * @param balances those of a child that has ended
@@ -61,9 +66,13 @@ final class LetterWriter {
             return new News(
                     letter.status(),
                     letter.batches().stream()
-                            .mapToLong(Remittance.Batch::after)
-                            .max()
-                            .orElse(0),
+                                    .mapToLong(Remittance.Batch::after)
+                                    .max()
+                                    .orElse(0)
+                            + letter.evidence().pages().stream()
+                                    .mapToLong(JournalPage::after)
+                                    .max()
+                                    .orElse(0),
                     letter.evidence().header().map(last -> period(last, terms)).orElse(0L),
                     letter.wish(),
                     letter.balances());
@@ -85,11 +94,12 @@ final class LetterWriter {
                                 .number(entry, proof.header().stateRoot())
                                 .map(Partnership.Status::of),
                         partner.outbox().payments().stream()
-                                .filter(sent ->
-                                        !sent.height().isAbove(proof.header().height()))
-                                .mapToLong(SentPayments.Sent::total)
-                                .max()
-                                .orElse(partner.outbox().before()),
+                                        .filter(sent -> !sent.height()
+                                                .isAbove(proof.header().height()))
+                                        .mapToLong(SentPayments.Sent::total)
+                                        .max()
+                                        .orElse(partner.outbox().before())
+                                + partner.journal().length(proof.header().height()),
                         News.period(proof.header(), partner.open().terms()),
                         wish,
                         List.of()))
@@ -117,11 +127,10 @@ final class LetterWriter {
     Pending<Letter> write(PledgeRegister.Partner partner, Optional<Letter.Wish> theirs, int batchesMax) {
         PeerView view = around.view();
         Letter.Wish own = Letters.wish(PledgeClaims.state(view, around.now()), partner);
-        List<Remittance.Batch> batches = view.prove(List.of())
-                .map(last -> Letters.batches(partner, theirs, last.header().height(), batchesMax))
-                .orElse(List.of());
-        return view.prove(Letters.entries(partner.pledge(), batches))
-                .map(bare -> withSteps(bare, theirs).map(proof -> Letters.of(partner, own, proof, batches)))
+        return view.prove(List.of())
+                .map(last -> Letters.content(partner, theirs, last, batchesMax))
+                .flatMap(content -> view.prove(content.entries())
+                        .map(bare -> withSteps(bare, theirs).map(proof -> Letters.of(content, own, proof))))
                 .orElseGet(() -> Pending.of(new Letter(
                         partner.pledge(),
                         partner.open().password(),

@@ -23,7 +23,7 @@ import org.kindling.protocol.proof.Letter;
 
 /**
  * Carries the letters of a peer's partnerships, and submits the claims that they give: time and an event in, actions
- * out. It keeps no letter on disk: after a restart the other side sends its letter again.
+ * out. After a restart the other side sends its letter again, so only a contradiction is kept on disk.
  *
  * <p>The methods that return a {@link Pending} are its requests, which run within a {@link PostEvent.Asked}.
  */
@@ -35,6 +35,7 @@ public final class Post {
     static final long HOLD_MILLIS = 20_000;
 
     private final Surroundings around;
+    private final NetworkSpec spec;
     private final LetterWriter writer;
     private final Exits exits;
     private final Map<Pledge, Correspondence> others = new LinkedHashMap<>();
@@ -51,12 +52,15 @@ public final class Post {
      * @param runsUntil of a child that is not frozen: until when its validators count as alive
      * @param problem why its latest exchange has failed, with a remedy
      */
-    public record Contact(Optional<Instant> last, Optional<Instant> runsUntil, Optional<String> problem) {
-        public static final Contact NONE = new Contact(Optional.empty(), Optional.empty(), Optional.empty());
+    public record Contact(
+            Optional<Instant> last, Optional<Instant> runsUntil, Optional<String> problem, boolean hasDiverged) {
+        public static final Contact NONE =
+                new Contact(Optional.empty(), Optional.empty(), Optional.empty(), /* hasDiverged= */ false);
     }
 
     /** @param speed 1, or how many times shorter all pauses are in a test with short notices */
     public Post(NetworkSpec spec, ExitChoices.Store choices, int speed) {
+        this.spec = spec;
         this.around = new Surroundings(speed);
         this.writer = new LetterWriter(around, spec);
         this.exits = new Exits(around, new ExitChoices(choices));
@@ -100,12 +104,18 @@ public final class Post {
         return pass;
     }
 
+    private List<PledgeRegister.Partner> unsealed(PledgeRegister register) {
+        return register.partners().stream()
+                .map(partner -> partner.unsealed(spec))
+                .toList();
+    }
+
     private Pending<List<PledgeRegister.Partner>> follow() {
         Hash now = around.view().head().block();
         if (now.equals(head) || StateView.of(around.view()::account).pledges() == 0) {
             return Pending.of(partners);
         }
-        return around.readPledges(PledgeRegister::partners).always(read -> {
+        return around.readPledges(this::unsealed).always(read -> {
             read.value().ifPresent(all -> {
                 partners = all;
                 head = now;
@@ -138,8 +148,11 @@ public final class Post {
     }
 
     private Correspondence correspondence(PledgeRegister.Partner partner, Standing standing) {
-        return others.computeIfAbsent(
-                partner.pledge(), first -> new Correspondence(around, writer, exits, partner, standing));
+        return others.computeIfAbsent(partner.pledge(), first -> {
+            Correspondence other = new Correspondence(around, writer, exits, partner, standing);
+            other.recall();
+            return other;
+        });
     }
 
     /**
@@ -175,12 +188,13 @@ public final class Post {
 
     /** An encoded letter that needs no earlier one. */
     public Pending<byte[]> letter(PledgeRegister.Partner partner) {
-        return writer.write(partner, Optional.empty(), Letter.BATCHES_MAX).then(letter -> {
-            if (letter.evidence().header().isEmpty()) {
-                throw PostFailure.notFinal();
-            }
-            return around.work(letter::encoded);
-        });
+        return writer.write(partner.unsealed(spec), Optional.empty(), Letter.BATCHES_MAX)
+                .then(letter -> {
+                    if (letter.evidence().header().isEmpty()) {
+                        throw PostFailure.notFinal();
+                    }
+                    return around.work(letter::encoded);
+                });
     }
 
     /** In a child: verifies a choice, and keeps it on disk for the exit. */

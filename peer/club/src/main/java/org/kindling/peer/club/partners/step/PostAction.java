@@ -10,8 +10,10 @@ import org.kindling.protocol.Bytes;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.identity.WalletUrl;
 import org.kindling.protocol.ledger.Block;
+import org.kindling.protocol.ledger.Pledge;
 import org.kindling.protocol.ledger.Slot;
 import org.kindling.protocol.ledger.Transaction;
+import org.kindling.protocol.proof.Letter;
 import org.kindling.protocol.proof.ValidatorStep;
 
 /** What a step of the {@link Post} asks of its driver. Each outcome returns once, as a later {@link PostEvent}. */
@@ -41,6 +43,13 @@ public interface PostAction {
         default <T> void answer(Consumer<Pending<T>> client, Pending<T> result) {
             client.accept(result);
         }
+
+        /** Stores a letter that contradicts this ledger, in place of an earlier one of its partnership. */
+        void keep(Letter letter);
+
+        void readKept(Pledge pledge, Pending<Optional<Letter>> outcome);
+
+        void dropKept(Pledge pledge);
 
         /** For the log: something has failed, and is tried again. */
         void note(String what, Throwable why);

@@ -24,6 +24,9 @@ import org.kindling.protocol.ledger.Tab;
 public record RentCheques(List<RentCheques.Kept> all) {
     public static final RentCheques NONE = new RentCheques(List.of());
 
+    /** In the data directory. */
+    public static final String FILE = "rent";
+
     private static final int TABS_MAX = 4_096;
 
     /** @param sinceMillis when the oldest cheque that is not settled has arrived */

@@ -142,6 +142,26 @@ final class ExitsTest {
         assertThat(club.side.stored().dueMillis() > 0).isEqualTo(begins);
     }
 
+    @ParameterizedTest
+    @CsvSource({"false, false, false", "false, true, true", "true, false, true"})
+    void aForkTakesTheStateOfASilentChildOnlyIfThatIsFrozenOrFromTheOperator(
+            boolean isFrozen, boolean isOperator, boolean isTaken) {
+        club.restartAsFork();
+        assertThat(club.side.end(EVE)).isEmpty();
+        if (isFrozen) {
+            assertThat(camp.side.end(EVE)).isEmpty();
+        }
+        byte[] letter = camp.letter();
+        club.take(letter, false);
+        club.grow(1);
+        club.pass(2 * GONE_MILLIS);
+
+        club.take(letter, isOperator);
+        club.grow(1);
+
+        assertThat(Standing.awaitsLastState(club.side.stored())).isEqualTo(!isTaken);
+    }
+
     @Test
     void aChildCountsAsRunningForTwoMinutesAfterAStartAndThenByItsBlocks() {
         club.pass(600_000);

@@ -16,9 +16,11 @@ import org.kindling.peer.core.books.LinkedClub;
 import org.kindling.peer.core.chain.register.PledgeRegister;
 import org.kindling.protocol.identity.WalletUrl;
 import org.kindling.protocol.ledger.Block;
+import org.kindling.protocol.ledger.Pledge;
 import org.kindling.protocol.ledger.PledgeAct;
 import org.kindling.protocol.ledger.Slot;
 import org.kindling.protocol.ledger.Transaction;
+import org.kindling.protocol.proof.Letter;
 import org.kindling.protocol.proof.ValidatorStep;
 
 /** The post of a {@link ChainPeer}. All actions end at once, except calls, which the test carries. */
@@ -49,6 +51,11 @@ final class PostFixture implements PostAction.Cases, ExitChoices.Store {
         post.stop().forEach(action -> action.visit(this));
         post = new Post(side.club.spec(), this, speed);
         calls.clear();
+    }
+
+    /** Its post has another charter than the terms name. */
+    void restartAsFork() {
+        post = new Post(LinkedClub.funded("fork").spec(), this, 1);
     }
 
     /** Its ledger learns a URL of the other. */
@@ -171,6 +178,21 @@ final class PostFixture implements PostAction.Cases, ExitChoices.Store {
     @Override
     public void call(PostAction.Envelope envelope, Pending<byte[]> outcome) {
         calls.add(new Call(envelope, outcome));
+    }
+
+    @Override
+    public void keep(Letter letter) {
+        notes.add("a letter contradicts this ledger");
+    }
+
+    @Override
+    public void readKept(Pledge pledge, Pending<Optional<Letter>> outcome) {
+        work(Optional::empty, outcome);
+    }
+
+    @Override
+    public void dropKept(Pledge pledge) {
+        notes.add("no letter contradicts this ledger");
     }
 
     @Override

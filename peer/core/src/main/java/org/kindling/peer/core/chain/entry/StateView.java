@@ -7,6 +7,7 @@ import java.util.function.Function;
 import org.kindling.peer.boundary.KeyStatus;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.PublicKey;
+import org.kindling.protocol.internal.Blinding;
 import org.kindling.protocol.internal.EntryKind;
 import org.kindling.protocol.internal.Feature;
 import org.kindling.protocol.internal.MemberEntry;
@@ -278,6 +279,10 @@ public interface StateView {
     /** Whether this account has used the mark of a booking. */
     default boolean isBooked(Address account, Hash mark) {
         return number(EntryKind.BOOKED.at(account, mark)) > 0;
+    }
+
+    default Blinding blinding() {
+        return has(Feature.MASKS) ? Blinding.in(this::number) : Blinding.NONE;
     }
 
     // ------------------------------------------------------------------ pledges

@@ -82,19 +82,27 @@ public final class StoredCharges {
     /** What a reversal with this mark can take from an account by the clock of the state. */
     public static long reversible(StateView state, Address account, Hash mark) {
         return state.clockMillis() < reversibleUntil(state, account, mark)
-                ? state.number(EntryKind.REVERSIBLE.at(account, mark))
+                ? state.number(restEntry(state, account, mark))
                 : 0;
     }
 
     /** When that ends unless there is a further pause; 0 if nothing is left, or ever was. */
     public static long reversibleUntil(StateView state, Address account, Hash mark) {
-        return reversibleUntil(state, EntryKind.REVERSIBLE.at(account, mark));
+        return reversibleUntil(state, restEntry(state, account, mark));
     }
 
     /** The same by the entry of what is left; 0 for any other entry. */
     public static long reversibleUntil(StateView state, Address rest) {
         long stored = state.number(endEntry(rest));
         return stored == 0 ? 0 : stored + Pauses.total(state);
+    }
+
+    /** It is blinded, unless the booking is older than the blinding. */
+    public static Address restEntry(StateView state, Address account, Hash mark) {
+        Address plain = EntryKind.REVERSIBLE.at(account, mark);
+        return state.number(plain) > 0
+                ? plain
+                : EntryKind.REVERSIBLE.at(account, state.blinding().of(mark));
     }
 
     public static Address endEntry(Address rest) {
@@ -113,7 +121,7 @@ public final class StoredCharges {
             Hash mark = Charge.mark(transaction.id(), booked.purpose().kind());
             if (period > 0) {
                 state.setNumber(
-                        endEntry(EntryKind.REVERSIBLE.at(booked.to(), mark)),
+                        endEntry(restEntry(state, booked.to(), mark)),
                         state.clockMillis() - Pauses.total(state) + period);
                 add(state, booked.to(), mark, booked.amount().units());
             }
@@ -149,10 +157,11 @@ public final class StoredCharges {
     }
 
     private static void add(StateEditor state, Address account, Hash mark, long units) {
-        long rest = Math.max(0, state.number(EntryKind.REVERSIBLE.at(account, mark)) + units);
-        state.setNumber(EntryKind.REVERSIBLE.at(account, mark), rest);
+        Address entry = restEntry(state, account, mark);
+        long rest = Math.max(0, state.number(entry) + units);
+        state.setNumber(entry, rest);
         if (rest == 0) {
-            state.setNumber(endEntry(EntryKind.REVERSIBLE.at(account, mark)), 0);
+            state.setNumber(endEntry(entry), 0);
         }
     }
 

@@ -7,6 +7,7 @@ import java.util.stream.Stream;
 import org.kindling.protocol.Bytes;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.PublicKey;
+import org.kindling.protocol.identity.NetworkId;
 import org.kindling.protocol.internal.EntryKind;
 import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Amount;
@@ -26,6 +27,7 @@ public record StoredPartner(StateView state, Pledge pledge) {
     private static final int LIMIT = 1;
     private static final int NOTICE = 2;
     private static final int SILENCE = 3;
+    private static final int CHECKED = 4;
     private static final int SENT = 0;
     private static final int CONFIRMED = 1;
     private static final int RETURNED = 2;
@@ -91,13 +93,42 @@ public record StoredPartner(StateView state, Pledge pledge) {
         return number(EntryKind.PARTNER_TERMS, SILENCE);
     }
 
+    /** Whether the parent repeats the payments of the child. */
+    public boolean isChecked() {
+        return number(EntryKind.PARTNER_TERMS, CHECKED) > 0;
+    }
+
+    /** Whether this is the parent of a checked child. */
+    public boolean keepsBalances() {
+        return isChecked() && role() == Partnership.Role.PARENT;
+    }
+
+    /** Whether such a parent can still begin its notice: before the end, and in a fork. */
+    public boolean lacksNotice() {
+        return keepsBalances() && stage().isBefore(Partnership.Stage.DECIDED) && dueMillis() == 0;
+    }
+
+    public StoredJournal journal() {
+        return new StoredJournal(state, pledge);
+    }
+
+    public CheckedAccount account(Address inChild) {
+        return new CheckedAccount(state, pledge, inChild);
+    }
+
+    public CheckedAccount account(PledgeAct.Choice choice) {
+        return account(Address.of(choice.account()));
+    }
+
     public long sent() {
         return number(EntryKind.PARTNER_TOTALS, SENT);
     }
 
-    /** What is known to have arrived at the other ledger. */
+    /** What is known to have arrived at the other ledger. No deposit in a checked child comes back. */
     public long confirmed() {
-        return number(EntryKind.PARTNER_TOTALS, CONFIRMED);
+        return keepsBalances() && !stage().isBefore(Partnership.Stage.DECIDED)
+                ? sent()
+                : number(EntryKind.PARTNER_TOTALS, CONFIRMED);
     }
 
     /**
@@ -183,6 +214,14 @@ public record StoredPartner(StateView state, Pledge pledge) {
         return StoredTabs.dueMillis(state, pledge);
     }
 
+    public Tips tips() {
+        return new Tips(
+                at(EntryKind.PARTNER_TOTALS, SENT),
+                at(EntryKind.OUTBOX, 1),
+                at(EntryKind.PARTNER_TOTALS, CONFIRMED),
+                at(EntryKind.INBOX, 1));
+    }
+
     public Hash inbox() {
         return hash(EntryKind.INBOX);
     }
@@ -258,6 +297,16 @@ public record StoredPartner(StateView state, Pledge pledge) {
             }
         }
 
+        /** Makes an opened child a checked one, or its parent that of one. */
+        public void check(NetworkId other) {
+            set(EntryKind.PARTNER_TERMS, CHECKED, 1);
+            if (now().keepsBalances()) {
+                state.setNumber(StoredJournal.networkEntry(other), 1);
+            } else {
+                StoredBytes.write(state, EntryKind.CHECKED_BY::at, pledge.id().bytes());
+            }
+        }
+
         public void enter(Partnership.Stage stage) {
             set(EntryKind.PARTNER, 0, new Partnership.Status(stage, now().received()).stored());
             if (!stage.isBefore(Partnership.Stage.DECIDED)) {
@@ -273,7 +322,7 @@ public record StoredPartner(StateView state, Pledge pledge) {
         /** From now on no earlier state counts. */
         public void see(Slot slot, Hash root) {
             set(EntryKind.PARTNER_SLOTS, SEEN, slot.value());
-            if (now().role() == Partnership.Role.PARENT) {
+            if (now().role() == Partnership.Role.PARENT && !now().isChecked()) {
                 set(EntryKind.CHILD_ROOT, root);
             }
         }
@@ -336,6 +385,14 @@ public record StoredPartner(StateView state, Pledge pledge) {
                         beginNotice();
                     }
                 }
+            }
+        }
+
+        /** As {@link #end}. The parent of a checked child needs no copy of it, so its notice begins. */
+        public void endWithNotice() {
+            end();
+            if (now().lacksNotice()) {
+                beginNotice();
             }
         }
 

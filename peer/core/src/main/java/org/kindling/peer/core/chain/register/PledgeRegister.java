@@ -7,9 +7,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.kindling.protocol.crypto.Hash;
+import org.kindling.protocol.crypto.PublicKey;
+import org.kindling.protocol.internal.EntryKind;
 import org.kindling.protocol.internal.Payloads;
+import org.kindling.protocol.internal.SealedPasswords;
 import org.kindling.protocol.ledger.Block;
 import org.kindling.protocol.ledger.BlockHeader;
+import org.kindling.protocol.ledger.NetworkSpec;
+import org.kindling.protocol.ledger.Partnership;
 import org.kindling.protocol.ledger.Payload;
 import org.kindling.protocol.ledger.Pledge;
 import org.kindling.protocol.ledger.PledgeAct;
@@ -17,12 +22,17 @@ import org.kindling.protocol.ledger.Remittance;
 import org.kindling.protocol.ledger.Tab;
 import org.kindling.protocol.ledger.Transaction;
 import org.kindling.protocol.proof.Evidence;
+import org.kindling.protocol.proof.JournalPage;
+import org.kindling.protocol.proof.WrittenJournal;
 
 /** The tabs and partnerships of a chain. The state has only their ids, so the rest follows from its transactions. */
 public final class PledgeRegister {
     private final Map<Pledge, OpenedTab> tabs = new LinkedHashMap<>();
     private final Map<Pledge, Side> sides = new LinkedHashMap<>();
     private Hash lastBlock = Hash.ZERO;
+
+    /** In a checked child. */
+    private Optional<Side> checkedBy = Optional.empty();
 
     /**
      * @param transaction that opened it, or brought it into a fork
@@ -36,6 +46,7 @@ public final class PledgeRegister {
      * @param contact the latest one
      * @param trusted the charter of the other ledger, and the certificate of the validators that are trusted
      * @param outbox the payments that are not confirmed
+     * @param owners of the accounts of a checked child; the child knows those that have given notice
      */
     public record Partner(
             Pledge pledge,
@@ -43,11 +54,40 @@ public final class PledgeRegister {
             PledgeAct.Contact contact,
             Evidence trusted,
             SentPayments outbox,
-            long timeMillis) {
+            long timeMillis,
+            WrittenJournal journal,
+            List<PledgeAct.Choice> owners) {
+        /** Without a journal. */
+        public Partner(
+                Pledge pledge,
+                PledgeAct.Open open,
+                PledgeAct.Contact contact,
+                Evidence trusted,
+                SentPayments outbox,
+                long timeMillis) {
+            this(pledge, open, contact, trusted, outbox, timeMillis, new WrittenJournal(List.of()), List.of());
+        }
+
+        public boolean isChecked() {
+            return Evidence.isChecked(open.evidence());
+        }
+
+        /** The same with the password that the other ledger knows. */
+        public Partner unsealed(NetworkSpec spec) {
+            return new Partner(
+                    pledge,
+                    SealedPasswords.unseal(spec.membership().secret(), open),
+                    contact,
+                    trusted,
+                    outbox,
+                    timeMillis,
+                    journal,
+                    owners);
+        }
 
         /** The same partnership as an act, for a fork. */
         public PledgeAct.Open reopened() {
-            return new PledgeAct.Open(
+            PledgeAct.Open plain = new PledgeAct.Open(
                     open.terms(),
                     open.role(),
                     open.name(),
@@ -55,6 +95,7 @@ public final class PledgeRegister {
                     contact,
                     open.password(),
                     trusted.encoded());
+            return isChecked() ? Evidence.checked(plain) : plain;
         }
     }
 
@@ -62,6 +103,8 @@ public final class PledgeRegister {
         private final PledgeAct.Open open;
         private final long timeMillis;
         private final List<SentPayments.Sent> sent = new ArrayList<>();
+        private final List<WrittenJournal.Line> journal = new ArrayList<>();
+        private final Map<PublicKey, PledgeAct.Choice> owners = new LinkedHashMap<>();
         private PledgeAct.Contact contact;
         private Evidence trusted;
 
@@ -87,11 +130,36 @@ public final class PledgeRegister {
         }
 
         Partner partner() {
-            return new Partner(open.pledge(), open, contact, trusted, from(confirmed), timeMillis);
+            return new Partner(
+                    open.pledge(),
+                    open,
+                    contact,
+                    trusted,
+                    from(confirmed),
+                    timeMillis,
+                    new WrittenJournal(journal),
+                    List.copyOf(owners.values()));
+        }
+
+        boolean isChecked(Partnership.Role role) {
+            return open.role() == role && Evidence.isChecked(open.evidence());
+        }
+
+        void own(PledgeAct.Choice choice) {
+            owners.putIfAbsent(choice.account(), choice);
+        }
+
+        void write(Transaction transaction, BlockHeader block) {
+            journal.add(WrittenJournal.Line.after(journal, transaction, block.height()));
         }
     }
 
-    /** Blocks without a line at {@link EntryKind#PLEDGES} can be left out. */
+    /** Whether it needs every transaction from now on, as in a checked child. */
+    public boolean readsAll() {
+        return checkedBy.isPresent();
+    }
+
+    /** Until it {@link #readsAll}, blocks without a line at {@link EntryKind#PLEDGES} can be left out. */
     public void add(Block block) {
         block.transactions().forEach(transaction -> add(transaction, block.header()));
     }
@@ -99,8 +167,11 @@ public final class PledgeRegister {
     /** Adds the next transaction, of the block with this header. */
     public void add(Transaction transaction, BlockHeader header) {
         Payload payload = transaction.body().payload();
-        Payloads.pledgeAct(payload).ifPresent(act -> add(act, new Reader(transaction.id(), header, false)));
-        Payloads.inheritedPledges(payload).forEach(act -> add(act, new Reader(transaction.id(), header, true)));
+        if (checkedBy.isPresent() && JournalPage.pays(transaction)) {
+            checkedBy.get().write(transaction, header);
+        }
+        Payloads.pledgeAct(payload).ifPresent(act -> add(act, new Reader(transaction, header, false)));
+        Payloads.inheritedPledges(payload).forEach(act -> add(act, new Reader(transaction, header, true)));
     }
 
     private void add(PledgeAct act, Reader reader) {
@@ -138,11 +209,11 @@ public final class PledgeRegister {
     }
 
     private final class Reader implements PledgeAct.Cases<PledgeRegister> {
-        private final Hash transaction;
+        private final Transaction transaction;
         private final BlockHeader block;
         private final boolean isInherited;
 
-        Reader(Hash transaction, BlockHeader block, boolean isInherited) {
+        Reader(Transaction transaction, BlockHeader block, boolean isInherited) {
             this.transaction = transaction;
             this.block = block;
             this.isInherited = isInherited;
@@ -160,20 +231,22 @@ public final class PledgeRegister {
                     payeeName,
                     end.before() + payment.amount().units(),
                     payment.after(end.previous()),
-                    transaction,
+                    transaction.id(),
                     block.height(),
                     block.timeMillis()));
         }
 
         @Override
         public PledgeRegister openTab(PledgeAct.OpenTab act) {
-            tabs.put(act.pledge(), new OpenedTab(act.pledge(), act.tab(), transaction, block.timeMillis()));
+            tabs.put(act.pledge(), new OpenedTab(act.pledge(), act.tab(), transaction.id(), block.timeMillis()));
             return PledgeRegister.this;
         }
 
         @Override
         public PledgeRegister open(PledgeAct.Open act) {
             sides.put(act.pledge(), new Side(act, block.timeMillis()));
+            checkedBy =
+                    Optional.ofNullable(sides.get(act.pledge())).filter(side -> side.isChecked(Partnership.Role.CHILD));
             return PledgeRegister.this;
         }
 
@@ -184,7 +257,28 @@ public final class PledgeRegister {
 
         @Override
         public PledgeRegister send(PledgeAct.Send act) {
-            return change(act, side -> append(side, act.payment(), act.payeeName()));
+            return change(act, side -> {
+                append(side, act.payment(), act.payeeName());
+                if (side.isChecked(Partnership.Role.PARENT)
+                        && act.payment().payee().equals(transaction.sender())) {
+                    side.own(PledgeAct.Choice.same(transaction.body().sender()));
+                }
+            });
+        }
+
+        @Override
+        public PledgeRegister leave(PledgeAct.Leave act) {
+            return change(act, side -> {
+                side.own(act.choice());
+                if (act.total() > 0) {
+                    side.write(transaction, block);
+                }
+            });
+        }
+
+        @Override
+        public PledgeRegister withdraw(PledgeAct.Withdraw act) {
+            return change(act, side -> append(side, act.payment(), ""));
         }
 
         @Override
@@ -201,6 +295,11 @@ public final class PledgeRegister {
                 while (side.confirmed < side.sent.size()
                         && side.sent.get(side.confirmed).total() <= total) {
                     side.confirmed++;
+                }
+                for (Transaction each : readsAll() ? Evidence.journal(act) : List.<Transaction>of()) {
+                    side.own(((PledgeAct.Leave)
+                                    Payloads.pledgeAct(each.body().payload()).orElseThrow())
+                            .choice());
                 }
             });
         }

@@ -5,6 +5,7 @@ import org.kindling.peer.boundary.ConsensusKind;
 import org.kindling.peer.core.chain.entry.Pauses;
 import org.kindling.peer.core.chain.entry.StateEditor;
 import org.kindling.peer.core.chain.entry.StateView;
+import org.kindling.peer.core.chain.trie.Masks;
 import org.kindling.peer.core.chain.trie.StateChanges;
 import org.kindling.peer.core.consensus.finality.BranchFinality;
 import org.kindling.peer.core.consensus.finality.VotingRules;
@@ -34,9 +35,10 @@ public final class BlockEnd {
         }
         StateChanges changes = new StateChanges(after.accounts());
         noteSupply(spec, changes, after.supply());
+        Masks.blind(changes, spec.membership().secret());
         Pauses.dropReached(changes);
         Pauses.expectBlockBy(changes, pauseBegin(spec, active, changes, after.votes()));
-        return new LedgerState(changes.applied(), after.supply(), after.votes());
+        return new LedgerState(changes.applied().maskedFor(spec), after.supply(), after.votes());
     }
 
     static void noteSupply(NetworkSpec spec, StateEditor state, Amount supply) {

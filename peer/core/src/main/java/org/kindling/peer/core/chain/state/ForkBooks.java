@@ -34,7 +34,8 @@ public final class ForkBooks {
     private final Map<Address, Request> requests = new LinkedHashMap<>();
 
     /** Entries that a fork gets as they are. */
-    private final Set<Address> carried = new TreeSet<>(List.of(EntryKind.ANY_LIMIT.at(), EntryKind.REQUESTS.at()));
+    private final Set<Address> carried = new TreeSet<>(List.of(
+            EntryKind.ANY_LIMIT.at(), EntryKind.REQUESTS.at(), EntryKind.BLINDING.at(0), EntryKind.BLINDING.at(1)));
 
     /** The entries of settings for which there was a vote. */
     private final Set<Address> voted = new TreeSet<>();
@@ -50,9 +51,9 @@ public final class ForkBooks {
     }
 
     /** @param timeMillis of its block */
-    public void note(Transaction transaction, long timeMillis) {
+    public void note(Transaction transaction, long timeMillis, StateView after) {
         byHand.add(transaction, timeMillis);
-        charges.note(transaction.body());
+        charges.note(transaction.body(), after);
         Payload payload = transaction.body().payload();
         for (Request request : Payloads.requests(transaction.body())) {
             requests.put(StoredBooks.entry(request), request);

@@ -24,10 +24,10 @@ public final class ForkCharges {
     private final Set<Address> payBackMarks = new TreeSet<>();
     private final Set<PublicKey> invitations = new TreeSet<>();
 
-    void note(TransactionBody body) {
+    void note(TransactionBody body, StateView after) {
         StoredCharges.reversibleIn(body)
-                .forEach(paid -> candidates.add(EntryKind.REVERSIBLE.at(
-                        paid.to(), Charge.mark(body.id(), paid.purpose().kind()))));
+                .forEach(paid -> candidates.add(StoredCharges.restEntry(
+                        after, paid.to(), Charge.mark(body.id(), paid.purpose().kind()))));
         for (Request request : Payloads.requests(body)) {
             request.corrects()
                     .map(Payload.Booking::payBackMark)

@@ -11,6 +11,7 @@ import org.kindling.peer.core.chain.entry.StoredHolders;
 import org.kindling.peer.core.chain.payload.PayloadRule;
 import org.kindling.peer.core.chain.payload.RuleContext;
 import org.kindling.peer.core.chain.payload.StakeChanges;
+import org.kindling.peer.core.chain.payload.pledge.JournalRules;
 import org.kindling.peer.core.chain.payload.treasury.TreasuryRules;
 import org.kindling.protocol.Fault;
 import org.kindling.protocol.crypto.PublicKey;
@@ -86,8 +87,13 @@ public final class PayloadRules {
         if (Feature.QUOTA.isIn(version) && Quota.isExceededBy(state, transaction) && !isObjection(state, transaction)) {
             return Optional.of(Fault.QUOTA_USED_UP);
         }
-        if (Feature.PLEDGES.isIn(version) && state.isFrozen() && movesUnits(transaction)) {
-            return Optional.of(Fault.CHILD_ENDED);
+        if (Feature.PLEDGES.isIn(version) && state.isChild()) {
+            Optional<Fault> ofChild = state.isFrozen() && movesUnits(transaction)
+                    ? Optional.of(Fault.CHILD_ENDED)
+                    : JournalRules.fault(state, transaction);
+            if (ofChild.isPresent()) {
+                return ofChild;
+            }
         }
         Optional<Fault> barred = writerFault(state, transaction, version);
         return barred.isPresent()
@@ -180,6 +186,7 @@ public final class PayloadRules {
 
     static void apply(StateEditor state, StakeChanges stakes, PayloadRule rule, RuleContext context) {
         Quota.apply(state, context.transaction());
+        JournalRules.apply(state, context.transaction());
         StoredHolders.note(state, context.transaction().body());
         TreasuryRules.select(state, context.transaction().body(), rule).apply(state, stakes, context);
         StoredCharges.note(state, context.transaction());

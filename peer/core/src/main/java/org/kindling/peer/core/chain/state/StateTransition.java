@@ -6,10 +6,12 @@ import org.kindling.peer.core.chain.entry.Mandates;
 import org.kindling.peer.core.chain.payload.PayloadRule;
 import org.kindling.peer.core.chain.payload.RuleContext;
 import org.kindling.peer.core.chain.payload.StakeChanges;
+import org.kindling.peer.core.chain.trie.Salts;
 import org.kindling.peer.core.chain.trie.StateChanges;
 import org.kindling.peer.core.chain.trie.StateTrie;
 import org.kindling.protocol.Fault;
 import org.kindling.protocol.crypto.Hash;
+import org.kindling.protocol.internal.Payloads;
 import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Amount;
 import org.kindling.protocol.ledger.Height;
@@ -58,7 +60,15 @@ public final class StateTransition {
         StateChanges changes = new StateChanges(parentState);
         StakeChanges stakes = new StakeChanges();
         Amount income = reward;
-        for (Transaction transaction : transactions) {
+        Optional<Salts> salts = parentState.salts();
+        for (int at = 0; at < transactions.size(); at++) {
+            Transaction transaction = transactions.get(at);
+            if (at > 0
+                    && Payloads.isSalt(transaction)
+                    && salts.isPresent()
+                    && salts.get().isPair(transactions.get(at - 1), transaction)) {
+                continue;
+            }
             PayloadRule rule = RuleSelector.of(transaction);
             RuleContext context = new RuleContext(spec, transaction, height);
             Optional<Fault> fault = spend(changes, rule, context);

@@ -11,6 +11,7 @@ import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.ledger.Account;
 import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Amount;
+import org.kindling.protocol.ledger.NetworkSpec;
 import org.kindling.protocol.message.SnapshotStep;
 
 /**
@@ -27,12 +28,14 @@ import org.kindling.protocol.message.SnapshotStep;
  */
 public final class StateTrie implements StateImage, StateView {
     /** The trie without accounts; its root is {@link Hash#ZERO}. */
-    public static final StateTrie EMPTY = new StateTrie(null);
+    public static final StateTrie EMPTY = new StateTrie(null, null);
 
     private final @Nullable TrieNode top;
+    private final @Nullable Masks masks;
 
-    StateTrie(@Nullable TrieNode top) {
+    StateTrie(@Nullable TrieNode top, @Nullable Masks masks) {
         this.top = top;
+        this.masks = masks;
     }
 
     /** The trie with the accounts of an image; the image itself if it is a trie. */
@@ -44,7 +47,22 @@ public final class StateTrie implements StateImage, StateView {
         image.forEach((address, account) -> leaves.add(new TrieLeaf(address, account)));
         leaves.removeIf(TrieLeaf::isEmpty);
         leaves.sort(TrieLeaf::compare);
-        return new StateTrie(TrieNode.over(leaves, 0));
+        return new StateTrie(TrieNode.over(leaves, 0), null);
+    }
+
+    /** The same accounts, with {@link Masks} if their entries ask for that, and otherwise without. */
+    public StateTrie maskedFor(NetworkSpec spec) {
+        if (Masks.applyTo(this) == (masks != null)) {
+            return this;
+        }
+        return new StateTrie(
+                TrieNode.unhashed(top),
+                masks == null ? new Masks(spec.membership().secret()) : null);
+    }
+
+    /** Those of the next block; empty unless this state is masked. */
+    public Optional<Salts> salts() {
+        return Optional.ofNullable(masks).map(Masks::salts);
     }
 
     /** The sum of all balances. */
@@ -72,7 +90,8 @@ public final class StateTrie implements StateImage, StateView {
     public StateTrie with(Address address, Account account) {
         TrieLeaf leaf = new TrieLeaf(address, account);
         return new StateTrie(
-                account.equals(Account.EMPTY) ? TrieNode.remove(top, leaf.key(), 0) : TrieNode.put(top, leaf, 0));
+                account.equals(Account.EMPTY) ? TrieNode.remove(top, leaf.key(), 0) : TrieNode.put(top, leaf, 0),
+                masks);
     }
 
     /** A copy of this trie with several accounts changed. */
@@ -82,7 +101,7 @@ public final class StateTrie implements StateImage, StateView {
         for (TrieLeaf leaf : leaves.length == changed.size() ? List.<TrieLeaf>of() : changed) {
             node = leaf.isEmpty() ? TrieNode.remove(node, leaf.key(), 0) : node;
         }
-        return new StateTrie(node);
+        return new StateTrie(node, masks);
     }
 
     /** Merkle proof of the account of this address, or of its absence. */
@@ -92,12 +111,13 @@ public final class StateTrie implements StateImage, StateView {
         TrieNode node = top;
         for (int depth = 0; node instanceof TrieBranch branch; depth++) {
             boolean goesLeft = TrieNode.bit(key, depth) == 0;
-            siblings.add(TrieNode.hashOf(goesLeft ? branch.right() : branch.left()));
+            siblings.add(TrieNode.hashOf(goesLeft ? branch.right() : branch.left(), masks, depth + 1));
             node = goesLeft ? branch.left() : branch.right();
         }
-        List<AccountProof.Entry> end = node instanceof TrieLeaf leaf
-                ? List.of(new AccountProof.Entry(leaf.address(), leaf.account()))
-                : List.of();
+        List<AccountProof.Entry> end =
+                node instanceof TrieLeaf leaf && (masks == null || masks.extend(siblings, leaf, key))
+                        ? List.of(new AccountProof.Entry(leaf.address(), leaf.account()))
+                        : List.of();
         return new AccountProof(siblings, end);
     }
 
@@ -105,23 +125,29 @@ public final class StateTrie implements StateImage, StateView {
     public Optional<SnapshotStep.Chunk> chunk(SnapshotStep.GetChunk name) {
         TrieNode node = top;
         for (int bit = TrieAssembly.depth(name.path()) - 1; bit >= 0; bit--) {
-            if (!(node instanceof TrieBranch branch)) {
+            long side = name.path() >>> bit & 1;
+            if (node instanceof TrieBranch branch) {
+                node = side == 0 ? branch.left() : branch.right();
+            } else if (masks == null
+                    || !(node instanceof TrieLeaf leaf)
+                    || leaf.keyBit(TrieAssembly.depth(name.path()) - 1 - bit) != side) {
                 return Optional.empty();
             }
-            node = (name.path() >>> bit & 1) == 0 ? branch.left() : branch.right();
         }
         if (node instanceof TrieBranch branch && branch.accounts() > SnapshotStep.Chunk.ACCOUNTS_MAX) {
-            List<Hash> halves = List.of(TrieNode.hashOf(branch.left()), TrieNode.hashOf(branch.right()));
+            int below = TrieAssembly.depth(name.path()) + 1;
+            List<Hash> halves = List.of(
+                    TrieNode.hashOf(branch.left(), masks, below), TrieNode.hashOf(branch.right(), masks, below));
             return Optional.of(new SnapshotStep.Chunk(name, halves, List.of()));
         }
         List<SnapshotStep.Entry> entries = new ArrayList<>();
-        new StateTrie(node).forEach((address, account) -> entries.add(new SnapshotStep.Entry(address, account)));
+        new StateTrie(node, masks).forEach((address, account) -> entries.add(new SnapshotStep.Entry(address, account)));
         return Optional.of(new SnapshotStep.Chunk(name, List.of(), entries));
     }
 
     @Override
     public Hash root() {
-        return TrieNode.hashOf(top);
+        return TrieNode.hashOf(top, masks, 0);
     }
 
     @Override

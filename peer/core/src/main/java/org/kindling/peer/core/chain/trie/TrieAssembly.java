@@ -10,12 +10,13 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
+import org.kindling.protocol.Bytes;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.message.SnapshotStep;
 
 /** Builds the trie with a known root from chunks. Each is verified on arrival, so it may come from any source. */
 public final class TrieAssembly {
-    /** Deeper than any subtree with more accounts than a chunk has. */
+    /** Deeper than any subtree with more accounts than a chunk has, and less deep than any mask. */
     private static final int DEPTH_MAX = 48;
 
     /** The hashes of the missing subtrees, by path. */
@@ -24,7 +25,14 @@ public final class TrieAssembly {
     private final Map<Long, TrieNode> complete = new TreeMap<>();
     private final Set<Long> halved = new TreeSet<>();
 
-    public TrieAssembly(Hash root) {
+    private final Bytes secret;
+
+    /** Null until a chunk has shown that the trie is masked. */
+    private @Nullable Masks masks;
+
+    /** @param secret that of the spec */
+    public TrieAssembly(Hash root, Bytes secret) {
+        this.secret = secret;
         expect(SnapshotStep.GetChunk.ROOT, root);
     }
 
@@ -94,19 +102,28 @@ public final class TrieAssembly {
             leaves.add(leaf);
         }
         TrieNode node = TrieNode.over(leaves, depth);
-        if (node == null || !node.hash().equals(expected)) {
+        Masks tried = masks;
+        if (complete.isEmpty() && !TrieNode.hashOf(node, null, depth).equals(expected)) {
+            tried = new Masks(secret);
+            node = TrieNode.unhashed(node);
+        }
+        if (node == null || !TrieNode.hashOf(node, tried, depth).equals(expected)) {
             return false;
         }
+        masks = tried;
         complete.put(path, node);
         return true;
     }
 
     /** The whole trie, once no chunk is missing. */
     public Optional<StateTrie> trie() {
-        return missing.isEmpty() ? Optional.of(new StateTrie(node(SnapshotStep.GetChunk.ROOT))) : Optional.empty();
+        return missing.isEmpty()
+                ? Optional.of(new StateTrie(node(SnapshotStep.GetChunk.ROOT), masks))
+                : Optional.empty();
     }
 
+    /** A source can send halves even for one masked leaf. */
     private @Nullable TrieNode node(long path) {
-        return halved.contains(path) ? new TrieBranch(node(2 * path), node(2 * path + 1)) : complete.get(path);
+        return halved.contains(path) ? TrieNode.joined(node(2 * path), node(2 * path + 1)) : complete.get(path);
     }
 }

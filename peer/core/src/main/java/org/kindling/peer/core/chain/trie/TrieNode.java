@@ -25,7 +25,16 @@ abstract sealed class TrieNode permits TrieLeaf, TrieBranch {
     /** Written after the hash. */
     private volatile boolean isHashed;
 
-    static Hash hashOf(@Nullable TrieNode node) {
+    /** A leaf caches its plain hash. A branch caches the one in its trie, so it must stay with the same masks. */
+    static Hash hashOf(@Nullable TrieNode node, @Nullable Masks masks, int depth) {
+        if (masks != null && node instanceof TrieLeaf leaf) {
+            return masks.above(leaf, depth);
+        }
+        if (masks != null && node instanceof TrieBranch branch && !node.isHashed) {
+            node.cache(
+                    TrieBranch.join(hashOf(branch.left(), masks, depth + 1), hashOf(branch.right(), masks, depth + 1))
+                            .bytes());
+        }
         return node == null ? Hash.ZERO : node.hash();
     }
 
@@ -80,13 +89,23 @@ abstract sealed class TrieNode permits TrieLeaf, TrieBranch {
     static void cacheHash(@Nullable TrieNode node, byte[] buffer) {
         if (node != null && !node.isHashed) {
             node.computeHash(buffer);
-            Bytes computed = Bytes.wrap(buffer);
-            node.hash0 = computed.longAt(0);
-            node.hash1 = computed.longAt(Long.BYTES);
-            node.hash2 = computed.longAt(2 * Long.BYTES);
-            node.hash3 = computed.longAt(3 * Long.BYTES);
-            node.isHashed = true;
+            node.cache(Bytes.wrap(buffer));
         }
+    }
+
+    private void cache(Bytes computed) {
+        hash0 = computed.longAt(0);
+        hash1 = computed.longAt(Long.BYTES);
+        hash2 = computed.longAt(2 * Long.BYTES);
+        hash3 = computed.longAt(3 * Long.BYTES);
+        isHashed = true;
+    }
+
+    /** The same leaves below new branches, whose hashes are not cached. */
+    static @Nullable TrieNode unhashed(@Nullable TrieNode node) {
+        return node instanceof TrieBranch branch
+                ? new TrieBranch(unhashed(branch.left()), unhashed(branch.right()))
+                : node;
     }
 
     /** Writes the hash of a subtree, after {@link #cacheHash}. */
@@ -176,7 +195,7 @@ abstract sealed class TrieNode permits TrieLeaf, TrieBranch {
         return node instanceof TrieLeaf leaf && !leaf.hasKey(key) ? leaf : null;
     }
 
-    private static @Nullable TrieNode joined(@Nullable TrieNode left, @Nullable TrieNode right) {
+    static @Nullable TrieNode joined(@Nullable TrieNode left, @Nullable TrieNode right) {
         if (left == null && (right == null || right instanceof TrieLeaf)) {
             return right;
         }

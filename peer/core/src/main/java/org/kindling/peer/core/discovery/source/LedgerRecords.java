@@ -3,6 +3,7 @@ package org.kindling.peer.core.discovery.source;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -119,7 +120,8 @@ public final class LedgerRecords implements PeerSource {
 
     private long pauseMillis(DiscoveryContext context) {
         boolean hasGrown = !context.tip().block().equals(scanStart);
-        boolean hasMore = cursor != null || hasGrown;
+        // The chain of a lone validator grows during every search, so only new blocks are worth another at once.
+        boolean hasMore = cursor != null || (hasGrown && Objects.equals(emptyFrom, scanStart));
         if (!hasMore || records.size() >= RECORDS_MAX) {
             return LONG_PAUSE_MILLIS;
         }
@@ -139,11 +141,11 @@ public final class LedgerRecords implements PeerSource {
         }
         transactionsRead = 0;
         blocksRead++;
-        if (blocksRead < BLOCKS_MAX && !block.id().equals(emptyFrom)) {
-            return Optional.of(block.header().parent());
+        boolean isLast = blocksRead >= BLOCKS_MAX || block.id().equals(emptyFrom);
+        if (recordsFound == 0 && (isLast || block.height().value() == 1)) {
+            emptyFrom = scanStart;
         }
-        emptyFrom = recordsFound == 0 ? scanStart : emptyFrom;
-        return Optional.empty();
+        return isLast ? Optional.empty() : Optional.of(block.header().parent());
     }
 
     private void readTransaction(Transaction transaction) {

@@ -18,7 +18,7 @@ class TrieAssemblyTest {
 
     private final Random random = new Random(43);
     private final StateTrie trie = randomTrie();
-    private final TrieAssembly assembly = new TrieAssembly(trie.root());
+    private final TrieAssembly assembly = new TrieAssembly(trie.root(), Bytes.EMPTY);
 
     private StateTrie randomTrie() {
         StateTrie made = StateTrie.EMPTY;

@@ -140,6 +140,27 @@ class LedgerRecordsTest {
     }
 
     @Test
+    void aLonePeerReadsAShortChainWithoutRecordsOnce() {
+        IntStream.range(0, 100).forEach(i -> inscribe(List.of()));
+
+        scanUntil(() -> now > 180_000);
+
+        assertThat(reads).isBetween(100, 110);
+    }
+
+    @Test
+    void aChainThatGrowsDuringTheSearchIsNotReadAgainAtOnce() {
+        inscribe(of(1, 1));
+        IntStream.range(0, 100).forEach(i -> inscribe(List.of()));
+        scanUntil(() -> reads > 0);
+        inscribe(List.of());
+
+        scanUntil(() -> now >= 60_000);
+
+        assertThat(found).hasSize(1);
+    }
+
+    @Test
     void scanRestartsAtTheTipAfterTheEnd() {
         inscribe(of(1, 10));
 

@@ -97,7 +97,7 @@ public final class RouterPairs extends HomeScenario {
         int size = groupSize(isByNeighbour);
         int pairs = run.founders() / size;
         IntStream.range(0, pairs).forEach(pair -> simulation.addTracker(tracker(pair)));
-        // Only the first dial to an introducer shows which port the router uses.
+        // After a failed first dial to its introducer, a home needs minutes to learn which port its router uses.
         run.startPeers(simulation.peers().stream()
                 .filter(peer -> peer.home().isEmpty())
                 .toList());

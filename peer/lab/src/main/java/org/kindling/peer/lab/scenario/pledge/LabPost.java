@@ -1,7 +1,10 @@
 package org.kindling.peer.lab.scenario.pledge;
 
 import java.util.ArrayDeque;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -22,8 +25,10 @@ import org.kindling.peer.lab.engine.LabRegister;
 import org.kindling.peer.lab.scenario.StepRegister;
 import org.kindling.peer.lab.scenario.membership.LabClub;
 import org.kindling.protocol.ledger.Block;
+import org.kindling.protocol.ledger.Pledge;
 import org.kindling.protocol.ledger.Slot;
 import org.kindling.protocol.ledger.Transaction;
+import org.kindling.protocol.proof.Letter;
 import org.kindling.protocol.proof.ValidatorStep;
 
 /** Runs the {@link Post} of one simulated peer, from a start until its crash. */
@@ -41,6 +46,7 @@ final class LabPost implements PostAction.Cases {
 
     private static final class Disk implements ExitChoices.Store {
         private List<ExitChoice> choices = List.of();
+        private final Map<Pledge, Letter> contradictions = new LinkedHashMap<>();
 
         @Override
         public List<ExitChoice> read() {
@@ -153,6 +159,21 @@ final class LabPost implements PostAction.Cases {
                 envelope,
                 answer -> deliver(new PostEvent.Done<>(outcome, answer)),
                 cause -> deliver(new PostEvent.Failed(outcome, cause)));
+    }
+
+    @Override
+    public void keep(Letter letter) {
+        disk.contradictions.put(letter.pledge(), letter);
+    }
+
+    @Override
+    public void readKept(Pledge pledge, Pending<Optional<Letter>> outcome) {
+        work(() -> Optional.ofNullable(disk.contradictions.get(pledge)), outcome);
+    }
+
+    @Override
+    public void dropKept(Pledge pledge) {
+        disk.contradictions.remove(pledge);
     }
 
     @Override

@@ -1,14 +1,16 @@
 package org.kindling.peer.lab.scenario.pledge;
 
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import org.kindling.peer.core.chain.entry.StoredPartner;
 import org.kindling.peer.core.chain.register.PledgeRegister;
 import org.kindling.peer.core.chain.register.SentPayments;
 import org.kindling.peer.core.chain.trie.StateTrie;
-import org.kindling.peer.core.pledge.Letters;
 import org.kindling.peer.lab.engine.LabPeer;
+import org.kindling.protocol.Bytes;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.KeyPair;
 import org.kindling.protocol.ledger.Account;
@@ -26,22 +28,26 @@ import org.kindling.protocol.ledger.Slot;
 import org.kindling.protocol.ledger.Vote;
 import org.kindling.protocol.proof.AccountPath;
 import org.kindling.protocol.proof.Evidence;
+import org.kindling.protocol.proof.JournalPage;
 import org.kindling.protocol.proof.ValidatorStep;
 
 /** The validators of a ledger sign a state of their choosing, and an accomplice reports it to the other ledger. */
 public final class LyingValidators {
     private final List<KeyPair> keys;
+    private final KeyPair thief;
     private final Address accomplice;
     private final SplittableRandom random;
 
-    public LyingValidators(List<KeyPair> keys, Address accomplice, SplittableRandom random) {
+    public LyingValidators(List<KeyPair> keys, KeyPair thief, SplittableRandom random) {
         this.keys = keys;
-        this.accomplice = accomplice;
+        this.thief = thief;
+        this.accomplice = Address.of(thief.publicKey());
         this.random = random;
     }
 
     /**
      * The state confirms any payments, and has one of just as much as the pledge can pay, a unit more, or any amount.
+     * That of a checked child mostly has {@link Forgeries} instead.
      *
      * @param liar a peer of the lying ledger
      * @param at a peer of the victim
@@ -59,33 +65,52 @@ public final class LyingValidators {
         long confirmed =
                 count == 0 ? outbox.before() : outbox.payments().get(count - 1).total();
         long most = stored.available() + confirmed - stored.confirmed();
-        long units = List.of(most, most + 1, stored.held() + 1, random.nextLong(most + 2))
+        long units = List.of(most, most + 1, stored.held() + 1, random.nextLong(Math.max(0, most) + 2))
                 .get(random.nextInt(4));
         Remittance invented = new Remittance(accomplice, "", accomplice, Amount.of(Math.max(1, units)), "");
-        Remittance.Batch batch = new Remittance.Batch(stored.inbox(), stored.received(), List.of(invented));
-        boolean ends = random.nextInt(4) == 0;
+        List<JournalPage> pages = stored.isChecked()
+                ? Forgeries.of(stored, List.of(liar, at), thief, random)
+                        .pages(liar.plan().spec())
+                : List.of();
+        List<Remittance> paid = pages.isEmpty() || random.nextInt(8) == 0
+                ? List.of(invented)
+                : pages.get(0).remittances();
+        Remittance.Batch batch = new Remittance.Batch(stored.inbox(), stored.received(), paid);
+        boolean ends = random.nextInt(stored.isChecked() ? 16 : 4) == 0;
         Partnership.Status status =
                 new Partnership.Status(ends ? Partnership.Stage.ENDING : Partnership.Stage.OPEN, confirmed);
-        StateTrie state = StateTrie.EMPTY
-                .with(Evidence.statusOf(pledge), new Account(Amount.ZERO, status.stored()))
-                .with(Evidence.endOf(pledge, batch), new Account(Amount.ZERO, batch.after()));
+        boolean pays = !paid.isEmpty() && (!ends || random.nextBoolean());
+        Map<Address, Long> entries = new LinkedHashMap<>();
+        entries.put(Evidence.statusOf(pledge), status.stored());
+        pages.forEach(page -> entries.put(page.endOf(pledge), page.after()));
+        if (pays && pages.isEmpty()) {
+            entries.put(Evidence.endOf(pledge, batch), batch.after());
+        }
+        boolean isChecked = stored.isChecked() && (!pages.isEmpty() || random.nextBoolean());
+        if (isChecked) {
+            entries.put(JournalPage.lengthOf(pledge), stored.journal().taken() + random.nextInt(4));
+        }
+        StateTrie state = stateWith(entries);
         ValidatorStep.Certified step = certified(trusted.get(), state.root(), liar);
-        boolean pays = !ends || random.nextBoolean();
-        List<AccountPath> paths = Letters.entries(pledge, pays ? List.of(batch) : List.of()).stream()
+        List<AccountPath> paths = entries.keySet().stream()
                 .map(entry -> state.proof(entry).pathOf(entry))
                 .toList();
+        PledgeAct.Sighting seen = new PledgeAct.Sighting(
+                state.root(), Optional.of(Evidence.anchor(step)), step.target().timeMillis(), status);
+        Bytes evidence = new Evidence(
+                        Optional.empty(), List.of(step), Optional.of(step.target()), paths, isChecked, pages)
+                .encoded();
+        Hash digest = outbox.digestAt(confirmed).orElseThrow();
         SimulatedLedger.force(
-                at,
-                new PledgeAct.Report(
-                        pledge,
-                        new PledgeAct.Sighting(
-                                state.root(),
-                                Optional.of(Evidence.anchor(step)),
-                                step.target().timeMillis(),
-                                status),
-                        outbox.digestAt(confirmed).orElseThrow(),
-                        pays ? batch : Remittance.Batch.NONE,
-                        new Evidence(Optional.empty(), List.of(step), Optional.of(step.target()), paths).encoded()));
+                at, new PledgeAct.Report(pledge, seen, digest, pays ? batch : Remittance.Batch.NONE, evidence));
+    }
+
+    private static StateTrie stateWith(Map<Address, Long> entries) {
+        StateTrie state = StateTrie.EMPTY;
+        for (Map.Entry<Address, Long> entry : entries.entrySet()) {
+            state = state.with(entry.getKey(), new Account(Amount.ZERO, entry.getValue()));
+        }
+        return state;
     }
 
     /** A block of the present time with this state, which is its own source and target. */

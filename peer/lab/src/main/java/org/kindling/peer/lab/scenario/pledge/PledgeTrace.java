@@ -40,6 +40,8 @@ public final class PledgeTrace {
     private void add(PledgeAct act, long millis) {
         if (act instanceof PledgeAct.Send send) {
             sent.add(send.payment());
+        } else if (act instanceof PledgeAct.Withdraw taken) {
+            sent.add(taken.payment());
         } else if (act instanceof PledgeAct.Report report) {
             arrived.addAll(report.batch().payments());
             hasSeenEnd |= report.seen().status().hasEnded();

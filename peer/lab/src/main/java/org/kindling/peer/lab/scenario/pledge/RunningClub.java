@@ -29,6 +29,7 @@ import org.kindling.protocol.ledger.RuleSet;
 import org.kindling.protocol.ledger.Voting;
 import org.kindling.protocol.proof.Charter;
 import org.kindling.protocol.proof.Introduction;
+import org.kindling.protocol.proof.JournalPage;
 
 /** A private network of validators, with a treasury and without rewards or fees, as one of a scenario's ledgers. */
 final class RunningClub {
@@ -49,20 +50,26 @@ final class RunningClub {
      * @param validators the first of the peers
      */
     RunningClub(ScenarioRun whole, Lockstep lockstep, int number, int validators, int peers) {
+        this(whole, lockstep, number, new Rules(validators, /* isChecked= */ false), peers);
+    }
+
+    RunningClub(ScenarioRun whole, Lockstep lockstep, int number, Rules rules, int peers) {
         long seed = whole.simulation().random().stream("ledger", number).nextLong();
-        this.run = new ScenarioRun(seed, peers, new Rules(validators));
+        this.run = new ScenarioRun(seed, peers, rules);
         this.ledger = lockstep.add(run.simulation());
         this.treasury = Collections.min(run.participants().operators(), Comparator.comparing(KeyPair::publicKey));
         run.simulation().peers().forEach(run.simulation()::start);
     }
 
     /** Only the network of a scenario; the outer one runs it. */
-    private static final class Rules extends Scenario {
+    static final class Rules extends Scenario {
         private final int validators;
+        private final boolean isChecked;
 
-        Rules(int validators) {
+        Rules(int validators, boolean isChecked) {
             super("ledger", validators, "One of several ledgers.");
             this.validators = validators;
+            this.isChecked = isChecked;
         }
 
         @Override
@@ -79,7 +86,7 @@ final class RunningClub {
                             usual.name(),
                             usual.genesisTimeMillis(),
                             usual.addressPrefix(),
-                            usual.rulesId(),
+                            isChecked ? JournalPage.RULES_ID : usual.rulesId(),
                             usual.rules(),
                             Amount.ZERO,
                             Amount.ZERO,

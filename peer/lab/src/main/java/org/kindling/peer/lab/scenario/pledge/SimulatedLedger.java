@@ -18,7 +18,9 @@ import org.kindling.peer.club.claims.step.EndingPledges;
 import org.kindling.peer.club.claims.step.Submitter;
 import org.kindling.peer.club.partners.PartnerAnswers;
 import org.kindling.peer.club.partners.step.Post;
+import org.kindling.peer.core.chain.entry.CheckedAccount;
 import org.kindling.peer.core.chain.entry.StateView;
+import org.kindling.peer.core.chain.entry.StoredPartner;
 import org.kindling.peer.core.chain.register.PledgeRegister;
 import org.kindling.peer.core.pledge.ChildExit;
 import org.kindling.peer.core.pledge.PledgeClaims;
@@ -155,6 +157,18 @@ public final class SimulatedLedger {
         running.simulation().submit(running, body.sign(key));
     }
 
+    /** As {@code kindling child leave} does with the key of an account in a checked child. */
+    public static void leave(LabPeer running, Pledge pledge, KeyPair key, Address owner) {
+        StoredPartner child = state(running).partner(pledge);
+        CheckedAccount account = child.account(Address.of(key.publicKey()));
+        PledgeAct.Choice choice =
+                PledgeAct.Choice.signed(pledge, key, account.owner().orElse(owner));
+        long total = child.status().hasEnded() ? 0 : account.spent() + account.balance();
+        if (account.balance() > 0) {
+            send(running, key, Payload.Pledging.free(new PledgeAct.Leave(pledge, choice, total)));
+        }
+    }
+
     /** Submits a free claim without asking whether the ledger allows it. */
     static void force(LabPeer running, PledgeAct claim) {
         send(running, claim.pledge().collector(), Payload.Pledging.free(claim));
@@ -208,7 +222,7 @@ public final class SimulatedLedger {
                 .map(partner -> PartnerAnswers.partner(state(running), prefix, partner, Post.Contact.NONE));
     }
 
-    /** Whether the plan of an exit lets the operator show a copy of a child of this ledger. */
+    /** Whether the operator shows a copy of a child of this ledger: it overrules the plan only for a silent child. */
     public boolean mayExit(LabPeer running, Pledge pledge, SimulatedLedger child, LabPeer copy) {
         Hash own = Charter.of(running.plan().spec()).fingerprint();
         boolean isFork =
@@ -218,6 +232,7 @@ public final class SimulatedLedger {
         Instant now = Instant.ofEpochMilli(running.clockMillis());
         return other(running, pledge)
                 .flatMap(known -> ExitPlan.begin(shown, known, now))
+                .flatMap(ExitPlan.StillRuns::until)
                 .isEmpty();
     }
 

@@ -234,6 +234,10 @@ public final class LabTreasurer {
         vote(Payload.Configure.of(setting, random.nextLong(setting.least(), setting.most() + 1)));
     }
 
+    public void switchPrivacy() {
+        vote(Payload.Configure.of(Setting.PRIVATE_DEBTS, state.areDebtsPrivate() ? 0 : 1));
+    }
+
     public void chooseStall(long millis) {
         vote(Payload.Configure.of(Setting.STALL, millis));
     }

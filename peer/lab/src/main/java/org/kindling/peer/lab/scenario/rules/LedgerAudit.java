@@ -230,6 +230,9 @@ public final class LedgerAudit {
         block.votes().ruleChange().ifPresent(change -> rules = change.content().rules());
         powers.follow(rules);
         for (Transaction transaction : block.transactions()) {
+            if (Payloads.isSalt(transaction)) {
+                continue;
+            }
             checkSigners(transaction.failed().orElse(transaction));
             if (transaction.body().validUntil() instanceof Expiry.AtTime expiry
                     && now > expiry.lastMillis()

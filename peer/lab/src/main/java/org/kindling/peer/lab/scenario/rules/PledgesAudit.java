@@ -7,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -23,6 +24,7 @@ import org.kindling.protocol.ledger.Pledge;
 import org.kindling.protocol.ledger.PledgeAct;
 import org.kindling.protocol.ledger.Remittance;
 import org.kindling.protocol.ledger.Tab;
+import org.kindling.protocol.proof.Evidence;
 
 /** An auditor's notes about tabs and partnerships. As {@link BooksAudit}, it shares no code with the rules. */
 final class PledgesAudit {
@@ -49,6 +51,7 @@ final class PledgesAudit {
         private final long openedAt;
         private final List<Remittance> underWay = new ArrayList<>();
         private final Set<PublicKey> exited = new HashSet<>();
+        private Optional<CheckedAudit> checked = Optional.empty();
         private long held;
         private long confirmed;
         private long returned;
@@ -69,6 +72,12 @@ final class PledgesAudit {
 
         long unitsUnderWay() {
             return underWay.stream().mapToLong(one -> one.amount().units()).sum();
+        }
+
+        /** No deposit comes back from a checked child. */
+        void keepDeposits() {
+            confirmed += unitsUnderWay();
+            underWay.clear();
         }
 
         boolean hasEnded() {
@@ -140,6 +149,10 @@ final class PledgesAudit {
                 "the state has another stage or total of a tab"));
         sides.forEach((pledge, side) -> {
             StoredPartner stored = state.partner(pledge);
+            side.checked.ifPresent(accounts -> accounts.compare(stored));
+            if (side.checked.isPresent() && !stored.stage().isBefore(Partnership.Stage.DECIDED)) {
+                side.keepDeposits();
+            }
             expect(
                     stored.confirmed() == side.confirmed
                             && stored.returned() == side.returned
@@ -205,6 +218,7 @@ final class PledgesAudit {
                     "a partnership is paid out before the end of its notice");
             side.isDecided = true;
             side.hasPaidOut = true;
+            side.checked.ifPresent(any -> side.keepDeposits());
             return side;
         }
 
@@ -260,6 +274,10 @@ final class PledgesAudit {
                 expect(sides.put(act.pledge(), side) == null, "a partnership is opened twice");
                 side.held = act.role() == Role.PARENT ? 0 : act.terms().limit().units();
                 reserve(act.pledge(), side.held);
+                side.checked = Evidence.decode(act.evidence())
+                        .filter(given -> given.isChecked() && act.role() == Role.PARENT)
+                        .flatMap(Evidence::charter)
+                        .map(child -> new CheckedAudit(child.network(), PledgesAudit.this::expect));
             };
         }
 
@@ -275,6 +293,7 @@ final class PledgesAudit {
                 expect(side.hasSeenOther && !side.hasEnded(), "a payment to a ledger that is no partner");
                 expect(act.payment().payer().equals(Address.of(sender)), "a payment in the name of another account");
                 side.underWay.add(act.payment());
+                side.checked.ifPresent(accounts -> accounts.deposit(act.payment()));
                 side.held += act.payment().amount().units();
                 expect(
                         side.held
@@ -299,6 +318,7 @@ final class PledgesAudit {
             return () -> {
                 Side side = side(act);
                 Partnership.Status status = act.seen().status();
+                side.checked.ifPresent(accounts -> accounts.report(act, now));
                 while (side.confirmed < status.received() && !side.underWay.isEmpty()) {
                     expect(!side.hasPaidOut, "a payment is confirmed after the decision");
                     side.confirmed += side.underWay.remove(0).amount().units();
@@ -323,7 +343,7 @@ final class PledgesAudit {
             if (status.hasEnded()) {
                 side.endedAt = Math.min(side.endedAt, now);
                 side.isDecided = side.role != Role.CHILD;
-            } else if (side.role == Role.PARENT && side.hasEnded()) {
+            } else if (side.role == Role.PARENT && side.hasEnded() && side.checked.isEmpty()) {
                 side.noticeFrom = Math.min(side.noticeFrom, now);
             }
         }
@@ -334,8 +354,11 @@ final class PledgesAudit {
                 Side side = side(act);
                 boolean isSilent = side.role == Role.PARENT && now >= side.openedAt + side.terms.silenceMillis();
                 expect(powers.isAdmin(sender) || isSilent && powers.isMember(sender), "a stranger ends a partnership");
-                expect(!side.hasEnded(), "a partnership ends twice");
+                expect(
+                        !side.hasEnded() || side.checked.isPresent() && side.noticeFrom == NEVER,
+                        "a partnership ends twice");
                 side.end(now);
+                side.checked.ifPresent(any -> side.noticeFrom = now);
             };
         }
 
@@ -356,6 +379,7 @@ final class PledgesAudit {
         @Override
         public Runnable exit(PledgeAct.Exit act) {
             return () -> {
+                side(act).checked.ifPresent(accounts -> exit(accounts, act));
                 Side side = decided(act);
                 expect(side.role == Role.PARENT, "an exit from a ledger that is no child");
                 for (PledgeAct.Balance balance : act.balances()) {
@@ -363,11 +387,41 @@ final class PledgesAudit {
                     expect(side.exited.add(account), "an account exits twice");
                     expect(
                             !balance.choice().approvals().isEmpty()
+                                    || side.checked.isPresent()
                                     || powers.isMember(account)
                                     || powers.isTreasury(account),
                             "an exit without a signature goes to a stranger");
                     pay(side, balance.choice().payee(), balance.amount());
                 }
+            };
+        }
+
+        private void exit(CheckedAudit accounts, PledgeAct.Exit act) {
+            Side side = side(act);
+            for (PledgeAct.Balance balance : act.balances()) {
+                Address account = Address.of(balance.choice().account());
+                if (accounts.waits(account, now - side.terms.noticeMillis())) {
+                    side.endedAt = Math.min(side.endedAt, now);
+                    side.isDecided = true;
+                }
+                accounts.payOwner(account, balance.choice().payee(), balance.amount());
+            }
+        }
+
+        @Override
+        public Runnable leave(PledgeAct.Leave act) {
+            return () -> side(act).checked.orElseThrow().leave(sender, act, now);
+        }
+
+        /** The audit of the parent knows the notice. */
+        @Override
+        public Runnable withdraw(PledgeAct.Withdraw act) {
+            return () -> {
+                Side side = side(act);
+                expect(side.role == Role.CHILD && !side.hasEnded(), "a withdrawal outside a running child");
+                side.underWay.add(act.payment());
+                side.held += act.payment().amount().units();
+                pay(act.pledge(), act.payment().payer(), -act.payment().amount().units());
             };
         }
 

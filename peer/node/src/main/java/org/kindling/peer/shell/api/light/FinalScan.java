@@ -18,6 +18,7 @@ import org.kindling.peer.shell.disk.Excerpt;
 import org.kindling.peer.shell.disk.Index;
 import org.kindling.peer.shell.disk.Location;
 import org.kindling.peer.shell.disk.index.HistoryLines;
+import org.kindling.protocol.internal.Payloads;
 import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Block;
 import org.kindling.protocol.ledger.BlockHeader;
@@ -72,7 +73,9 @@ record FinalScan(LedgerAnswers ledger, Set<Address> addresses, Set<FinalEvent.Ki
             }
             for (Location location : block.get().transactions()) {
                 Cursor at = new Cursor(height, location.position().index());
-                Delivery delivery = at.isAfter(after) ? delivery(location.transaction(), visibility) : Delivery.SKIP;
+                Delivery delivery = at.isAfter(after) && !Payloads.isSalt(location.transaction())
+                        ? delivery(location.transaction(), visibility)
+                        : Delivery.SKIP;
                 if (delivery == Delivery.REFUSE) {
                     return Optional.of(new Batch(events, end, Optional.of(at)));
                 }

@@ -101,14 +101,18 @@ public enum ApiError {
     ADMINISTRATORS_ONLY(
             detail -> new Problem(403, "administrators-only", "Refused", detail),
             "a phone gets this only in a private network, as an administrator or a signer of the treasury; 'kindling statement --with-proof' works at any peer"),
-    CONTAINS_SECRET(
-            detail -> new Problem(409, "contains-secret", "The proof would show the secret", detail),
-            "the secret of the network was renewed since the first day, so the proof would show it; if the auditor may know it, add --with-secret (secret=true); if not, do the same, and then run 'kindling member renew-secret' before you hand over the file"),
+    CONTAINS_SECRET(detail -> new Problem(409, "contains-secret", "The proof would show the secret", detail), "%s"),
     NOT_STORING(ApiError::fileRefused, "%s"),
     SHARE_FULL(ApiError::fileRefused, "%s"),
     QUOTA_FULL(ApiError::fileRefused, "%s"),
     DISK_FULL(ApiError::fileRefused, "%s"),
     WRONG_CONTENT(ApiError::fileRefused, "%s"),
+    CONTENT_UNPROVEN(
+            ApiError::fileRefused,
+            "this peer has not got the bytes from the owner of this file; the owner can add it again here"),
+    CONTENT_CLAIMED(
+            ApiError::fileRefused,
+            "another member has listed the same bytes without uploading them, and could read your receipt; take yours back with 'kindling file remove', scan or save it anew, and add that file"),
     WRONG_RANGE(detail -> new Problem(416, "wrong-range", "Range not satisfiable", detail), "the file has %s bytes"),
     FILE_UNAVAILABLE(Problem::unavailable, "%s"),
     TOO_MANY_TRANSFERS(

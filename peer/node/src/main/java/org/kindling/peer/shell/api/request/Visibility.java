@@ -16,6 +16,8 @@ import org.kindling.protocol.ledger.Setting;
 import org.kindling.protocol.ledger.Tab;
 import org.kindling.protocol.ledger.Transaction;
 import org.kindling.protocol.ledger.TransactionBody;
+import org.kindling.protocol.proof.Evidence;
+import org.kindling.protocol.proof.JournalPage;
 
 /**
  * What a request may read of the books. docs/trust.md states the rules.
@@ -113,10 +115,19 @@ public record Visibility(boolean isRestricted, Set<Address> own, boolean isForme
         return act.tabConcerned()
                 .map(this::shows)
                 .orElseGet(() -> isSent
+                        || act instanceof PledgeAct.Withdraw taken
+                                && shows(taken.payment().payer())
                         || !act.payouts().isEmpty()
                                 && act.payouts().stream()
                                         .map(PledgeAct.Payout::to)
-                                        .allMatch(this::shows));
+                                        .allMatch(this::shows)
+                                && hasOnlyPayouts(act));
+    }
+
+    /** A report of a checked child may also have the payments between its accounts. */
+    private static boolean hasOnlyPayouts(PledgeAct act) {
+        return Evidence.journal(act).stream()
+                .allMatch(each -> JournalPage.remittance(each).isPresent());
     }
 
     private boolean shows(Payload.Configure vote) {

@@ -185,11 +185,9 @@ final class Intake {
 
     private Future<?> handOver(List<Item> some) {
         List<Future<Verdict>> verdicts = new ArrayList<>(some.size());
-        for (Item item : some) {
-            Future<Verdict> verdict = undecided == null
-                    ? peer.submit(item.transaction())
-                    : peer.submitWithoutReplacing(item.transaction());
-            verdicts.add(verdict.andThen(item::settle));
+        List<Transaction> transactions = some.stream().map(Item::transaction).toList();
+        for (Future<Verdict> verdict : peer.submitAll(transactions, /* mayReplace= */ undecided == null)) {
+            verdicts.add(verdict.andThen(some.get(verdicts.size())::settle));
         }
         return verdicts.size() == 1 ? verdicts.get(0) : Future.join(verdicts);
     }

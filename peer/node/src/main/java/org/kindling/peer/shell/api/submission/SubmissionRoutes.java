@@ -41,6 +41,7 @@ import org.kindling.protocol.ledger.Transaction;
 /** Handler of submitted transactions, one or many in a request. */
 public final class SubmissionRoutes {
 
+    private static final String ALL_NEW = "allNew";
     private static final String FORM = "{\"transaction\": \"...\"} with the canonical bytes in Base64";
     /** Allows for a slow disk. */
     private static final long SETTLING_MILLIS = 8_000;
@@ -162,8 +163,18 @@ public final class SubmissionRoutes {
         Future.join(all.stream().map(Submission::answer).toList()).onComplete(answered -> ended.tryComplete());
         return ended.future().map(done -> {
             context.vertx().cancelTimer(timer);
-            return all.stream().map(each -> each.answerSoFar(context)).toList();
+            List<Answer> answers =
+                    all.stream().map(each -> each.answerSoFar(context)).toList();
+            if (answers.stream().allMatch(answer -> answer instanceof Answer.Taken taken && taken.status() == 202)) {
+                context.put(ALL_NEW, answers.size());
+            }
+            return answers;
         });
+    }
+
+    /** The transactions of an answered request; 0 if one was refused or known before. */
+    public static int countIfAllNew(RoutingContext context) {
+        return context.get(ALL_NEW, 0);
     }
 
     private Submission submitOne(

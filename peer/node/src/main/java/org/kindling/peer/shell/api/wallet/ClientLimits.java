@@ -23,6 +23,7 @@ import org.kindling.tracker.http.ForwardedFor;
 final class ClientLimits {
     static final int POINTS_PER_SECOND = 50;
     static final int POINTS_MAX = 200;
+    static final int PAYMENTS_PER_SECOND = 2_000;
 
     private static final int CLIENTS_MAX = 65_536;
     private static final long REFUSAL_DELAY_MILLIS = 1_000;
@@ -31,6 +32,7 @@ final class ClientLimits {
     private final TrustedProxies proxies;
     private final LongSupplier clockMillis;
     private final BoundedMap<Bytes, TokenBucket> buckets = new BoundedMap<>(CLIENTS_MAX);
+    private final BoundedMap<Bytes, TokenBucket> payments = new BoundedMap<>(CLIENTS_MAX);
 
     ClientLimits(Vertx vertx, TrustedProxies proxies, LongSupplier clockMillis) {
         this.vertx = vertx;
@@ -58,6 +60,17 @@ final class ClientLimits {
                                 "send fewer requests, or use another peer")
                         .answer(context));
         return false;
+    }
+
+    /** Charges a member for accepted transactions in place of these points, unless it makes too many. */
+    void exchange(PublicKey member, int transactions, double points) {
+        long nowMillis = clockMillis.getAsLong();
+        TokenBucket allowed = payments.computeIfAbsent(
+                member.bytes(), any -> new TokenBucket(PAYMENTS_PER_SECOND, PAYMENTS_PER_SECOND, nowMillis));
+        TokenBucket charged = buckets.get(member.bytes());
+        if (charged != null && allowed.take(transactions, nowMillis)) {
+            charged.refund(points);
+        }
     }
 
     Bytes client(RoutingContext context, Optional<PublicKey> member) {

@@ -196,7 +196,8 @@ final class PrivateDebts {
                                             .map(RequestRegister.Entry::request)
                                             .filter(visibility::shows)
                                             .flatMap(provable::ofRequest),
-                                    known.value().partners().stream().flatMap(provable::ofPartner),
+                                    known.value().partners().stream()
+                                            .flatMap(partner -> provable.ofPartner(partner, visibility)),
                                     newestOwn(known.value().tabs(), visibility).flatMap(ProvableAddresses::ofTab))
                             .takeWhile(any -> !left.isEmpty())
                             .forEach(addresses ->

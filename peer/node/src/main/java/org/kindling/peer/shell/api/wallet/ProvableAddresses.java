@@ -14,6 +14,7 @@ import org.kindling.peer.core.chain.entry.StoredPartner;
 import org.kindling.peer.core.chain.entry.StoredTabs;
 import org.kindling.peer.core.chain.entry.StoredTopics;
 import org.kindling.peer.core.chain.register.PledgeRegister;
+import org.kindling.peer.shell.api.request.Visibility;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.internal.EntryKind;
@@ -124,15 +125,18 @@ record ProvableAddresses(StateView state) {
         return Stream.of(StoredTabs.dueEntry(pledge), EntryKind.PAUSED_BEFORE.at(StoredTabs.dueEntry(pledge), 0));
     }
 
-    /** Its name, terms, status, totals and units, its notice, and the silence of a child. */
-    Stream<Address> ofPartner(PledgeRegister.Partner partner) {
+    /** Its name, terms, status, totals and units, its notice, the silence of a child, and the own accounts in it. */
+    Stream<Address> ofPartner(PledgeRegister.Partner partner, Visibility visibility) {
         StoredPartner stored = state.partner(partner.pledge());
         Address heard = EntryKind.CHILD_HEARD.at(partner.pledge().address(), 0);
         return Stream.of(
                         Stream.of(stored.nameEntry(partner.open().name()), heard, EntryKind.PAUSED_BEFORE.at(heard, 0)),
                         Stream.of(partner.pledge().address()),
                         ofNotice(partner.pledge()),
-                        stored.lastingEntries())
+                        stored.lastingEntries(),
+                        partner.owners().stream()
+                                .filter(choice -> visibility.shows(choice.payee()))
+                                .flatMap(choice -> stored.account(choice).entries()))
                 .flatMap(some -> some);
     }
 

@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import org.kindling.api.PeerRoutes;
 import org.kindling.api.SessionRoutes;
 import org.kindling.http.ApiHttp;
 import org.kindling.http.PathMethods;
@@ -23,6 +24,7 @@ import org.kindling.peer.shell.api.request.Readers;
 import org.kindling.peer.shell.api.request.Requester;
 import org.kindling.peer.shell.api.request.RouteTable;
 import org.kindling.peer.shell.api.request.Visibility;
+import org.kindling.peer.shell.api.submission.SubmissionRoutes;
 import org.kindling.protocol.Bytes;
 
 /**
@@ -39,6 +41,9 @@ final class PublicRoutes {
 
     /** About four ids of transactions. */
     private static final double URI_CHARACTERS_PER_POINT = 256;
+
+    /** A submission, and the question for its nonce with an address in the URI. */
+    private static final double ROUND = 2 * (FILE + Readers.FROM_MEMORY) + 0.25;
 
     private static final Visibility NOTHING = new Visibility(true, Set.of());
     private static final String REQUESTER = "requester";
@@ -147,10 +152,21 @@ final class PublicRoutes {
                             Math.min(BODY_BYTES_MAX, Math.max(0, context.body().length())) / BODY_BYTES_PER_POINT
                                     + context.request().uri().length() / URI_CHARACTERS_PER_POINT;
                     if (charge(context, row.readers().points() + size)) {
+                        if (row.route().equals(PeerRoutes.SUBMIT_NEXT)) {
+                            context.addHeadersEndHandler(answered -> refund(context, size));
+                        }
                         admitReader(context, row.readers().circle());
                     }
                 })
                 .handler(context -> ApiReply.serve(context, row, context.get(REQUESTER)));
+    }
+
+    /** A member is limited by its payments. What exceeds a KiB for each still costs points. */
+    private void refund(RoutingContext context, double size) {
+        int accepted = SubmissionRoutes.countIfAllNew(context);
+        sessions.of(context.request())
+                .filter(any -> accepted > 0)
+                .ifPresent(session -> limits.exchange(session.key(), accepted, ROUND + Math.min(size, accepted)));
     }
 
     private void admitReader(RoutingContext context, Readers.Circle circle) {

@@ -14,11 +14,17 @@ import org.kindling.web.WalletFiles;
 
 /** Serves the files of the wallet, compressed once. They are the same at every peer and tell nothing of its network. */
 final class WalletPage {
-    private final Map<String, Served> files = new HashMap<>();
+    private volatile boolean isPrepared;
+
+    /** Prepared at the first request, because that would be a tenth of a peer's start. */
+    private static final class Prepared {
+        static final Map<String, Served> FILES = prepare();
+    }
 
     private record Served(String type, Buffer plain, Buffer compressed, String tag) {}
 
-    WalletPage() {
+    private static Map<String, Served> prepare() {
+        Map<String, Served> files = new HashMap<>();
         for (WalletFiles.Entry file : WalletFiles.all()) {
             byte[] content = file.content().toArray();
             Served served = new Served(
@@ -31,11 +37,28 @@ final class WalletPage {
                 files.put("/", served);
             }
         }
+        return Map.copyOf(files);
     }
 
     /** Passes on a request for any other path. */
     void answer(RoutingContext context) {
-        Served file = files.get(context.request().path());
+        if (context.request().path().startsWith("/v1/")) {
+            context.next();
+        } else if (isPrepared) {
+            serve(context);
+        } else {
+            context.vertx()
+                    .executeBlocking(() -> Prepared.FILES, /* ordered= */ false)
+                    .onSuccess(any -> {
+                        isPrepared = true;
+                        serve(context);
+                    })
+                    .onFailure(context::fail);
+        }
+    }
+
+    private static void serve(RoutingContext context) {
+        Served file = Prepared.FILES.get(context.request().path());
         if (file == null) {
             context.next();
             return;

@@ -255,7 +255,7 @@ public final class DiskIndex extends Index {
     /** Empty in a network without validators. */
     private Optional<ValidatorSteps> steps(IndexTables opened) {
         if (steps == null && spec.voting().isOn()) {
-            steps = new ValidatorSteps(spec, opened, blocks::block);
+            steps = new ValidatorSteps(spec, opened, blocks::writtenBlock);
         }
         return Optional.ofNullable(steps);
     }

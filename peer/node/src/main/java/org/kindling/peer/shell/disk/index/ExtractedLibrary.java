@@ -21,9 +21,9 @@ import org.mapdb.Serializer;
 final class ExtractedLibrary {
     private static final String NAME = "liblz4-java";
 
-    /** Files of this library and directories of the cryptographic one, which are needed only until they are loaded. */
-    private static final Pattern EXTRACTED =
-            Pattern.compile(NAME + "[0-9]+\\.so|amazonCorrettoCryptoProviderNativeLibraries\\.[0-9a-f]+");
+    /** What this library and the cryptographic ones extract, which is needed only until they are loaded. */
+    private static final Pattern EXTRACTED = Pattern.compile(
+            NAME + "[0-9]+\\.so|libnetty_tcnative\\w+\\.so|amazonCorrettoCryptoProviderNativeLibraries\\.[0-9a-f]+");
 
     /** On Linux, lists the files that this process has mapped; a mapped file can be deleted. */
     private static final Path MAPPED = Path.of("/proc/self/maps");

@@ -281,6 +281,10 @@ public final class HistoryLines {
             PledgeAct act = payload.act();
             Address pledge = act.pledge().address();
             flows.merge(pledge, new Flow(Amount.ZERO, act.deposit()), Flow::plus);
+            if (act instanceof PledgeAct.Withdraw taken) {
+                flows.merge(taken.payment().payer(), new Flow(taken.payment().amount(), Amount.ZERO), Flow::plus);
+                credit(List.of(new Payment(pledge, taken.payment().amount())));
+            }
             for (PledgeAct.Payout payout : act.payouts()) {
                 flows.merge(pledge, new Flow(payout.amount(), Amount.ZERO), Flow::plus);
                 credit(List.of(new Payment(payout.to(), payout.amount())));

@@ -22,6 +22,7 @@ import org.kindling.files.FileHash;
 import org.kindling.files.PrivateFiles;
 import org.kindling.peer.boundary.storage.Snapshot;
 import org.kindling.peer.boundary.storage.StateImage;
+import org.kindling.peer.core.chain.trie.Masks;
 import org.kindling.peer.core.chain.trie.StateTrie;
 import org.kindling.protocol.Bytes;
 import org.kindling.protocol.Fault;
@@ -118,7 +119,9 @@ public final class SnapshotFile {
             Map<Address, Account> accounts = readAccounts(in);
             byte[] checksum = sha256.digest();
             require(Bytes.wrap(buffer.readAllBytes()).equals(Bytes.wrap(checksum)), "its checksum does not match");
-            StateTrie state = StateTrie.of(new ListedAccounts(accounts, root));
+            StateImage listed = new ListedAccounts(accounts, root);
+            // A masked root needs the spec, so only the core checks it.
+            StateImage state = Masks.applyTo(listed::account) ? listed : StateTrie.of(listed);
             require(state.root().equals(root), "its accounts do not match its state root");
             return new Snapshot(block, height, state, history, votes);
         } catch (IllegalArgumentException e) {

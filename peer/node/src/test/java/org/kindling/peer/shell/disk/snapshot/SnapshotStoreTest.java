@@ -16,6 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.kindling.peer.boundary.storage.FrozenChain;
 import org.kindling.peer.boundary.storage.Snapshot;
 import org.kindling.peer.boundary.storage.StateImage;
+import org.kindling.peer.core.books.ClubFixture;
 import org.kindling.peer.core.chain.trie.StateTrie;
 import org.kindling.peer.shell.disk.DiskReport;
 import org.kindling.peer.shell.disk.RecordedReports;
@@ -28,6 +29,10 @@ import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Amount;
 import org.kindling.protocol.ledger.Block;
 import org.kindling.protocol.ledger.BlockHeader;
+import org.kindling.protocol.ledger.Height;
+import org.kindling.protocol.ledger.Payload;
+import org.kindling.protocol.ledger.RuleSet;
+import org.kindling.protocol.ledger.Setting;
 
 final class SnapshotStoreTest {
     @TempDir
@@ -53,6 +58,23 @@ final class SnapshotStoreTest {
         assertThat(newest.votes()).isEqualTo(states.get(2).votes());
         assertThat(files()).hasSize(SnapshotStore.KEPT);
         assertThat(reports.lines()).isEmpty();
+    }
+
+    @Test
+    void aMaskedStateComesBackWithItsRoot(@TempDir Path folder) throws Exception {
+        ClubFixture club = new ClubFixture(new RuleSet(4, 0), 1);
+        club.must(ClubFixture.FOUNDER, Payload.Configure.of(Setting.PRIVATE_DEBTS, 1));
+        Path file = folder.resolve("state");
+        SnapshotFile.write(
+                file,
+                club.spec().id(),
+                new Snapshot(
+                        Hash.ZERO, Height.GENESIS, club.state(), MountainRange.EMPTY.append(Hash.ZERO), Bytes.EMPTY));
+
+        StateImage read = SnapshotFile.read(file, club.spec().id()).state();
+
+        assertThat(read.root()).isEqualTo(club.state().root());
+        assertThat(StateTrie.of(read).maskedFor(club.spec())).isEqualTo(club.state());
     }
 
     @Test

@@ -81,7 +81,7 @@ public final class JournalText {
         post(account, "= " + amount(units));
     }
 
-    String amount(long units) {
+    public String amount(long units) {
         return unit.number(units) + symbol();
     }
 
@@ -110,7 +110,7 @@ public final class JournalText {
     }
 
     /** A part of the name of an account. */
-    static String segment(String text) {
+    public static String segment(String text) {
         return plain(text).isEmpty() ? "_" : plain(text).replace(':', '：');
     }
 }

@@ -28,6 +28,9 @@ import org.kindling.protocol.Slug;
 public final class StatementJournal {
     private static final String MEMBERS = "members";
 
+    /** Has what a fork books for an earlier day, until the member's account takes it. */
+    private static final Account BEFORE_FORK = new Account("liabilities:before fork", AccountType.LIABILITY);
+
     private final StatementAnswer statement;
     private final boolean isTyped;
     private final Optional<ClubAccounts> club;
@@ -163,6 +166,10 @@ public final class StatementJournal {
         balances.merge(account, units, Long::sum);
         String counted = closing.containsKey(account) ? sinceFork(date) : date;
         journal.post(account, journal.amount(units) + (counted.equals(date) ? "" : "  ; date:" + counted));
+        if (club.isPresent() && !counted.equals(date)) {
+            journal.post(BEFORE_FORK, units);
+            journal.post(BEFORE_FORK, journal.amount(-units) + "  ; date:" + counted);
+        }
     }
 
     private Account account(Optional<Party> party, Row row) {

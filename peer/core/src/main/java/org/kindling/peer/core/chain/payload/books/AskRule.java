@@ -27,7 +27,8 @@ public record AskRule(Payload.Ask payload) implements PayloadRule {
     }
 
     static Optional<Fault> newRequestFault(StateView state, Request request) {
-        if (!state.progress(request).equals(Progress.NONE)) {
+        if (!state.progress(request).equals(Progress.NONE)
+                || !state.progress(state.blinding().twin(request)).equals(Progress.NONE)) {
             return Optional.of(Fault.ALREADY_BOOKED);
         }
         return request.from().equals(request.payee())

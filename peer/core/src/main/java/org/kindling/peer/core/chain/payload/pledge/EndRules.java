@@ -30,6 +30,7 @@ final class EndRules {
         public Optional<Fault> fault(StateView state, RuleContext context) {
             StoredPartner partner = state.partner(act.pledge());
             return PartnerRules.beforeFault(partner.stage(), Partnership.Stage.ENDING)
+                    .filter(any -> !partner.lacksNotice())
                     .or(() -> state.isAdmin(context.sender()) ? Optional.empty() : memberFault(partner, context));
         }
 
@@ -46,7 +47,7 @@ final class EndRules {
 
         @Override
         public void apply(StateEditor state, RuleContext context) {
-            state.editPartner(act.pledge()).end();
+            state.editPartner(act.pledge()).endWithNotice();
         }
     }
 
@@ -86,7 +87,7 @@ final class EndRules {
         }
 
         private Optional<Fault> balancesFault(StateView state, Hash root) {
-            Optional<Evidence> evidence = Evidence.decode(act.evidence());
+            Optional<Evidence> evidence = Evidence.decode(act.evidence()).filter(given -> !given.isChecked());
             for (PledgeAct.Balance balance : act.balances()) {
                 Optional<ChildAccount> account = evidence.flatMap(paths -> ChildAccount.proven(
                                 paths::path, root, balance.choice().account(), state))

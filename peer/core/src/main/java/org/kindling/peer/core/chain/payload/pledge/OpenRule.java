@@ -5,6 +5,7 @@ import static org.kindling.peer.core.chain.payload.pledge.ActRule.unless;
 import java.util.Optional;
 import org.kindling.peer.core.chain.entry.StateEditor;
 import org.kindling.peer.core.chain.entry.StateView;
+import org.kindling.peer.core.chain.entry.StoredJournal;
 import org.kindling.peer.core.chain.payload.RuleContext;
 import org.kindling.protocol.Fault;
 import org.kindling.protocol.crypto.Hash;
@@ -13,6 +14,7 @@ import org.kindling.protocol.ledger.Partnership;
 import org.kindling.protocol.ledger.PledgeAct;
 import org.kindling.protocol.proof.Charter;
 import org.kindling.protocol.proof.Evidence;
+import org.kindling.protocol.proof.JournalPage;
 
 /** The treasury opens a partnership. Rationale: it risks the limit, and administrators cannot spend its units. */
 record OpenRule(PledgeAct.Open act) implements ActRule {
@@ -25,7 +27,31 @@ record OpenRule(PledgeAct.Open act) implements ActRule {
                 .or(() -> otherFault(context.spec()))
                 .or(() -> unless(
                         act.role() == Partnership.Role.CHILD ? isUnused(state, context) : !state.isChild(),
-                        Fault.CHILD_LEDGER));
+                        Fault.CHILD_LEDGER))
+                .or(() -> unless(
+                        !Evidence.isChecked(act.evidence()) || canCheck(state, context.spec()), Fault.CHECKED_CHILD));
+    }
+
+    /** A signature must count in one ledger only. */
+    private boolean canCheck(StateView state, NetworkSpec own) {
+        return switch (act.role()) {
+            case PARTNER -> false;
+            case PARENT ->
+                other().rules().rulesId() == JournalPage.RULES_ID
+                        && !other().network().equals(own.id())
+                        && own.inheritance().stream()
+                                .noneMatch(origin -> origin.network().equals(other().network()))
+                        && state.number(StoredJournal.networkEntry(other().network())) == 0;
+            case CHILD ->
+                own.rulesId() == JournalPage.RULES_ID
+                        && own.feePerKibMin().isZero()
+                        && !state.hasKeyChanges()
+                        && state.orders() == 0;
+        };
+    }
+
+    private Charter other() {
+        return introduction().flatMap(Evidence::charter).orElseThrow();
     }
 
     private Optional<Evidence> introduction() {
@@ -59,5 +85,8 @@ record OpenRule(PledgeAct.Open act) implements ActRule {
     public void apply(StateEditor state, RuleContext context) {
         state.editPartner(act.pledge())
                 .open(act, Evidence.anchor(introduction().orElseThrow().trust()));
+        if (Evidence.isChecked(act.evidence())) {
+            state.editPartner(act.pledge()).check(other().network());
+        }
     }
 }

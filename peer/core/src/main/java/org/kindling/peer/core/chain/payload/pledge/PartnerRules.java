@@ -3,6 +3,7 @@ package org.kindling.peer.core.chain.payload.pledge;
 import static org.kindling.peer.core.chain.payload.pledge.ActRule.unless;
 
 import java.util.Optional;
+import org.kindling.peer.core.chain.entry.CheckedAccount;
 import org.kindling.peer.core.chain.entry.StateEditor;
 import org.kindling.peer.core.chain.entry.StateView;
 import org.kindling.peer.core.chain.entry.StoredNames;
@@ -67,6 +68,14 @@ final class PartnerRules {
         @Override
         public void apply(StateEditor state, RuleContext context) {
             state.editPartner(act.pledge()).send(act.payment());
+            StoredPartner partner = state.partner(act.pledge());
+            if (partner.keepsBalances()) {
+                CheckedAccount payee = partner.account(act.payment().payee());
+                payee.add(state, act.deposit().units());
+                if (act.payment().payee().equals(context.account())) {
+                    payee.own(state, context.account());
+                }
+            }
         }
     }
 

@@ -8,17 +8,23 @@ import org.kindling.peer.core.chain.payload.PayloadRule;
 import org.kindling.peer.core.chain.payload.RuleContext;
 import org.kindling.peer.core.chain.payload.StakeChanges;
 import org.kindling.protocol.Fault;
+import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.internal.Feature;
 import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Payload;
 import org.kindling.protocol.ledger.Payment;
 import org.kindling.protocol.ledger.PledgeAct;
+import org.kindling.protocol.proof.Evidence;
 
 /** Moves the units of an act into or out of its pledge, if the rule of that act allows it. */
 public record PledgingRule(Payload.Pledging payload) implements PayloadRule {
     @Override
     public Feature feature() {
-        return Feature.PLEDGES;
+        PledgeAct act = payload.act();
+        boolean isNew = act instanceof PledgeAct.Leave
+                || act instanceof PledgeAct.Withdraw
+                || act instanceof PledgeAct.Open open && Evidence.isChecked(open.evidence());
+        return isNew ? Feature.CHECKED_CHILDREN : Feature.PLEDGES;
     }
 
     @Override
@@ -27,16 +33,18 @@ public record PledgingRule(Payload.Pledging payload) implements PayloadRule {
         if (!context.spec().voting().isOn()) {
             return Optional.of(Fault.NO_VALIDATORS);
         }
-        return act.fold(new Selector())
+        return act.fold(new Selector(state))
                 .fault(state, context)
                 .or(() -> ActRule.unless(
-                        !payload.isFree() || act.sender() != PledgeAct.Sender.ANY || isCollector(context),
+                        !payload.isFree() || act.sender() != PledgeAct.Sender.ANY || maySendFree(context),
                         Fault.PLEDGE_OF_OTHERS));
     }
 
-    private boolean isCollector(RuleContext context) {
-        return context.transaction().body().fee().isZero()
-                && context.sender().equals(payload.act().pledge().collector().publicKey());
+    private boolean maySendFree(RuleContext context) {
+        PublicKey key = payload.act() instanceof PledgeAct.Leave notice
+                ? notice.choice().account()
+                : payload.act().pledge().collector().publicKey();
+        return context.transaction().body().fee().isZero() && context.sender().equals(key);
     }
 
     static boolean isFree(RuleContext context) {
@@ -46,7 +54,7 @@ public record PledgingRule(Payload.Pledging payload) implements PayloadRule {
     @Override
     public void apply(StateEditor state, StakeChanges stakes, RuleContext context) {
         PledgeAct act = payload.act();
-        act.fold(new Selector()).apply(state, context);
+        act.fold(new Selector(state)).apply(state, context);
         Address pledge = act.pledge().address();
         for (PledgeAct.Payout payout : act.payouts()) {
             state.debit(pledge, payout.amount());
@@ -62,7 +70,7 @@ public record PledgingRule(Payload.Pledging payload) implements PayloadRule {
                 : List.of(new Payment(act.pledge().address(), act.deposit()));
     }
 
-    private record Selector() implements PledgeAct.Cases<ActRule> {
+    private record Selector(StateView state) implements PledgeAct.Cases<ActRule> {
         @Override
         public ActRule openTab(PledgeAct.OpenTab act) {
             return new TabRules.Opening(act);
@@ -115,7 +123,19 @@ public record PledgingRule(Payload.Pledging payload) implements PayloadRule {
 
         @Override
         public ActRule exit(PledgeAct.Exit act) {
-            return new EndRules.Exiting(act);
+            return state.partner(act.pledge()).keepsBalances()
+                    ? new LeaveRules.Exiting(act)
+                    : new EndRules.Exiting(act);
+        }
+
+        @Override
+        public ActRule leave(PledgeAct.Leave act) {
+            return new LeaveRules.Leaving(act);
+        }
+
+        @Override
+        public ActRule withdraw(PledgeAct.Withdraw act) {
+            return new LeaveRules.Withdrawing(act);
         }
 
         @Override

@@ -12,10 +12,21 @@ import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.ledger.Partnership;
 import org.kindling.protocol.ledger.PledgeAct;
 import org.kindling.protocol.ledger.Remittance;
+import org.kindling.protocol.proof.Evidence;
+import org.kindling.protocol.proof.JournalPage;
 
-/** Takes a final state of the other ledger: what has arrived there, what it has sent, and whether it has ended. */
-public record ReportRule(PledgeAct.Report act) implements ActRule {
+/**
+ * Takes a final state of the other ledger: what has arrived there, what it has sent, and whether it has ended.
+ *
+ * @param checked its evidence, if that is of a checked child or of its parent
+ */
+@SuppressWarnings("OptionalUsedAsFieldOrParameterType")
+public record ReportRule(PledgeAct.Report act, Optional<Evidence> checked) implements ActRule {
     private static final long DAY_MILLIS = 86_400_000;
+
+    public ReportRule(PledgeAct.Report act) {
+        this(act, Evidence.isChecked(act.evidence()) ? Evidence.decode(act.evidence()) : Optional.empty());
+    }
 
     @Override
     public Optional<Fault> fault(StateView state, RuleContext context) {
@@ -25,8 +36,34 @@ public record ReportRule(PledgeAct.Report act) implements ActRule {
                 .or(() -> unless(confirmed >= partner.confirmed() && isNews(partner), Fault.CLAIM_OUTDATED))
                 .or(() -> unless(partner.hasSent(act.confirmed(), confirmed), Fault.CLAIM_UNPROVEN))
                 .or(() -> pays() ? paymentsFault(partner) : Optional.empty())
+                .or(() -> journalFault(partner, context))
                 .or(() ->
                         moves(partner) || ends(partner) ? Optional.empty() : PartnerRules.idleFault(partner, context));
+    }
+
+    private Optional<JournalPage> page() {
+        return checked.flatMap(given -> given.pages().stream().findFirst());
+    }
+
+    private Optional<Fault> journalFault(StoredPartner partner, RuleContext context) {
+        if (checked.isPresent() != partner.isChecked() || partner.keepsBalances() && pays() && page().isEmpty()) {
+            return Optional.of(Fault.CLAIM_UNPROVEN);
+        }
+        return page().flatMap(page -> unless(page.before() == partner.journal().taken(), Fault.CLAIM_OUTDATED)
+                .or(() -> unless(
+                        !PledgingRule.isFree(context) || partner.journal().takesFreePage(), Fault.FREE_CLAIMS_USED_UP))
+                .or(() -> unless(JournalRules.fits(partner, page), Fault.CLAIM_UNPROVEN)));
+    }
+
+    /** Whether payments of a checked child are still missing after it. */
+    private boolean isPartial(StoredPartner partner) {
+        return partner.keepsBalances()
+                && checked.flatMap(given -> given.number(
+                                        JournalPage.lengthOf(act.pledge()),
+                                        act.seen().root()))
+                                .orElse(Long.MAX_VALUE)
+                        > page().map(JournalPage::after)
+                                .orElse(partner.journal().taken());
     }
 
     private Partnership.Status status() {
@@ -38,13 +75,14 @@ public record ReportRule(PledgeAct.Report act) implements ActRule {
     }
 
     private boolean moves(StoredPartner partner) {
-        return pays() || partner.confirmedBy(status()) > partner.confirmed();
+        return pays() || page().isPresent() || partner.confirmedBy(status()) > partner.confirmed();
     }
 
     /** A child stays in its ending stage, so only its first such report counts. */
     private boolean ends(StoredPartner partner) {
         return status().hasEnded()
                 && act.seen().signed().isPresent()
+                && (!isPartial(partner) || partner.lacksNotice())
                 && !(partner.role() == Partnership.Role.CHILD
                         && partner.status().hasEnded());
     }
@@ -81,6 +119,7 @@ public record ReportRule(PledgeAct.Report act) implements ActRule {
     private boolean counts(StoredPartner partner) {
         Partnership.Stage stage = partner.status().stage();
         boolean isOffered = partner.role() == Partnership.Role.PARENT
+                && !partner.isChecked()
                 && stage == Partnership.Stage.ENDING
                 && act.seen().signed().stream()
                         .anyMatch(anchor -> anchor.slot().isAfter(partner.seen()) || partner.dueMillis() == 0);
@@ -133,6 +172,13 @@ public record ReportRule(PledgeAct.Report act) implements ActRule {
         if (pays()) {
             editor.receive(act.batch());
         }
+        page().ifPresent(page -> {
+            JournalRules.take(state, act.pledge(), page);
+            partner.journal().take(state, page);
+            if (partner.keepsBalances() && PledgingRule.isFree(context)) {
+                partner.journal().useRoom(state, context.transaction());
+            }
+        });
         act.seen().signed().ifPresent(anchor -> {
             if (counts) {
                 editor.see(anchor.slot(), act.seen().root());
@@ -146,7 +192,9 @@ public record ReportRule(PledgeAct.Report act) implements ActRule {
         if (partner.stage() == Partnership.Stage.WAITING) {
             editor.enter(Partnership.Stage.OPEN);
         }
-        if (ends) {
+        if (ends && isPartial(partner)) {
+            editor.endWithNotice();
+        } else if (ends) {
             if (!partner.status().hasEnded()) {
                 editor.end();
             }
@@ -155,7 +203,7 @@ public record ReportRule(PledgeAct.Report act) implements ActRule {
             }
         } else if (isParent && !partner.status().hasEnded()) {
             editor.hear(Math.max(partner.heardMillis(), heardMillis(partner)));
-        } else if (isParent && partner.dueMillis() == 0) {
+        } else if (isParent && !partner.isChecked() && partner.dueMillis() == 0) {
             editor.beginNotice();
         }
     }

@@ -8,6 +8,7 @@ import org.kindling.peer.core.chain.payload.account.RecoverKeysRule;
 import org.kindling.peer.core.chain.payload.member.JoinRule;
 import org.kindling.protocol.internal.Feature;
 import org.kindling.protocol.internal.Payloads;
+import org.kindling.protocol.ledger.Payload;
 import org.kindling.protocol.ledger.TransactionBody;
 
 /** Finds the transactions that use a power of the treasury. They have earlier payloads, so the state decides. */
@@ -24,9 +25,9 @@ public final class TreasuryRules {
                         state, recovery.payload().recovery().content().account())) {
             return new TakeoverRule(recovery.payload().recovery());
         }
-        return Payloads.answer(body.payload())
-                .filter(answer -> StoredCharges.isForTreasury(state, answer.request()))
-                .<PayloadRule>map(answer -> new ChargeRule(answer, usual))
-                .orElse(usual);
+        Payload.Answer answer = Payloads.answer(body.payload()).orElse(null);
+        return answer != null && StoredCharges.isForTreasury(state, answer.request())
+                ? new ChargeRule(answer, usual)
+                : usual;
     }
 }

@@ -19,7 +19,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
 /**
- * The options with which {@code kindling peer} would start on a data directory, and where each is set.
+ * The options with which a peer or host would start on a data directory, and where each is set.
  *
  * @param root the command {@code kindling}
  */
@@ -27,12 +27,18 @@ record PeerSettings(CommandSpec root, Path directory) {
     private static final String ALL = "all";
 
     private CommandSpec peer() {
-        return Objects.requireNonNull(root.subcommands().get("peer")).getCommandSpec();
+        return Objects.requireNonNull(root.subcommands().get(stored().command()))
+                .getCommandSpec();
+    }
+
+    private StoredOptions stored() {
+        StoredOptions host = new StoredOptions(directory, StoredOptions.HOST);
+        return host.exists() ? host : new StoredOptions(directory);
     }
 
     void requirePeer() {
         DirectoryProbe.rejectForbidden(directory);
-        if (!DirectoryProbe.hasPeer(directory) && !new StoredOptions(directory).exists()) {
+        if (!DirectoryProbe.hasPeer(directory) && !stored().exists()) {
             throw new CommandFailed(
                     ExitCode.USAGE, "no peer has run in '" + directory + "'; name its data directory with --data DIR");
         }
@@ -40,7 +46,7 @@ record PeerSettings(CommandSpec root, Path directory) {
 
     /** @param names of options, with or without dashes */
     void forget(List<String> names) {
-        StoredOptions stored = new StoredOptions(directory);
+        StoredOptions stored = stored();
         if (names.contains(ALL)) {
             stored.forgetAll();
         } else if (!names.isEmpty()) {
@@ -53,8 +59,8 @@ record PeerSettings(CommandSpec root, Path directory) {
         if (option == null) {
             throw new CommandFailed(
                     ExitCode.USAGE,
-                    "--forget is '" + name
-                            + "', which is not an option of 'kindling peer'; name one, such as tracker, or " + ALL);
+                    "--forget is '" + name + "', which is not an option of 'kindling " + stored().command()
+                            + "'; name one, such as tracker, or " + ALL);
         }
         return Settings.keys(option);
     }
@@ -74,7 +80,7 @@ record PeerSettings(CommandSpec root, Path directory) {
                     .ifPresent(setting -> entries.add(new Entry(
                             flag, withoutSecrets(flag, setting.value()), setting.source(), setting.origin())));
         }
-        return new Listing(directory, new StoredOptions(directory).file(), entries);
+        return new Listing(directory, stored().file(), entries);
     }
 
     private static String withoutSecrets(String flag, String value) {

@@ -26,8 +26,8 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.ParentCommand;
 
 /**
- * {@code kindling stop}: ends the process that runs on a data directory, by a {@link StopRequest}. A process that is
- * still starting, or of a release without such requests, gets SIGTERM.
+ * {@code kindling stop}: ends the process that runs on a data directory, by a {@link StopRequest}. A process that
+ * does not react, such as one of a release without such requests, gets SIGTERM.
  */
 @Command(
         name = "stop",
@@ -184,7 +184,7 @@ final class StopCommand implements Runnable {
 
     private static void send(StopRequest request) {
         try {
-            // A demonstration, a show and an older 'up' have no directory of their own.
+            // A show and an older 'up' have no directory of their own.
             if (Files.isDirectory(request.directory())) {
                 request.send();
             }

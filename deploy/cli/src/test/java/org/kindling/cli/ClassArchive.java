@@ -21,6 +21,9 @@ final class ClassArchive {
     /** The packaged jar, whose manifest names the libraries beside it. */
     static final Path JAR = Path.of(System.getProperty("kindling.jar"));
 
+    /** Saves a tenth of a start. The JVMs of the tests, and those of the packages, verify the same classes. */
+    private static final String UNVERIFIED = "-XX:-BytecodeVerificationRemote";
+
     private static final Path ARCHIVE = JAR.resolveSibling("tests.jsa");
     private static final List<String> OPTIONS = make();
 
@@ -38,7 +41,13 @@ final class ClassArchive {
             if (!lock.isValid() || !isFresh()) {
                 train();
             }
-            return isFresh() ? List.of("-XX:SharedArchiveFile=" + ARCHIVE, "-Xlog:cds=off") : List.of();
+            return isFresh()
+                    ? List.of(
+                            "-XX:SharedArchiveFile=" + ARCHIVE,
+                            "-Xlog:cds=off",
+                            "-XX:+UnlockDiagnosticVMOptions",
+                            UNVERIFIED)
+                    : List.of();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -60,14 +69,15 @@ final class ClassArchive {
         return true;
     }
 
-    /** Creates the archive from a peer that is stopped as soon as it is ready. */
+    /** Creates the archive from the validator of a club, which is stopped as soon as it is ready. */
     private static void train() throws IOException {
         Files.deleteIfExists(ARCHIVE);
         Path directory = Files.createTempDirectory(JAR.toAbsolutePath().getParent(), "training-");
         String village = directory.resolve("village").toString();
-        CommandOutput.by("network", "create", "village", "--out", village, "--consensus", "pow");
-        try (Kindling peer =
-                Kindling.startForArchive(directory, ARCHIVE, "peer", "--network", village, "--data", "me", "--json")) {
+        CommandOutput.by("network", "create", "village", "--out", village, "--profile", "private");
+        String line =
+                "peer --network village --data me --validator village/validator-1.wallet --public-listen 127.0.0.1:0 --json";
+        try (Kindling peer = Kindling.startForArchive(directory, ARCHIVE, line.split(" ", -1))) {
             peer.ready();
             peer.interrupt();
         } catch (Exception e) {

@@ -94,6 +94,7 @@ final class CommandsFitTogetherIT {
             "wallet sign --to",
             // Not tried here: they need a child, or open tabs.
             "child exit --to",
+            "child leave --to",
             "tab close --account",
             "tab list --account",
             "tab open --account",
@@ -127,7 +128,9 @@ final class CommandsFitTogetherIT {
             Map.entry("child create", "camp ~/guest.wallet --out ~/camp"),
             Map.entry("child end", "camp " + TREASURY),
             Map.entry("child exit", "camp --copy ~/camp"),
+            Map.entry("child leave", "camp ~/ben.wallet"),
             Map.entry("child list", ""),
+            Map.entry("child wallet", "camp ~/ben.wallet --save ~/ben-camp.wallet"),
             Map.entry("confirm date", "2001-01-01"),
             Map.entry("confirm first-start", ""),
             Map.entry("credit list", ""),

@@ -58,6 +58,7 @@ final class CommunityTutorialIT {
     private static String onLoopback() throws IOException {
         String wallets = "127.0.0.1:" + FreePort.take();
         return Files.readString(Path.of("../../docs/community.md"))
+                .replaceAll("(?m)^ +", "")
                 .replace("\\\n", "")
                 .replace("--https town.example --accept-terms", "--public-listen " + wallets)
                 .replace("https://town.example", "http://" + wallets)

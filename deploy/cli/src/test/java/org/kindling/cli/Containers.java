@@ -163,7 +163,11 @@ final class Containers implements AutoCloseable {
                 .filter(option -> !option.startsWith("-Xlog"))
                 .map(option -> '"' + option + "\" ")
                 .collect(Collectors.joining());
-        return new HashMap<>(Map.of("JDK_JAVA_OPTIONS", archive + "-XX:TieredStopAtLevel=1 -XX:MaxRAM=" + memory));
+        return new HashMap<>(Map.of(
+                "JDK_JAVA_OPTIONS",
+                archive
+                        + "-XX:TieredStopAtLevel=1 -XX:Tier3InvocationThreshold=1000 -XX:Tier3MinInvocationThreshold=500 -XX:MaxRAM="
+                        + memory));
     }
 
     private Process logged(String name, ProcessBuilder builder) throws IOException {

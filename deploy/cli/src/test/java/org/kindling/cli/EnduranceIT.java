@@ -15,13 +15,16 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.kindling.cli.books.Clubs;
+import org.kindling.localnet.spec.DevKeys;
 import org.kindling.protocol.internal.Wait;
 import org.kindling.tracker.Patience;
 
 /**
  * Validators and followers run as real processes under steady payments, while they are killed, all at once or one at a
  * time, restored from backups, and one has a full disk. After each fault all peers must agree on a new final block that
- * includes all acknowledged payments, and neither memory nor start time may grow with the chain.
+ * includes all acknowledged payments, and neither memory nor start time may grow with the chain. Meanwhile a
+ * {@link SteadyClub} uses the services.
  *
  * <p>{@code -Dkindling.endurance.minutes} sets the duration, 60 by default. Memory, size of the data directory and
  * start time are written to {@code target/endurance.csv} and, as a chart, to {@code target/endurance.svg}. Only root
@@ -37,6 +40,9 @@ final class EnduranceIT {
     private static final int SMALL_DISK = PEERS;
 
     private static final int NEWCOMER = PEERS + 1;
+
+    private static final String RULES =
+            "--profile community --unit EUR --decimals 2 --slot 500ms --dev-accounts " + PEERS;
 
     private static final Duration DURATION = Duration.ofMinutes(Integer.getInteger("kindling.endurance.minutes", 60));
     private static final int PAUSE_SECONDS_MAX = 15;
@@ -72,27 +78,39 @@ final class EnduranceIT {
 
     @Test
     void noAcknowledgedPaymentIsLostAndMemoryAndStartTimeStayConstant() throws Exception {
-        try (TestNetwork network = Networks.validators(VALIDATORS, directory, "--slot 500ms --dev-accounts " + PEERS)) {
+        try (TestNetwork network = Networks.validators(VALIDATORS, directory, RULES);
+                TestNetwork partner = Clubs.found(Files.createDirectory(directory.resolve("partner")), "--idle 1h")) {
             for (int number = VALIDATORS + 1; number <= PEERS; number++) {
-                network.peer(number).spawnAsNew();
+                // The default reserve would leave the small disk without files.
+                network.peer(number).spawnAsNew("--file-reserve 64MiB --remember");
             }
-            try (SteadyPayments payments = new SteadyPayments(network, PEERS)) {
+            admitPayers(network);
+            try (SteadyClub club = new SteadyClub(network, PEERS, partner);
+                    SteadyPayments payments = new SteadyPayments(network, PEERS)) {
                 agree(network, payments);
                 backUp(network);
                 long end = System.nanoTime() + DURATION.toNanos();
                 int faults = 0;
-                while (System.nanoTime() < end) {
+                while (System.nanoTime() < end || faults < Fault.values().length) {
                     cause(Fault.values()[faults % Fault.values().length], network, payments);
                     faults++;
                     agree(network, payments);
                     growth.measure(network, 1 + random.nextInt(PEERS));
+                    club.assertRunning();
                 }
+                club.finish();
                 System.out.println(faults + " faults, " + payments.count() + " payments");
+                assertThat(payments.count()).as("acknowledged payments").isPositive();
                 long height = network.peer(1).height();
                 network.peer(NEWCOMER).spawnAsNew();
                 Patience.until(
                         "block " + height + " is final at the newcomer",
                         () -> network.peer(NEWCOMER).finalHeight() >= height);
+                all().forEach(payments::pause);
+                agree(network, payments);
+                for (TestPeer peer : network.running()) {
+                    club.tookEffectOnceAt(peer);
+                }
                 payments.areInTheLedgerOnce(NEWCOMER);
             }
             assertThat(network.peer(1).finality().path("validatorCount").asInt())
@@ -100,6 +118,15 @@ final class EnduranceIT {
                     .isEqualTo(VALIDATORS);
         }
         growth.assertNone();
+    }
+
+    private static void admitPayers(TestNetwork network) throws IOException {
+        network.agreeOnNewFinalBlock();
+        for (int account = 0; account < PEERS; account++) {
+            network.play(
+                    "admin@peer-1$ member promote %s --role member",
+                    DevKeys.key(network.spec().name(), account).publicKey().hex());
+        }
     }
 
     private void cause(Fault fault, TestNetwork network, SteadyPayments payments) throws Exception {

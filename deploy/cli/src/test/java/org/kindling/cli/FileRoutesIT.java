@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -101,6 +102,7 @@ final class FileRoutesIT {
             aMemberHasFewTransfersWhichEndWithItsRemoval(video);
             aPeerThatStoresNothingFetchesFromOthers(video);
             aFolderBeyondTheFreeBytesContinuesWithAFee();
+            stalledUploadsLeaveASmallHeapToOthers(video);
         }
     }
 
@@ -329,6 +331,51 @@ final class FileRoutesIT {
 
         assertThat(rest.known()).isBetween(200, 299);
         assertThat(rest.files()).hasSize(300).allMatch(FileAnswer::isWhole);
+    }
+
+    private void stalledUploadsLeaveASmallHeapToOthers(FileAnswer video) throws Exception {
+        club.me().stop();
+        club.me()
+                .launch(List.of("env", "JDK_JAVA_OPTIONS=-Xmx128m"), club.asFounder())
+                .ready();
+        KindlingClient client = KindlingClient.connect(club.me().directory()).withRetryTimeout(WAIT);
+        assertThat(client.files().find(video.id())).isPresent();
+        URI api = URI.create(club.me().api().base());
+        String head = String.join(
+                "\r\n",
+                "PUT "
+                        + PeerRoutes.FILE_UPLOAD
+                                .at(video.id().hex())
+                                .with("offset", 0)
+                                .uri() + " HTTP/1.1",
+                "Host: " + api.getAuthority(),
+                "Authorization: Bearer "
+                        + Files.readString(club.me().directory().resolve("api.token"))
+                                .strip(),
+                "Content-Length: " + UploadAnswer.BYTES_MAX,
+                "Expect: 100-continue\r\n\r\n");
+        List<Socket> stalled = new ArrayList<>();
+        try {
+            for (int i = 0; i < 32; i++) {
+                Socket socket = new Socket(api.getHost(), api.getPort());
+                stalled.add(socket);
+                socket.setSoTimeout((int) WAIT.toMillis());
+                socket.getOutputStream().write(head.getBytes(StandardCharsets.US_ASCII));
+                assertThat(socket.getInputStream().readNBytes(12))
+                        .asString(StandardCharsets.US_ASCII)
+                        .endsWith(i < 2 ? "100" : "503");
+            }
+            Path large = Files.write(directory.resolve("large"), new byte[8 * UploadAnswer.BYTES_MAX]);
+
+            SharedFiles.Added added =
+                    client.files().add(client.fileSigner(Wallet.open(Path.of(club.founder()))), LocalFile.all(large));
+
+            assertThat(added.files()).singleElement().matches(FileAnswer::isWhole);
+        } finally {
+            for (Socket socket : stalled) {
+                socket.close();
+            }
+        }
     }
 
     private String signIn(Wallet wallet) throws IOException {

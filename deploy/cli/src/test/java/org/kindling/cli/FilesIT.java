@@ -181,6 +181,24 @@ final class FilesIT {
     }
 
     @Test
+    void aFounderWithoutAnAccountIsToldHowToErase() throws IOException {
+        write("a.txt", "first");
+        try (TestNetwork club = Networks.club(directory, "")) {
+            club.join("Anna");
+            club.play("""
+                    me$ file add ~/Anna ~/a.txt
+                    me$ treasury signers ~/club/founder.wallet Anna --needed 1 --wait final
+                    me$ file remove ~/club/founder.wallet a.txt --now
+                    exit: 4
+                    err: has no other account … member promote NAME --role admin --admin-key
+                    admin@me$ member promote Anna --role admin --wait available:1
+                    me$ file remove ~/Anna a.txt --now
+                    out: erased
+                    """);
+        }
+    }
+
+    @Test
     @Tag("processes")
     void aBackupRestoresFilesAndAForkTakesThemAlongAsItSays() throws Exception {
         write("minutes/2027.txt", "The club meets on Mondays.");

@@ -11,6 +11,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.kindling.cli.support.ExitCode;
+import org.kindling.client.PeerClient;
 import org.kindling.protocol.identity.Capsule;
 
 /** {@code kindling host} on loopback, in the order in which a club sets it up. */
@@ -21,7 +22,7 @@ final class HostIT {
 
     @Test
     void trackerRunsAloneUntilItsPeerHasANetwork() throws Exception {
-        try (Kindling alone = host()) {
+        try (Kindling alone = host("--file-quota", "3GiB", "--remember")) {
             String url = alone.ready().path("tracker").asText();
 
             assertThat(alone.story()).contains("no public address", "--public-address");
@@ -45,8 +46,19 @@ final class HostIT {
             Capsule capsule = Capsule.parse(ready.at("/peer/capsule").asText());
             assertThat(capsule.trackers()).containsExactly(ready.path("tracker").asText());
             assertThat(CommandOutput.by("status", "--data", data()).exitCode()).isZero();
+            assertThat(PeerClient.of(Path.of(data()))
+                            .status()
+                            .files()
+                            .orElseThrow()
+                            .quotaBytes())
+                    .as("remembered")
+                    .isEqualTo(3L << 30);
             assertStops(both);
         }
+        assertThat(CommandOutput.by("options", "--data", data(), "--forget", "tracker-listen")
+                        .out())
+                .contains("--file-quota")
+                .doesNotContain("--tracker-listen");
     }
 
     @Test

@@ -184,6 +184,11 @@ public final class Kindling implements AutoCloseable {
         return Files.readString(err);
     }
 
+    /** Stdout and stderr so far. */
+    String screen() throws IOException {
+        return out.equals(err) ? story() : Files.readString(out) + story();
+    }
+
     /** Sends SIGINT, like Ctrl-C in a terminal. */
     Said interrupt() throws Exception {
         process.destroy();

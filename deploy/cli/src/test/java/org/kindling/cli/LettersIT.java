@@ -176,9 +176,11 @@ final class LettersIT {
             strangersGetNoLetter(chess, rowing);
             theBooksNameTabsAndForeignAccounts(rowing, ben);
 
+            assertThat(lookUpBen(rowing)).isEqualTo(200);
             chess.send(chess.treasury, chess.partners().end("rowing"));
             chess.await(PartnerAnswer.State.ENDED);
             rowing.await(PartnerAnswer.State.ENDED);
+            assertThat(lookUpBen(rowing)).isEqualTo(403);
             assertThat(chess.client.balance(chess.treasury)).isEqualTo(before - 200);
             chess.send(chess.treasury, chess.partners().bankTransfer("rowing", /* isReceived= */ false, 500));
             assertThat(chess.other().owed()).isZero();
@@ -219,6 +221,14 @@ final class LettersIT {
                         "verify ~/all.journal.proof ~/all.journal --fingerprint %s",
                         club.partners().charter().fingerprint().hex())
                 .ok();
+    }
+
+    private int lookUpBen(Club club) throws Exception {
+        HttpRequest request = HttpRequest.newBuilder(
+                        URI.create(club.network.me().url() + "/v1/letters/member?called=B%C3%A9n"))
+                .header("Authorization", "Bearer " + password.hex())
+                .build();
+        return http.send(request, HttpResponse.BodyHandlers.discarding()).statusCode();
     }
 
     private void strangersGetNoLetter(Club from, Club to) throws Exception {

@@ -30,6 +30,7 @@ import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.ledger.NetworkSpec;
 import org.kindling.protocol.ledger.Partnership;
 import org.kindling.protocol.ledger.Transaction;
+import org.kindling.protocol.proof.Letter;
 import org.kindling.tracker.Patience;
 
 /** A program of a34d8bc carries the letters of two clubs that have no URLs, with the deprecated types of the peer. */
@@ -66,7 +67,10 @@ final class PostOfficeIT {
 
             assertThat(running.contacts().await().get(atChess.pledge()).last()).isPresent();
             assertThat(built.contacts().await().get(atRowing.pledge()).last()).isPresent();
-            assertThat(built.admit(atRowing.open().password()).await()).isEqualTo(atRowing.pledge());
+            assertThat(built.admit(Letter.decode(running.letter(atChess).await())
+                                    .password())
+                            .await())
+                    .isEqualTo(atRowing.pledge());
             assertThatThrownBy(() -> running.admit(Hash.ZERO).await()).hasMessageContaining("another partnership");
             assertThat(PostOffice.CHOICES_FILE).isEqualTo(PostDriver.CHOICES_FILE);
             loop.runOnContext(here -> built.stop());

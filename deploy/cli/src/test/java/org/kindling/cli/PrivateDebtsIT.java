@@ -13,6 +13,7 @@ import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
@@ -60,6 +61,7 @@ import org.kindling.client.light.UnprovablePaymentException;
 import org.kindling.client.light.VerifiedBooks;
 import org.kindling.client.light.VerifiedClient;
 import org.kindling.client.wallet.Wallet;
+import org.kindling.club.BooksView;
 import org.kindling.peer.core.chain.entry.StoredTabs;
 import org.kindling.protocol.Bytes;
 import org.kindling.protocol.Fault;
@@ -67,6 +69,9 @@ import org.kindling.protocol.MalformedException;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.KeyPair;
 import org.kindling.protocol.crypto.Signature;
+import org.kindling.protocol.file.FileEntry;
+import org.kindling.protocol.file.FileHasher;
+import org.kindling.protocol.file.FileRecord;
 import org.kindling.protocol.identity.WalletUrl;
 import org.kindling.protocol.internal.EntryKind;
 import org.kindling.protocol.internal.PayloadKind;
@@ -142,7 +147,9 @@ final class PrivateDebtsIT {
             PeerRoutes.PARTNER,
             PeerRoutes.PARTNER_MEMBER,
             PeerRoutes.PARTNER_PAYMENTS,
+            PeerRoutes.CHILD_ACCOUNTS,
             PeerRoutes.EXIT_CHOICE,
+            PeerRoutes.SEAL_PASSWORD,
             PeerRoutes.FILES,
             PeerRoutes.FILE,
             PeerRoutes.FILE_SPACE,
@@ -602,6 +609,121 @@ final class PrivateDebtsIT {
                     .isEqualTo("my photo".length());
         }
 
+        @Test
+        @Order(Order.DEFAULT + 1)
+        void listingAReceiptGivesAccessOnlyWithItsBytes() throws Exception {
+            FileEntry receipt =
+                    attach(operator.fileSigner(anna), "doctor", foreign.get(2)).entry();
+            String copy = listByCleo(receipt);
+            PeerClient cleos = PeerClient.ofWalletListener(url.text(), signIn(cleo.key(), Optional.empty()));
+
+            assertThat(ask(PeerRoutes.FILE_UPLOAD.at(copy).with("offset", 6), phone)
+                            .text())
+                    .contains("\"received\":0");
+            assertThatThrownBy(() -> cleos.upload(PeerRoutes.FILE_UPLOAD.at(copy), new byte[6], Duration.ofMinutes(1)))
+                    .hasMessageContaining("not the bytes");
+            assertThat(ask(PeerRoutes.FILE_CONTENT.at(copy), phone).text()).contains("content-unproven");
+
+            operator.files().add(operator.fileSigner(cleo), written("doctor"));
+            assertThat(read(PeerRoutes.FILE_CONTENT.at(copy), phone)).isEqualTo("doctor");
+        }
+
+        @Test
+        @Order(Order.DEFAULT + 1)
+        void listingAReceiptBeforeItsOwnerGetsNoBytes() throws Exception {
+            listByCleo(new FileHasher()
+                    .add("lawyer".getBytes(StandardCharsets.UTF_8), 0, 6)
+                    .finish("trap"));
+
+            assertThatThrownBy(() -> attach(operator.fileSigner(anna), "lawyer", foreign.get(2)))
+                    .hasMessageContaining("could read your receipt");
+            assertThat(attach(operator.fileSigner(anna), "lawyer, anew", foreign.get(2))
+                            .name())
+                    .isEqualTo("lawyer, anew");
+        }
+
+        @Test
+        @Order(Order.DEFAULT + 1)
+        void theHashesOfAnErasedDocumentOpenNoReceipt() throws Exception {
+            FileAnswer mistake = operator.files()
+                    .add(operator.fileSigner(anna), written("dentist"))
+                    .files()
+                    .get(0);
+            erase(mistake.id());
+            FileAnswer receipt = attach(operator.fileSigner(anna), "dentist", foreign.get(2));
+
+            assertThat(content(listByCleo(mistake.entry()), cleo)).contains("content-unproven");
+            assertThat(content(receipt.id().hex(), anna)).isEqualTo("dentist");
+        }
+
+        @Test
+        @Order(Order.DEFAULT + 1)
+        void anErasedListingBlocksNoReceiptAndGivesNoAccessWhenListedAnew() throws Exception {
+            FileEntry half = new FileHasher()
+                    .add("invoice".getBytes(StandardCharsets.UTF_8), 0, 7)
+                    .finish("half");
+            erase(Hash.fromHex(listByCleo(half)));
+            FileAnswer receipt = attach(operator.fileSigner(anna), "invoice", foreign.get(2));
+
+            assertThat(content(listByCleo(half), cleo)).contains("content-unproven");
+            assertThat(content(receipt.id().hex(), anna)).isEqualTo("invoice");
+        }
+
+        @Test
+        @Order(Order.DEFAULT + 1)
+        void aCopyFromWhileDebtsWerePublicStaysReadable() throws Exception {
+            send(founder, Payload.Configure.of(Setting.PRIVATE_DEBTS, 0));
+            String copy = listByCleo(
+                    attach(operator.fileSigner(anna), "taxi", foreign.get(2)).entry());
+            assertThat(content(copy, cleo)).isEqualTo("taxi");
+            send(founder, Payload.Configure.of(Setting.PRIVATE_DEBTS, 1));
+
+            assertThat(content(copy, cleo)).isEqualTo("taxi");
+        }
+
+        @Test
+        @Order(Order.DEFAULT + 1)
+        void ownDuesTellNoAddressOfOthers() throws Exception {
+            for (String name : List.of("Eve", "Finn")) {
+                Wallet payer = Wallet.generate();
+                send(payer, new Payload.Join(invitation(name).credentialOf(payer.publicKey())));
+            }
+            LocalDate first = LocalDate.now(ZoneOffset.UTC).plusMonths(2);
+            for (int run = 0; run < 2; run++) {
+                club.me()
+                        .run(
+                                "dues set %s 3 Eve Finn --every month --first %s --last %s --category Boat --wait final",
+                                club.founder(), first, first.plusMonths(2))
+                        .ok();
+            }
+
+            assertThat(requestsOf(founder).stream()
+                            .map(BooksView::terms)
+                            .filter(terms -> terms.purpose().category().equals("Boat"))
+                            .map(Request::serial))
+                    .hasSize(2)
+                    .doesNotHaveDuplicates()
+                    .doesNotContain(0L);
+            String key = text(EntryKind.BLINDING.at(0));
+            assertRefused(PeerRoutes.ACCOUNT.at(key), phone);
+            assertRefused(PeerRoutes.PROOF.at().with("accounts", key), phone);
+        }
+
+        private void erase(Hash file) throws IOException {
+            send(founder, new FileRecord.Change(FileRecord.Change.Kind.ERASE, List.of(file)).inscription());
+        }
+
+        private String content(String file, Wallet reader) throws IOException {
+            return ask(PeerRoutes.FILE_CONTENT.at(file), signIn(reader.key(), Optional.empty()))
+                    .text();
+        }
+
+        private String listByCleo(FileEntry entry) throws IOException {
+            FileRecord.Add add = new FileRecord.Add(List.of(entry), Optional.empty());
+            send(cleo, add.inscription());
+            return add.id(cleo.publicKey(), entry).hex();
+        }
+
         private FileAnswer attach(FileSigner signer, String name, Hash id) throws IOException {
             return operator.files().attach(signer, written(name), id).files().get(0);
         }
@@ -638,6 +760,7 @@ final class PrivateDebtsIT {
                             .status())
                     .isEqualTo(404);
             assertRefused(PeerRoutes.PARTNER_PAYMENTS.at("rowing").with("account", bens), phone);
+            assertRefused(PeerRoutes.CHILD_ACCOUNTS.at("camp").with("owner", bens), phone);
             assertThat(ask(PeerRoutes.LETTERS_MEMBER.at().with("called", "Ben"), phone)
                             .status())
                     .isEqualTo(403);

@@ -6,6 +6,7 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.IntSummaryStatistics;
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.kindling.api.PeerRoutes;
 import org.kindling.client.KindlingClient;
 import org.kindling.client.wallet.Wallet;
+import org.kindling.protocol.Bytes;
 import org.kindling.protocol.crypto.Domain;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.internal.EntryKind;
@@ -41,7 +43,7 @@ final class ProofPathsIT {
     private final Map<Address, AccountPath> paths = new HashMap<>();
 
     @Test
-    void thePathsOfAWalletShowOnlyAFewOthers(@TempDir Path directory) throws Exception {
+    void thePathsOfAWalletShowNoOtherAmount(@TempDir Path directory) throws Exception {
         try (TestNetwork club =
                 Networks.withOneValidator(directory, "--profile private --idle 1h --reward 0 --vote-reward 0")) {
             KindlingClient client = KindlingClient.connect(directory.resolve("me"));
@@ -65,13 +67,20 @@ final class ProofPathsIT {
                     AccountPath.Leaf leaf = path(client, telling).end().orElseThrow();
                     assertThat(leaf.address()).isEqualTo(telling);
                     plain += !other.equals(reader) && ends.contains(telling) ? 1 : 0;
-                    hashed += !other.equals(reader) && !ends.contains(telling) && siblings.contains(hash(leaf)) ? 1 : 0;
+                    hashed += !other.equals(reader)
+                                    && !ends.contains(telling)
+                                    && !Collections.disjoint(siblings, guesses(leaf))
+                            ? 1
+                            : 0;
                 }
                 shown.accept(plain);
                 guessable.accept(hashed);
             }
             System.out.println("of 29 others, in plain: " + shown + "; as a hash of their own: " + guessable);
-            assertThat(shown.getAverage()).as("others in plain, of 29").isLessThan(15);
+            assertThat(shown.getMax()).as("others in plain, of 29").isZero();
+            assertThat(guessable.getMax())
+                    .as("others whose amount can be tried, of 29")
+                    .isZero();
         }
     }
 
@@ -83,6 +92,7 @@ final class ProofPathsIT {
                         club.me().admin("invite create --phone --uses 30").text())
                 .invitation()
                 .orElseThrow();
+        client.books().configure(founder, Payload.Configure.of(Setting.PRIVATE_DEBTS, 1));
         Hash last = client.books()
                 .configure(founder, Payload.Configure.of(Setting.CREDIT_LIMIT, 5_000))
                 .id();
@@ -126,6 +136,19 @@ final class ProofPathsIT {
             paths.put(address, ProofCodec.decode(proof).accounts().get(0));
         }
         return paths.get(address);
+    }
+
+    /** What a right guess gives without the secret: the hash of the leaf, and those above it between empty subtrees. */
+    private static Set<Hash> guesses(AccountPath.Leaf leaf) {
+        Bytes key = leaf.address().stateKey().bytes();
+        Hash hash = hash(leaf);
+        Set<Hash> all = new HashSet<>(Set.of(hash));
+        for (int depth = 79; depth >= 0; depth--) {
+            boolean isRight = (key.at(depth / 8) & 0x80 >> depth % 8) != 0;
+            hash = Hash.taggedPair(Domain.STATE_NODE, isRight ? Hash.ZERO : hash, isRight ? hash : Hash.ZERO);
+            all.add(hash);
+        }
+        return all;
     }
 
     private static Hash hash(AccountPath.Leaf leaf) {

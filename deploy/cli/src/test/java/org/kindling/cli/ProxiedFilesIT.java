@@ -54,7 +54,7 @@ final class ProxiedFilesIT {
     @Test
     @Tag("interop")
     void theCommandsAndTheJavaClientUpload() throws Exception {
-        Path typed = file("typed", BYTES);
+        Path typed = file("typed", 40_000_000); // so large that the client tries parts which nginx refuses
         Path proven = file("proven", BYTES);
         try (Nginx api = new Nginx(directory, apiUrl())) {
             add(api, typed).ok();

@@ -106,7 +106,7 @@ final class PublishedLinkIT {
                     admin@me$ member promote ~/a.wallet --role member --wait final
                     me$ wallet send ~/a.wallet --to treasury=2 --wait final
                     admin@me$ credit set 7
-                    err: still admit 17 members … 119.00 EUR
+                    err: still admit 17 members … 119.00 EUR: … by the invitation for the founders' computers
                     admin@me$ invite publish --uses 10
                     err: at most 70.00 EUR with this link … still admit 17 members
                     admin@me$ member revoke %s --wait final

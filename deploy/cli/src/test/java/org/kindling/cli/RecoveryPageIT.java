@@ -244,7 +244,7 @@ final class RecoveryPageIT {
         List<String> commands = new ArrayList<>();
         boolean isInSection = false;
         boolean isCode = false;
-        for (String line : Files.readAllLines(PAGE)) {
+        for (String line : Files.readAllLines(PAGE).stream().map(String::strip).toList()) {
             if (line.startsWith("##")) {
                 isInSection = line.endsWith("# " + section);
             } else if (line.startsWith("```")) {
@@ -257,10 +257,10 @@ final class RecoveryPageIT {
     }
 
     private void execute(String command) throws Exception {
-        String line = command.replaceAll(" +", " ");
-        for (Map.Entry<String, String> placeholder : placeholders.entrySet()) {
-            line = line.replace(placeholder.getKey(), placeholder.getValue());
-        }
+        // In one pass, because a capsule can contain the letters of a placeholder.
+        String line = Pattern.compile("kindling:…|[A-Z]+")
+                .matcher(command.replaceAll(" +", " "))
+                .replaceAll(word -> Matcher.quoteReplacement(placeholders.getOrDefault(word.group(), word.group())));
         Matcher peer = PEER.matcher(line);
         if (peer.matches()) {
             restart(network.peer(peer.group(2)), peer.group(1) + peer.group(3));

@@ -1,6 +1,7 @@
 package org.kindling.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
@@ -8,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
+import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
@@ -16,6 +18,11 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
+import org.kindling.client.KindlingClient;
+import org.kindling.client.tab.HeldTab;
+import org.kindling.client.tab.Till;
+import org.kindling.client.wallet.Wallet;
+import org.kindling.protocol.crypto.Hash;
 import org.kindling.tracker.Patience;
 
 /** {@code kindling file rent}, between real peers. */
@@ -84,9 +91,39 @@ final class RentIT {
                 .isEqualTo(3 * first.at("/holders/0/paid").asLong());
     }
 
-    /** Last, because it changes the keys of the payer. */
     @Test
     @Order(2)
+    void closingATabOfRentSettlesTheChequeInThePeer() throws IOException {
+        TestPeer cleo = club.join("Cleo");
+        String second = rent.replace("--budget 3", "--budget 20") + " --json";
+        Patience.until(
+                "Cleo holds a file",
+                () -> club.me().run(second).json().path("holders").size() == 2);
+        Patience.until(
+                "Cleo has the cheque on disk",
+                () -> Files.exists(cleo.directory().resolve("rent")));
+        KindlingClient client = KindlingClient.connect(club.me().directory());
+        Wallet wallet = Wallet.open(cleo.directory());
+        Till till = Till.open(directory.resolve("other.till"), wallet.address());
+        List<Hash> tabs = client.tabs().refresh(till).stream().map(HeldTab::id).toList();
+        assertThatThrownBy(() -> client.tabs(wallet).close(till, tabs)).hasMessageContaining("cheques of rent");
+        club.play("""
+                me$ tab settle ~/Cleo/node.key --close --without-cheque
+                exit: 4
+                err: pays rent for files … --data
+                me$ tab settle ~/Anna --close --without-cheque
+                """);
+
+        JsonNode closed = club.me().run("tab settle ~/Cleo --close --json").json();
+
+        assertThat(closed.at("/settlements/0/received").asLong()).isPositive();
+        assertThat(closed.path("open").asLong()).isZero();
+        cleo.stop();
+    }
+
+    /** Last, because it changes the keys of the payer. */
+    @Test
+    @Order(3)
     @Tag("processes")
     void aNewWalletReservesNothingUnaskedAndAClosedTabIsReported() {
         String larger = rent.replace("--budget 3", "--budget 30");

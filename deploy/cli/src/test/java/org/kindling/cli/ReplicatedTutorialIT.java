@@ -42,7 +42,8 @@ final class ReplicatedTutorialIT {
         Program.installClient(directory);
 
         String printed = "";
-        for (MatchResult step : STEP.matcher(page).results().toList()) {
+        for (MatchResult step :
+                STEP.matcher(page.replaceAll("(?m)^ +", "")).results().toList()) {
             String command = step.group(1).replace("kindling:…", printed.strip());
             printed = command.startsWith("node ")
                     ? new Program(directory, Map.of(), List.of(command.split(" ", -1))).output()

@@ -61,6 +61,7 @@ final class ServerIT {
         Kindling.Said founded = succeed(init + " --public-listen " + phones + " --then-stop");
 
         assertThat(founded.out()).contains("The treasurer opens http://" + phones + " on a phone");
+        ManualStep.find("server.md", "init club").assertPrinted(founded.err());
         List<KeyPair> admins = WORDS.matcher(founded.err())
                 .results()
                 .map(MatchResult::group)
@@ -101,6 +102,7 @@ final class ServerIT {
         laptop.kill();
 
         assertThat(moved.exitCode()).as(moved.err()).isZero();
+        ManualStep.find("server.md", "kindling move").assertPrinted(moved.err());
         succeed("wallet send " + FOUNDER + " --to Ben=25 --wait final --timeout 200 --data ben");
         server.kill();
         for (String wallet : List.of(FOUNDER, "club/admin-2.wallet", "club/validator-1.wallet")) {

@@ -236,6 +236,7 @@ final class StatementIT {
     @Tag("processes")
     void aPeriodMaySpanAnUpgradeWithRewardsAndARenewedSecretAndAForkOpensWithWhatItInherits() throws Exception {
         try (TestNetwork club = Networks.club(directory, "--rules 1 --admins 1")) {
+            assertThat(club.me().run("statement --zone=+00:23").err()).contains("multiple of 15 minutes");
             KindlingClient client = KindlingClient.connect(club.me().directory());
             String verify = " --fingerprint "
                     + client.network().fingerprint().orElseThrow().hex();

@@ -8,12 +8,26 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.SecureRandom;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.kindling.cli.lifecycle.StopRequest;
+import org.kindling.cli.localnet.UpCommand;
 import org.kindling.cli.support.ExitCode;
+import org.kindling.protocol.crypto.Hash;
+import org.kindling.protocol.crypto.KeyPair;
+import org.kindling.protocol.identity.Capsule;
+import org.kindling.protocol.identity.Door;
+import org.kindling.protocol.identity.Endpoint;
+import org.kindling.protocol.identity.NetworkId;
+import org.kindling.protocol.identity.NodeId;
+import org.kindling.protocol.identity.VouchedBlock;
+import org.kindling.protocol.ledger.Height;
+import org.kindling.tracker.Patience;
 
 /** {@code kindling stop}, and the start of a stopped peer without any option. */
 @Tag("processes")
@@ -48,10 +62,12 @@ final class StopIT {
 
     /** As for a peer in a container, whose number is that of another process outside. */
     @Test
-    void processWithTheNumberInTheLockIsLeftAlone() throws Exception {
+    void processWithTheNumberInTheLockIsLeftAloneAndEndsWithItsParent() throws Exception {
+        Process parent = new ProcessBuilder("cat").start();
+        Map<String, String> child = Map.of("JDK_JAVA_OPTIONS", "-Dkindling.parent=" + parent.pid());
         createNetwork();
         try (Kindling meant = Kindling.start(directory, "peer", "--network", "v", "--data", "a", "--json");
-                Kindling other = Kindling.start(directory, "peer", "--network", "v", "--data", "b", "--json")) {
+                Kindling other = Kindling.start(directory, child, "peer", "--network", "v", "--data", "b", "--json")) {
             meant.ready();
             other.ready();
             Files.writeString(directory.resolve("a/lock"), Long.toString(other.pid()));
@@ -61,6 +77,46 @@ final class StopIT {
             assertThat(output.exitCode()).as(output.err()).isZero();
             assertThat(meant.end().exitCode()).isZero();
             assertThat(Kindling.api(directory.resolve("b")).find("/livez")).isPresent();
+
+            parent.destroyForcibly();
+            assertThat(other.end().exitCode()).isZero();
+        }
+    }
+
+    /** A lock without a number leaves no process to signal, as on Windows. */
+    @Test
+    @Tag("long")
+    void startingPeerStopsWithoutASignal() throws Exception {
+        try (ServerSocket silent = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            Door door = new Door(
+                    NodeId.of(KeyPair.generate(new SecureRandom()).publicKey()),
+                    new Endpoint("127.0.0.1", silent.getLocalPort()));
+            Capsule capsule = new Capsule(
+                    new NetworkId(Hash.ZERO), List.of(), List.of(door), new VouchedBlock(Height.GENESIS, Hash.ZERO));
+            try (Kindling peer = Kindling.start(directory, "peer", "--join", capsule.text(), "--data", "a")) {
+                Patience.until("it asks", () -> peer.story().contains("asks the peers and trackers"));
+                Files.writeString(directory.resolve("a/lock"), "");
+
+                assertThat(stop(directory.resolve("a")).exitCode()).isZero();
+
+                assertThat(peer.end().err()).contains("stopped before it was ready");
+            }
+        }
+    }
+
+    @Test
+    @Tag("long")
+    void demonstrationStopsWithoutASignal() throws Exception {
+        Map<String, String> temporary = Map.of("JDK_JAVA_OPTIONS", "-Djava.io.tmpdir=" + directory);
+        try (Kindling demo =
+                Kindling.start(directory, temporary, "demo", "--peers", "3", "--duration", "1h", "--json")) {
+            Patience.until("it names its data", () -> demo.story().contains("removed at the end"));
+            Path data = Path.of(demo.story().replaceAll("(?s).* data +(.*) .removed at the end.*", "$1"));
+
+            new StopRequest(UpCommand.lockDirectory(data)).send();
+
+            demo.end();
+            assertThat(data).doesNotExist();
         }
     }
 

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Secrets that are typed on a real terminal, under a locale that has only ASCII. */
+/** Commands on a real terminal, under a locale that has only ASCII. */
 @Tag("processes")
 final class TerminalIT {
     private static final String ON_TERMINAL =
@@ -28,6 +28,19 @@ final class TerminalIT {
         assertThat(restored.out()).contains(created.out().strip());
         assertThat(decrypt("собака").err()).contains("is wrong");
         assertThat(decrypt("пароль").err()).contains("not encrypted any more").doesNotContain("warning");
+    }
+
+    @Test
+    void aPersonSeesTheBooksOfTheTreasuryAndAScriptItsStock() throws Exception {
+        try (TestNetwork club = Networks.club(directory, "")) {
+            String stock = club.me().run("wallet balance treasury").text();
+
+            assertThat(stock).matches("[0-9]{4}.*");
+            assertThat(typing("", "wallet", "balance", "treasury", "--data", "me")
+                            .out())
+                    .contains("the club owes its members")
+                    .doesNotContain(stock);
+        }
     }
 
     private CommandOutput decrypt(String passphrase) throws Exception {

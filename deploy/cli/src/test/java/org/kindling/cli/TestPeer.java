@@ -261,13 +261,15 @@ public final class TestPeer {
     }
 
     /** Copies the data directory as another program would, also while the peer runs. */
-    void copyDisk() throws IOException, InterruptedException {
-        network.shell("rm -rf copy-of-" + name + " && cp -a " + name + " copy-of-" + name);
+    public void copyDisk() throws IOException, InterruptedException {
+        // cp fails if the peer renames a file meanwhile.
+        network.shell(
+                "for attempt in 1 2 3 4 5; do rm -rf %1$s.copy && cp -a %1$s %1$s.copy && exit; done".formatted(name));
     }
 
     /** Replaces the data directory by its last {@link #copyDisk}. */
-    void restoreDisk() throws IOException, InterruptedException {
-        network.shell("rm -rf " + name + " && cp -a copy-of-" + name + " " + name);
+    public void restoreDisk() throws IOException, InterruptedException {
+        network.shell("rm -rf %1$s && cp -a %1$s.copy %1$s".formatted(name));
     }
 
     // ------------------------------------------------------------------ commands and API

@@ -147,6 +147,21 @@ final class TrackerNetworksIT {
         }
     }
 
+    @Test
+    void blocklistIsReadAgainWithoutASignal() throws Exception {
+        Path list = Files.writeString(directoryPath.resolve("blocked.txt"), "");
+        Path data = directoryPath.resolve("t");
+        try (Kindling tracker = inJvm("--blocklist", list.toString(), "--data", data.toString())) {
+            String url = tracker.ready().path("tracker").asText();
+
+            Files.writeString(list, InfoHash.of(OTHER) + "\n");
+            Files.createFile(data.resolve("reload"));
+
+            Patience.until("the tracker reports it", () -> tracker.story().contains("refuses 1 torrent"));
+            assertThat(announce(url, OTHER)).contains("failure reason");
+        }
+    }
+
     /** Child processes inherit this. */
     private static boolean isHangupIgnored() throws IOException {
         return Files.readAllLines(Path.of("/proc/self/status")).stream()

@@ -21,7 +21,11 @@ record Tutorial(List<String> machines, List<Step> steps) {
     private static final String PROGRAM = "kindling ";
 
     /** @param words of the command, without its name */
-    record Step(int machine, List<String> words) {}
+    record Step(int machine, List<String> words, List<String> output) {
+        List<String> missingIn(String printed) {
+            return new ManualStep("", output, 0, 0).missingIn(printed);
+        }
+    }
 
     /** A line without the prompt that commands have where their output follows. */
     static String withoutPrompt(String line) {
@@ -42,14 +46,16 @@ record Tutorial(List<String> machines, List<Step> steps) {
         int machine = -1;
         boolean isHere = false;
         boolean isCode = false;
-        for (String line : Files.readAllLines(PAGE)) {
+        for (String line : Files.readAllLines(PAGE).stream().map(String::strip).toList()) {
             if (line.startsWith("## ")) {
                 isHere = line.equals("## " + title);
             } else if (line.startsWith("```")) {
                 isCode = !isCode;
             } else if (isHere && isCode && withoutPrompt(line).startsWith(PROGRAM)) {
-                steps.add(new Step(machine, words(withoutPrompt(line))));
-            } else if (isHere && !isCode) {
+                steps.add(new Step(machine, words(withoutPrompt(line)), new ArrayList<>()));
+            } else if (isHere && isCode) {
+                steps.get(steps.size() - 1).output().add(line);
+            } else if (isHere) {
                 Matcher name = MACHINE.matcher(line);
                 while (name.find()) {
                     if (!machines.contains(name.group())) {

@@ -56,7 +56,7 @@ final class TutorialsInteropIT {
         for (Tutorial.Step step : tutorial.steps()) {
             follow(
                     new Tutorial.Step(
-                            step.machine(), step.words().stream().map(adapted).toList()),
+                            step.machine(), step.words().stream().map(adapted).toList(), step.output()),
                     on.apply(step.machine()));
         }
     }
@@ -65,12 +65,18 @@ final class TutorialsInteropIT {
         List<String> words = new ArrayList<>(step.words());
         words.replaceAll(word -> word.equals("kindling:…") ? invitation : word);
         boolean isService = SERVICES.contains(words.get(0));
-        if (isService) {
+        if (isService && step.output().isEmpty()) {
             words.add("--json");
         }
         Kindling command = Kindling.start(machine, home(step.machine()), words.toArray(String[]::new));
         if (isService) {
             running.add(command);
+            if (!step.output().isEmpty()) {
+                Patience.until(
+                        "it prints " + step.output(),
+                        () -> step.missingIn(command.screen()).isEmpty());
+                return;
+            }
             JsonNode started = command.ready();
             if (words.get(0).equals("join")) {
                 // A reader does not type the next command in the instant in which the peer begins to catch up.
@@ -84,6 +90,7 @@ final class TutorialsInteropIT {
         assertThat(said.exitCode())
                 .as(said.line() + ": " + said.out() + said.err())
                 .isZero();
+        assertThat(step.missingIn(command.screen())).as("%s", said).isEmpty();
         Matcher printed = INVITATION.matcher(said.out());
         if (printed.find()) {
             invitation = printed.group();

@@ -25,11 +25,15 @@ import org.junit.jupiter.api.io.TempDir;
 import org.kindling.api.ApiRoute;
 import org.kindling.api.PeerRoutes;
 import org.kindling.api.SessionRoutes;
+import org.kindling.api.ledger.SubmitAllRequest;
+import org.kindling.api.ledger.SubmitRequest;
+import org.kindling.api.ledger.SubmitResult;
 import org.kindling.api.wallet.Cursor;
 import org.kindling.api.wallet.FinalEvent;
 import org.kindling.api.wallet.SessionRequest;
 import org.kindling.client.OutcomeUnknownException;
 import org.kindling.client.PeerClient;
+import org.kindling.client.TransactionSigner;
 import org.kindling.client.http.ProblemException;
 import org.kindling.client.light.FinalWatch;
 import org.kindling.client.light.VerifiedClient;
@@ -358,6 +362,7 @@ final class WalletsIT {
                     PeerRoutes.STOP_MINING)) {
                 assertStatus(404, () -> signedIn.call(route.at()));
             }
+            paysBeyondItsPoints(signedIn, member);
             assertStatus(429, () -> {
                 for (int i = 0; i < 1_000; i++) {
                     signedIn.call(PeerRoutes.MEMBERS.at());
@@ -365,6 +370,27 @@ final class WalletsIT {
             });
             assertThat(stranger.call(SessionRoutes.CHALLENGE.at()).challenge()).isNotEmpty();
         }
+    }
+
+    /** These would cost 400 points, and a refusal fails the call. */
+    private static void paysBeyondItsPoints(PeerClient signedIn, KeyPair member) throws IOException {
+        TransactionSigner next = TransactionSigner.next(signedIn, signedIn.network(), member, Duration.ofDays(1));
+        Payload payment = Payload.Transfer.to(Wallet.generate().address(), Amount.of(1));
+        List<SubmitRequest> all = new ArrayList<>();
+        for (int i = 0; i < 500; i++, next = next.follower(next)) {
+            all.add(SubmitRequest.of(next.sign(payment, Amount.ZERO)));
+        }
+        for (int from = 0; from < all.size(); from += 2) {
+            assertThat(signedIn.call(PeerRoutes.SUBMIT_NEXT.at(), new SubmitAllRequest(all.subList(from, from + 2)))
+                            .results())
+                    .hasOnlyElementsOfType(SubmitResult.Accepted.class);
+        }
+        // Known ones cost points.
+        assertStatus(429, () -> {
+            for (int i = 0; i < 1_000; i++) {
+                signedIn.call(PeerRoutes.SUBMIT_NEXT.at(), new SubmitAllRequest(all.subList(0, 400)));
+            }
+        });
     }
 
     private TestNetwork club() throws IOException {

@@ -55,7 +55,7 @@ final class DocsTest {
 
     private static Stream<String> commands(String page) throws IOException {
         return Files.readAllLines(Path.of("../..", page)).stream()
-                .map(line -> line.replaceFirst("^\\$ ", ""))
+                .map(line -> line.strip().replaceFirst("^\\$ ", ""))
                 .filter(line -> line.startsWith("kindling "));
     }
 

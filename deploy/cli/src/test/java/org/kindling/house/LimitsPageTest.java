@@ -12,9 +12,9 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.kindling.peer.boundary.Limits;
 
-/** docs/limits.md states the values of {@link Limits#standard()}. */
+/** Decision 76 states the values of {@link Limits#standard()}. */
 final class LimitsPageTest {
-    private static final Pattern SECTION = Pattern.compile("### .*\\(`Limits\\.(\\w+)`\\)");
+    private static final Pattern SECTION = Pattern.compile("## .*\\(`Limits\\.(\\w+)`\\)");
     private static final Pattern ROW = Pattern.compile("\\| (`[^|]+) \\| ([^|]+) \\|.*");
     private static final Pattern VALUE = Pattern.compile("([\\d,]*\\d)(?: (ms|s|min|h|KiB|MiB)\\b)?.*");
     private static final Map<String, Long> UNITS =
@@ -39,7 +39,7 @@ final class LimitsPageTest {
 
     private static Map<String, Long> onThePage() {
         SourceFile page = SourceTree.read().stream()
-                .filter(file -> file.path().equals("docs/limits.md"))
+                .filter(file -> file.path().equals("docs/decisions/0076-the-tuning-of-a-peer.md"))
                 .findFirst()
                 .orElseThrow();
         Map<String, Long> limits = new LinkedHashMap<>();

@@ -223,6 +223,20 @@ final class KindlingClientIT {
 
         assertThatExceptionOfType(OutcomeUnknownException.class)
                 .isThrownBy(() -> client.withRetryTimeout(Duration.ZERO).repeat(dearer));
+        try (LossyProxy earlierRelease = new LossyProxy(0)) {
+            earlierRelease.hidesEpoch = true;
+            assertThatExceptionOfType(OutcomeUnknownException.class)
+                    .isThrownBy(() -> earlierRelease
+                            .client()
+                            .withRetryTimeout(Duration.ZERO)
+                            .repeat(dearer));
+            assertThat(earlierRelease.submitted).isEmpty();
+            assertThat(earlierRelease
+                            .client()
+                            .repeat(brief.withNonce(1).sign(payload, fee))
+                            .id())
+                    .isEqualTo(later);
+        }
         client.repeat(brief.sign(payload, fee));
         assertThat(client.awaitFinal(later).id()).isEqualTo(later);
         assertThatExceptionOfType(ProblemException.class)
@@ -667,6 +681,7 @@ final class KindlingClientIT {
                 HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
         private final HttpServer server;
         private final int lost;
+        private volatile boolean hidesEpoch;
         private final AtomicInteger requests = new AtomicInteger();
         /** If present, each request interrupts this thread and gets no answer. */
         private volatile Optional<Thread> interrupted = Optional.empty();
@@ -703,8 +718,13 @@ final class KindlingClientIT {
                 HttpResponse<byte[]> answer = http.sendAsync(request.build(), HttpResponse.BodyHandlers.ofByteArray())
                         .join();
                 if (!isSubmission || submitted.size() > lost) {
-                    exchange.sendResponseHeaders(answer.statusCode(), answer.body().length);
-                    exchange.getResponseBody().write(answer.body());
+                    byte[] passed = hidesEpoch
+                            ? new String(answer.body(), UTF_8)
+                                    .replace("\"epoch\"", "\"hidden\"")
+                                    .getBytes(UTF_8)
+                            : answer.body();
+                    exchange.sendResponseHeaders(answer.statusCode(), passed.length);
+                    exchange.getResponseBody().write(passed);
                 }
             }
         }

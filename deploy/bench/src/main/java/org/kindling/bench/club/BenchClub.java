@@ -144,6 +144,9 @@ final class BenchClub {
                 Math.max(1, 2 * rows / size.members()),
                 peer,
                 () -> browser.visit(List.of("More", "Statement"), "Statement " + year, year));
+        pause();
+        browser.restore(origin, plan.member().words());
+        visit("firstPayment", 1, peer, () -> browser.prepareToPay(origin));
         browser.restore(origin, plan.treasurer().words());
         browser.open(origin);
         pause();

@@ -149,6 +149,12 @@ final class Browser implements AutoCloseable {
         call("Page.navigate", Map.of("url", "about:blank"));
     }
 
+    /** Opens the page, and goes as far as the confirmation of a payment. */
+    Visit prepareToPay(String origin) throws IOException {
+        call("Page.navigate", Map.of("url", origin));
+        return read(evaluate("member.readyToPay()"), Visit.class);
+    }
+
     Visit open(String origin) throws IOException {
         call("Page.navigate", Map.of("url", origin));
         return read(evaluate("member.opened()"), Visit.class);

@@ -3,22 +3,27 @@ package org.kindling.bench.file;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Queue;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
+import org.kindling.api.file.FileAnswer;
 import org.kindling.api.file.FilesSummary;
 import org.kindling.bench.ServerUse;
 import org.kindling.client.KindlingClient;
 import org.kindling.client.file.FileProgress;
 import org.kindling.client.file.LocalFile;
+import org.kindling.client.file.SharedFiles;
 import org.kindling.localnet.LocalNetwork;
 import org.kindling.localnet.LocalPeer;
 import org.kindling.localnet.process.Await;
 import org.kindling.localnet.process.StartFailed;
 import org.kindling.localnet.process.Stopper;
 import org.kindling.peer.boundary.file.FileSettings;
+import org.kindling.peer.club.files.DirectoryVolume;
 import org.kindling.protocol.internal.Wait;
 
 /**
@@ -26,7 +31,8 @@ import org.kindling.protocol.internal.Wait;
  * that has one whole file, until the second has verified and synced all.
  */
 final class KindlingPair implements Contender {
-    private static final long POLL_MILLIS = 100;
+    private static final long POLL_MILLIS = 10;
+    private static final Duration STATUS_PAUSE = Duration.ofSeconds(2);
     private static final Duration START_MAX = Duration.ofMinutes(2);
     private static final Duration STALL_MAX = Duration.ofMinutes(2);
 
@@ -74,9 +80,11 @@ final class KindlingPair implements Contender {
             };
             KindlingClient client = sender.client();
             long startNanos = System.nanoTime();
-            client.files().withProgress(starter).add(client.fileSigner(network.wallet(0)), LocalFile.all(source));
+            SharedFiles.Added added = client.files()
+                    .withProgress(starter)
+                    .add(client.fileSigner(network.wallet(0)), LocalFile.all(source));
             double addSeconds = (System.nanoTime() - startNanos) / 1e9;
-            awaitAll(receiver);
+            awaitAll(receiver, new ArrayDeque<>(added.files()));
             Round round = Objects.requireNonNull(watch.get()).stop();
 
             extras.add(new Extras(
@@ -88,11 +96,21 @@ final class KindlingPair implements Contender {
         }
     }
 
-    private void awaitAll(LocalPeer receiver) throws IOException {
+    /** Watches the disk. Rationale: frequent requests for the status would take a tenth of the receiver's time. */
+    private void awaitAll(LocalPeer receiver, Queue<FileAnswer> missing) throws IOException {
         Stopper interruption = new Stopper();
         long receivedBytes = 0;
         Wait stall = Wait.upTo(STALL_MAX);
+        Wait quiet = Wait.upTo(STATUS_PAUSE);
+        DirectoryVolume disk = new DirectoryVolume(receiver.directory());
         do {
+            while (!missing.isEmpty() && disk.has(missing.element().entry().content())) {
+                missing.remove();
+            }
+            if (!missing.isEmpty() && !quiet.isOver()) {
+                continue;
+            }
+            quiet.renew();
             FilesSummary files = receiver.api().status().files().orElse(null);
             if (files != null && files.whole() == load.files()) {
                 return;

@@ -240,10 +240,12 @@ public final class PropagationBench {
             blockSizes.clear();
             submit(network, attempt % load.peers(), payments.subList(0, first));
             boolean areKnown = areKnown(network, payments.size());
-            await("the next block", STATUS_MILLIS, () -> largestBlock().isPresent());
-            Hash block = largestBlock().orElseThrow();
-            if (areKnown && blockSizes.getOrDefault(block, 0L) >= FULL * load.blockPayments()) {
-                return block;
+            // A peer that takes several blocks at once reports only the newest.
+            await("the next block", STATUS_MILLIS, () -> largestBlock().isPresent() || isWaitingOnAll(network, 0));
+            Optional<Hash> block =
+                    largestBlock().filter(id -> blockSizes.getOrDefault(id, 0L) >= FULL * load.blockPayments());
+            if (areKnown && block.isPresent()) {
+                return block.get();
             }
         }
         throw new StartFailed("no block had " + load.blockPayments() + " payments; choose fewer with --block-payments");
@@ -251,7 +253,10 @@ public final class PropagationBench {
 
     /** Waits until all peers have this many payments; false if a block with payments came first. */
     private boolean areKnown(LocalNetwork network, int payments) {
-        await("payments to reach all peers", STATUS_MILLIS, () -> hasBlock() || isWaitingOnAll(network, payments));
+        await(
+                "payments to reach all peers",
+                STATUS_MILLIS,
+                () -> hasBlock() || isWaitingOnAll(network, payments) || isWaitingOnAll(network, 0));
         return !hasBlock();
     }
 

@@ -72,5 +72,17 @@
     document.querySelector('.good[role=status]') &&
     [...document.querySelectorAll('ul.list')].some(list => list.textContent?.includes('Member '));
 
-  Object.assign(globalThis, {member: {visit, opened: () => finished(0, isOpen)}});
+  /** Until the balance is verified, and a payment to a name awaits its confirmation. */
+  const readyToPay = async () => {
+    await until(() => document.querySelector('.good[role=status]'));
+    await until(() => /\d/.test(document.querySelector('.amount')?.textContent ?? ''));
+    await tap('Pay');
+    const [to, amount] = document.querySelectorAll('input');
+    [to.value, amount.value] = ['Member 3', '1'];
+    to.form?.requestSubmit();
+    await until(() => document.querySelector('.confirmation'));
+    return JSON.stringify({seconds: performance.now() / 1000, requests: tally.requests, bytes: tally.bytes});
+  };
+
+  Object.assign(globalThis, {member: {visit, readyToPay, opened: () => finished(0, isOpen)}});
 }

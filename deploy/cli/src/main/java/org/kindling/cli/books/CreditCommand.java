@@ -109,8 +109,9 @@ public final class CreditCommand {
                                                 .count(),
                                         "member")
                                 + " with its machines; each can borrow"));
-                long places = Roster.of(dispatch.peer(), dispatch.printer()).openPlaces();
-                Exposure.ofOpen(places, limit.orElse(0), club::text).ifPresent(dispatch.printer()::message);
+                Roster roster = Roster.of(dispatch.peer(), dispatch.printer());
+                Exposure.ofOpen(roster.openPlaces(), roster.openInvitations(), limit.orElse(0), club::text)
+                        .ifPresent(dispatch.printer()::message);
                 votes.cast(
                         new Payload.Configure(Setting.CREDIT_LIMIT, Optional.empty(), limit),
                         "each member without a limit of its own may owe " + club.text(limit.orElse(0)));

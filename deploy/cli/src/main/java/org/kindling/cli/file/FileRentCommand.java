@@ -12,6 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 import org.kindling.api.ApiRoute;
 import org.kindling.api.PeerRoutes;
 import org.kindling.api.file.RentRequest;
@@ -195,7 +196,7 @@ final class FileRentCommand implements Runnable {
                 failures.add(e);
             }
         }
-        List<PledgeAct.Notice> notices = plan.notices(tabs(club, plan));
+        List<PledgeAct.Notice> notices = plan.notices(tabs(club, plan, TabAnswer::state));
         notices.forEach(notice -> sender.send(Payload.Pledging.of(notice)));
         Result result = new Result(
                 paid, notices.stream().map(notice -> notice.tab().id()).toList());
@@ -222,7 +223,8 @@ final class FileRentCommand implements Runnable {
                 PeerRoutes.TAB.at(plan.tab(holder).id().hex());
         return peer.query(client -> client.find(tab)).orElseGet(() -> {
             String name = club.name(holder.account());
-            Plan<RentPlan.RentExists> opening = plan.open(tabs(club, plan), holder, continuation.isAnother());
+            Plan<RentPlan.RentExists> opening =
+                    plan.open(tabs(club, plan, TabAnswer::state), holder, continuation.isAnother());
             opening.refusal().ifPresent(exists -> refuse(name, exists.running(), club, plan));
             session.printer().message("reserving " + club.text(plan.budget().units()) + " for " + name);
             Hash id = sender.send(opening.payloads().get(0)).id();
@@ -238,15 +240,20 @@ final class FileRentCommand implements Runnable {
                 : ", from which only the wallet that has opened it can pay";
         String message = holder + " already has a tab for rent, of "
                 + club.text(running.amount().units()) + " until " + last + remedy
-                + "; nothing was reserved for this holder; --another reserves a second budget, and may pay today twice";
+                + "; nothing was reserved for this holder; --another reserves a second budget, which pays"
+                + " from tomorrow in its place";
         throw new CommandFailed(ExitCode.REFUSED, message).because("rent-exists");
     }
 
     private Paid pay(Club club, RentPlan plan, Holder holder, TabAnswer tab, long nowMillis) {
         Path file = Path.of(NodeKey.file(actor.wallet().file()) + ".rent");
         RentBook book = RentBook.read(file);
-        RentPlan.Instalment due = plan.pay(tab, book.tabs(), holder, nowMillis);
-        if (due.added() > 0) {
+        Map<Tab, Long> openedMillis = tabs(club, plan, each -> each.made().toEpochMilli());
+        Holder unpaid = plan.paysToday(openedMillis, holder, nowMillis)
+                ? holder
+                : new Holder(holder.node(), holder.account(), 0);
+        RentPlan.Instalment due = plan.pay(tab, book.tabs(), unpaid, nowMillis);
+        if (!book.tabs().contains(due.entry())) {
             book.write(file, due.entry());
         }
         boolean isSent =
@@ -271,13 +278,13 @@ final class FileRentCommand implements Runnable {
                 .sent();
     }
 
-    private Map<Tab, TabAnswer.State> tabs(Club club, RentPlan plan) {
-        Map<Tab, TabAnswer.State> states = new LinkedHashMap<>();
+    private <T> Map<Tab, T> tabs(Club club, RentPlan plan, Function<TabAnswer, T> property) {
+        Map<Tab, T> tabs = new LinkedHashMap<>();
         String payer = club.address(plan.payer());
         session.peer()
-                .query(client -> KindlingClient.connect(client).tabs().list(payer, /* isOnlyAlive= */ true))
-                .forEach(tab -> states.put(TabAccount.terms(tab), tab.state()));
-        return states;
+                .query(client -> KindlingClient.connect(client).tabs().list(payer, /* isOnlyAlive= */ false))
+                .forEach(tab -> tabs.put(TabAccount.terms(tab), property.apply(tab)));
+        return tabs;
     }
 
     private void print(Result result, Club club, boolean isOver) {
@@ -307,7 +314,9 @@ final class FileRentCommand implements Runnable {
                         + " repeat the command with another --until, and with --another if other holders have tabs");
             } else if (paid.paid() == 0) {
                 printer.message(paid.name() + " gets nothing now: "
-                        + (paid.left() == 0 ? "the budget is used up" : "the ledger's present day is paid"));
+                        + (paid.left() == 0
+                                ? "the budget is used up"
+                                : "the ledger's present day is paid, or belongs to another tab"));
             }
         }
         if (!result.notices().isEmpty()) {

@@ -16,7 +16,9 @@ import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.Count;
 import org.kindling.cli.support.ExitCode;
 import org.kindling.cli.support.Printer;
+import org.kindling.cli.support.ShellWord;
 import org.kindling.cli.transaction.ActorOption;
+import org.kindling.cli.transaction.Club;
 import org.kindling.cli.transaction.Dispatch;
 import org.kindling.cli.transaction.FeeOption;
 import org.kindling.cli.transaction.Sender;
@@ -29,6 +31,7 @@ import org.kindling.protocol.Fault;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.ledger.PartlySigned;
+import org.kindling.protocol.membership.MemberRole;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
@@ -72,6 +75,7 @@ final class RecordSigning {
         PeerOption peer = session.peer();
         LedgerWords unused = session.words();
         waiting.requireReachable(peer);
+        Club.ifAny(peer).filter(any -> !actor.isNamed()).ifPresent(this::requireAccount);
         Wallet wallet = actor.signer(peer);
         Sender sender = price.sender(actor.wallet().file(), wallet, fee, peer);
         boolean isShared = sender.needsOthers();
@@ -94,6 +98,23 @@ final class RecordSigning {
             }
         };
         return new FileSigner(owner, records, OptionalLong.of(fee == null ? 0 : fee));
+    }
+
+    /** A record needs a sending account, and that of the founder's key is the treasury. */
+    private void requireAccount(Club club) {
+        PublicKey own = actor.wallet().key().publicKey();
+        if (club.treasuryKey().equals(Optional.of(own))
+                && club.has(own, MemberRole.ADMIN)
+                && !club.signers(own).keys().contains(own)) {
+            throw new CommandFailed(
+                            ExitCode.REFUSED,
+                            "'" + actor.wallet().file()
+                                    + "' does not sign for the treasury, and has no other account; nothing"
+                                    + " was signed; use the wallet of another administrator, or appoint one:"
+                                    + " kindling member promote NAME --role admin --admin-key "
+                                    + ShellWord.of(actor.wallet().file()))
+                    .because(Fault.WRONG_SIGNERS.slug());
+        }
     }
 
     private void requireMember(PublicKey owner, NetworkAnswer network, PeerOption peer) {

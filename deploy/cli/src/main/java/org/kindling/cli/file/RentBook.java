@@ -18,7 +18,7 @@ import org.kindling.files.TextFile;
  * What an owner of files has paid on each tab for rent, in a file beside the wallet.
  *
  * <p>If the file is lost, the totals continue from what the ledger has paid. Holders then lose what they had not
- * settled, and the owner pays one day twice at most.
+ * settled, and the rest of that day.
  */
 record RentBook(List<Entry> tabs) {
 

@@ -50,7 +50,7 @@ import picocli.CommandLine.Spec;
         footer = {
             "  kindling host                        at first the tracker alone; prints its URL",
             "  kindling host --join kindling:…      once the network exists; later starts need no invitation",
-            "  kindling host --public-address club.example --data host",
+            "  kindling host --public-address club.example --data host --remember",
             "",
             "The firewall must admit TCP ports 7070 and 7000. 'kindling status', 'doctor' and 'stop' take the same --data."
         })
@@ -83,6 +83,11 @@ public final class HostCommand implements Runnable {
             paramLabel = "HOST:PORT",
             description = "Address of the tracker; port 0 selects a free port (default: ${DEFAULT-VALUE}).")
     private String trackerListen;
+
+    @Option(
+            names = "--remember",
+            description = "Store the options of this start in the data directory, for all later starts.")
+    private boolean isRemembering;
 
     @Mixin
     private PeerLaunch peer;
@@ -130,6 +135,10 @@ public final class HostCommand implements Runnable {
             tracker.run(place, printer, running -> {
                 PublicAddress address = PublicAddress.of(running.tracker().url(), told);
                 note(data, address.trackerUrl());
+                if (isRemembering) {
+                    new StoredOptions(data, StoredOptions.HOST)
+                            .remember(spec, warning -> printer.message("warning: " + warning));
+                }
                 address.warning().ifPresent(printer::message);
                 if (!isJson) {
                     printer.line("tracker   " + address.trackerUrl() + "  (" + running.served() + ")");
@@ -156,9 +165,9 @@ public final class HostCommand implements Runnable {
                             IgnoredOption.warn(spec, option, "the host runs no peer without --join or --network"));
         }
         StoredOptions stored = new StoredOptions(options.directory());
-        if (stored.exists()) {
+        if (stored.exists() && !isRemembering && !new StoredOptions(options.directory(), StoredOptions.HOST).exists()) {
             printer.message("warning: only 'kindling peer' reads the options in '" + stored.file()
-                    + "'; give those that the host needs on its command line");
+                    + "'; give those that the host needs on its command line, with --remember");
         }
     }
 

@@ -166,6 +166,18 @@ public final class ShutdownSignal {
         CLEANED_UP.countDown();
     }
 
+    /** As SIGTERM after {@code prepare}, so it also ends a start that waits. */
+    public static void terminate() {
+        Runnable stopper;
+        synchronized (REQUESTED) {
+            stopper = abort;
+        }
+        stop();
+        if (isInstalled && stopper != null) {
+            stopper.run();
+        }
+    }
+
     /** Ends {@link #await}, because a part that must keep running has failed. */
     public static void stop() {
         request().countDown();

@@ -15,8 +15,6 @@ import org.kindling.localnet.process.Stopper;
  * @param directory the locked directory
  */
 public record StopRequest(Path directory) {
-    private static final long POLL_MILLIS = 500;
-
     private Path file() {
         return directory.resolve("stop.request");
     }
@@ -32,7 +30,7 @@ public record StopRequest(Path directory) {
 
     /** @return whether there was a request, which is now deleted */
     public boolean take() {
-        return file().toFile().delete();
+        return new RequestFile(file()).take();
     }
 
     /**
@@ -41,19 +39,6 @@ public record StopRequest(Path directory) {
      * @param stop called on another thread
      */
     public Stopper watch(Runnable stop) {
-        take();
-        Stopper end = new Stopper();
-        Thread watch = new Thread(
-                () -> {
-                    while (!end.pause(POLL_MILLIS)) {
-                        if (take()) {
-                            stop.run();
-                        }
-                    }
-                },
-                "stop-request");
-        watch.setDaemon(true);
-        watch.start();
-        return end;
+        return new RequestFile(file()).watch("stop-request", stop);
     }
 }

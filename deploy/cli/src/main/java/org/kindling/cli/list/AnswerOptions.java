@@ -15,6 +15,8 @@ import picocli.CommandLine.Option;
 
 /** The answers to the questions of {@code import deposits}. */
 final class AnswerOptions {
+    private static final String NONE = "none";
+
     @Option(
             names = "--same",
             paramLabel = "LINE[=ID]",
@@ -46,8 +48,16 @@ final class AnswerOptions {
             names = "--not-here",
             paramLabel = "ID",
             split = ",",
-            description = "Bookings by hand that are in no row of this file, or 'all' that are left.")
+            description = "Bookings that are in no row of this file, or 'all' that were made by hand.")
     private List<String> notHere = new ArrayList<>();
+
+    @Option(
+            names = "--offset",
+            paramLabel = "ID",
+            split = ",",
+            description =
+                    "Corrected bookings that this --journal offsets in place of another; remembered. Or 'none' from before a fork.")
+    private List<String> offset = new ArrayList<>();
 
     @Option(
             names = "--reconcile",
@@ -57,9 +67,24 @@ final class AnswerOptions {
 
     /** @param isAttended whether anything else tells that no script of a34d8bc runs the command */
     BankMatching.Wish wish(boolean isAttended) {
-        boolean hasAnswer =
-                !Stream.of(same, distinct, imported, ignored, notBank, notHere).allMatch(List::isEmpty);
-        return new BankMatching.Wish(notBank, notHere, isStrict || isAttended || hasAnswer);
+        boolean hasAnswer = !Stream.of(same, distinct, imported, ignored, notBank, notHere, offset)
+                .allMatch(List::isEmpty);
+        return new BankMatching.Wish(
+                names(notBank),
+                names(notHere),
+                names(offset.stream().filter(name -> !name.equals(NONE)).toList()),
+                isStrict || isAttended || hasAnswer);
+    }
+
+    /** Commands print the whole id of a booking, and the preview its start. */
+    private static List<String> names(List<String> ids) {
+        return ids.stream()
+                .map(id -> id.replaceFirst("^([0-9a-f]{12})[0-9a-f]{52}$", "$1"))
+                .toList();
+    }
+
+    boolean deniesEarlierOffsets() {
+        return offset.contains(NONE);
     }
 
     /** @param lines those that are transfers */
@@ -69,7 +94,7 @@ final class AnswerOptions {
                 .forEach((choice, texts) -> texts.forEach(text -> {
                     List<String> words = choice == Choice.SAME ? List.of(text.split("[=+]", -1)) : List.of(text);
                     String line = words.get(0);
-                    Reply reply = new Reply(choice, words.subList(1, words.size()));
+                    Reply reply = new Reply(choice, names(words.subList(1, words.size())));
                     if (!lines.contains(line)
                             || !replies.computeIfAbsent(line, any -> reply).equals(reply)) {
                         throw new CommandFailed(

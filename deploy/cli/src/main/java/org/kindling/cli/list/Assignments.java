@@ -115,6 +115,22 @@ final class Assignments {
                 }
             }
         }
+        List<Payers.Member> below = row.texts().details().stream()
+                .filter(any -> !isPayment)
+                .flatMap(detail -> payers.find("", detail).members().stream())
+                .distinct()
+                .toList();
+        if (!found.members().containsAll(below) || below.size() > 1) {
+            return Assignment.asking("the rows below it name "
+                    + below.stream().limit(NAMED_MAX).map(Payers.Member::name).collect(Collectors.joining(", "))
+                    + "; if it is a batch, import CAMT.053, or book its parts by hand and add --same " + row.line()
+                    + "=ID+ID; if all of it is one member's, --assign it");
+        }
+        return byFound(row, transfer, found);
+    }
+
+    private Assignment byFound(BankRow row, BankRow.Transfer transfer, Payers.Found found) {
+        String party = row.texts().party();
         if (found.members().size() != 1) {
             return Assignment.asking(
                     found.members().isEmpty()

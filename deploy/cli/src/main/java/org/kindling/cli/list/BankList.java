@@ -29,8 +29,9 @@ final class BankList {
     /**
      * @param row {@link RowState#UNMATCHED} if it is incoming money
      * @param marks of a transfer: all under which it may have been booked, the preferred one first
+     * @param misread of a row that brings no money: those under which a34d8bc may have booked it as a deposit
      */
-    record Entry(BookingRow row, BankRow bank, List<Hash> marks) {
+    record Entry(BookingRow row, BankRow bank, List<Hash> marks, List<Hash> misread) {
         BankMatching.Traces traces() {
             BankRow.Transfer transfer = bank.transfer().orElseThrow();
             BankRow.Readings others = bank.texts().readings();
@@ -53,7 +54,21 @@ final class BankList {
 
     /** @param category of the deposits; may be empty */
     static List<Entry> read(BankFile file, String category) {
-        return file.rows().stream().map(new BankList(file, category)::entry).toList();
+        BankList list = new BankList(file, category);
+        List<Entry> entries = file.rows().stream().map(list::entry).toList();
+        // Among equal rows, the deposits have the first numbers.
+        return entries.stream().map(list::withMisread).toList();
+    }
+
+    private Entry withMisread(Entry entry) {
+        BankRow row = entry.bank();
+        return entry.row().state() != RowState.SKIPPED || row.isUnsettled()
+                ? entry
+                : new Entry(
+                        entry.row(),
+                        row,
+                        entry.marks(),
+                        released(row.texts()).stream().flatMap(Optional::stream).toList());
     }
 
     private Entry entry(BankRow row) {
@@ -73,27 +88,24 @@ final class BankList {
                 new Purpose(Purpose.Kind.DEPOSIT, category, new BankDate(transfer.date()).transferReference());
         ImportPlan.Row item = new ImportPlan.Row(all.get(0), Amount.of(transfer.units()), purpose, Optional.empty());
         return new Entry(
-                new BookingRow(row.line(), RowState.UNMATCHED, row.subject(), "", Optional.of(item)), row, all);
+                new BookingRow(row.line(), RowState.UNMATCHED, row.subject(), "", Optional.of(item)),
+                row,
+                all,
+                List.of());
     }
 
     private static Entry without(BankRow row, RowState state, String cause, List<Hash> marks) {
-        return new Entry(BookingRow.without(row.line(), state, row.subject(), cause), row, marks);
+        return new Entry(BookingRow.without(row.line(), state, row.subject(), cause), row, marks, List.of());
     }
 
     /** By the bank's id, by the columns that are read, and by those that a34d8bc read. */
     private List<Hash> marks(BankRow.Transfer transfer, BankRow.Texts texts) {
         String money = transfer.date() + "\n" + transfer.units();
         List<Hash> all = new ArrayList<>(List.of(marks.next("transfer", money, String.join("\n", stable(texts)))));
-        List<Optional<BankRow.Released>> readings =
-                transfer.units() > 0 ? texts.readings().released() : List.of();
+        List<Optional<Hash>> readings = transfer.units() > 0 ? released(texts) : List.of();
         for (int at = 0; at < readings.size(); at++) {
-            Marks counted = releasedMarks.computeIfAbsent(at, any -> new Marks());
             int rank = readsAsReleased && at == 0 ? 0 : all.size();
-            readings.get(at)
-                    .ifPresent(read -> all.add(
-                            rank,
-                            counted.next(
-                                    "deposit", read.date() + "\n" + read.units(), String.join("\n", read.texts()))));
+            readings.get(at).ifPresent(mark -> all.add(rank, mark));
         }
         if (!transfer.id().isEmpty()) {
             Hash ofRow = marks.next("id", money, transfer.id());
@@ -102,6 +114,17 @@ final class BankList {
                     .distinct()
                     .map(kind -> new Marks().next("source", file.idSource() + kind))
                     .forEach(source -> all.add(0, BankMatching.markWithSource(ofRow, ofId, source)));
+        }
+        return all;
+    }
+
+    /** The mark of each reading. */
+    private List<Optional<Hash>> released(BankRow.Texts texts) {
+        List<Optional<Hash>> all = new ArrayList<>();
+        for (Optional<BankRow.Released> reading : texts.readings().released()) {
+            Marks counted = releasedMarks.computeIfAbsent(all.size(), any -> new Marks());
+            all.add(reading.map(read ->
+                    counted.next("deposit", read.date() + "\n" + read.units(), String.join("\n", read.texts()))));
         }
         return all;
     }

@@ -10,7 +10,8 @@ final class DateOrderOption {
     @Option(
             names = "--date-order",
             paramLabel = "ORDER",
-            description = "Whether 03/04/2027 begins with the day (dmy) or the month (mdy), if no other row tells.")
+            description =
+                    "Whether 03-04-27 begins with the day (dmy), month (mdy) or year (ymd), if no other row tells.")
     private DateColumn.@Nullable Order order;
 
     Optional<DateColumn.Order> order() {

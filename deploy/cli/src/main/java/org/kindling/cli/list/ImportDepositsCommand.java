@@ -94,6 +94,12 @@ final class ImportDepositsCommand implements Runnable {
                     + " 'kindling statement'.")
     private @Nullable Path journal;
 
+    @Option(
+            names = "--bank-account",
+            paramLabel = "NAME",
+            description = "For a further account: --journal keeps it in assets:bank:NAME.")
+    private String account = "";
+
     @Mixin
     private OverwriteOption overwrite;
 
@@ -121,6 +127,9 @@ final class ImportDepositsCommand implements Runnable {
 
     @Override
     public void run() {
+        if (journal == null && hasAny("--offset", "--bank-account")) {
+            throw new CommandFailed(ExitCode.USAGE, "--offset and --bank-account need --journal FILE");
+        }
         Optional.ofNullable(journal).ifPresent(overwrite::requireWritable);
         Function<BankFile.Terms, BankFile> reader = list.open(BankFile.LAYOUT, BankFile::open);
         Club club = dispatch.club("an import of deposits");
@@ -138,8 +147,7 @@ final class ImportDepositsCommand implements Runnable {
         boolean isAttended = Terminal.isAttached()
                 || list.file().toString().matches("(?i).*\\.(xml|xlsx)")
                 || wallet.toString().equals("-")
-                || Stream.of("--journal", "--overwrite", "--incoming", "--outgoing")
-                        .anyMatch(dispatch.peer().command().commandLine().getParseResult()::hasMatchedOption);
+                || hasAny("--journal", "--overwrite", "--incoming", "--outgoing");
         Reconciliation ledger = new Reconciliation(dispatch, club, actor, turn, answers.wish(isAttended));
         ledger.add(entries, members, answers);
         book(entries, ledger, new BookingImport(list, dispatch, club, actor, turn::send))
@@ -153,7 +161,13 @@ final class ImportDepositsCommand implements Runnable {
                         throw new CommandFailed(
                                         ExitCode.FAILED,
                                         "left out, although a member may be meant: " + BookingRow.lines(open)
-                                                + "; do what the note of each row says, or add --skip or --ignore; a repetition books nothing twice")
+                                                + "; do what the note of each row says, or add --skip"
+                                                + (ledger.inherited()
+                                                                .allMatch(match -> match.names()
+                                                                        .isEmpty())
+                                                        ? " or --ignore"
+                                                        : "")
+                                                + "; a repetition books nothing twice")
                                 .because("rows-left-out");
                     }
                     if (!ledger.repeats().isEmpty()) {
@@ -165,6 +179,11 @@ final class ImportDepositsCommand implements Runnable {
                                 .because("booked-twice");
                     }
                 });
+    }
+
+    private boolean hasAny(String... options) {
+        return Stream.of(options)
+                .anyMatch(dispatch.peer().command().commandLine().getParseResult()::hasMatchedOption);
     }
 
     private BankFile.Terms terms(Unit unit) {
@@ -199,6 +218,9 @@ final class ImportDepositsCommand implements Runnable {
             List<BankList.Entry> entries, Reconciliation ledger, BookingImport bookings) {
         for (int turn = 0; turn < TURNS_MAX; turn++) {
             ledger.refresh();
+            if (journal != null && !answers.deniesEarlierOffsets()) {
+                ledger.requireDaysSinceFork();
+            }
             bookings.report(ledger.unexplained());
             List<BookingRow> rows =
                     bookings
@@ -209,7 +231,7 @@ final class ImportDepositsCommand implements Runnable {
                             .map(ledger::unlessDeclined)
                             .toList();
             try {
-                return bookings.run(rows, advice(rows, ledger), ledger.storing(), ledger::reverse);
+                return bookings.run(rows, advice(rows, ledger), ledger.storing(journal != null), ledger::reverse);
             } catch (TreasuryTurn.Lost e) {
                 dispatch.printer().message("another command has signed meanwhile, so the rows are compared again");
             }
@@ -242,12 +264,26 @@ final class ImportDepositsCommand implements Runnable {
 
     private void write(Path target, BankFile file, Reconciliation ledger, List<BookingRow> rows, Unit unit) {
         ledger.settle();
+        ledger.requireOwnOffsets();
         Set<Integer> open = rows.stream()
                 .filter(row -> ledger.isOpen(row) || row.state() == RowState.BEGUN)
                 .map(BookingRow::line)
                 .collect(Collectors.toSet());
         try (Draft draft = Draft.beside(target)) {
-            Files.writeString(draft.of(target), BankJournal.of(file, ledger.booked(), ledger.offsets(), open, unit));
+            Files.writeString(
+                    draft.of(target),
+                    BankJournal.of(
+                            file, account, ledger.booked(), ledger.balance().offsets(), open, unit));
+            if (Files.isRegularFile(target) && BankJournal.isEdited(target)) {
+                Path copy = Path.of(target + ".edited");
+                for (int number = 2; Draft.isTaken(copy); number++) {
+                    copy = Path.of(target + ".edited" + number);
+                }
+                Files.copy(target, copy);
+                dispatch.printer()
+                        .message("warning: your edited journal is kept as '" + copy
+                                + "'; repeat its changes in the new one");
+            }
             overwrite.publish(draft);
         } catch (IOException e) {
             throw CommandFailed.unwritable(target, e);
@@ -264,8 +300,9 @@ final class ImportDepositsCommand implements Runnable {
         }
         dispatch.printer()
                 .message("wrote '" + target + (differences.isEmpty() ? "'; " : "'; but for the bookings above, ")
-                        + BankJournal.closing(file, unit)
-                        + "; join journals with 'include', because each -f of hledger counts its own opening balance"
+                        + BankJournal.closing(file, account, unit)
+                        + (account.isEmpty() ? "; a further account needs --bank-account NAME" : "")
+                        + "; join journals with 'include', the club's first and the main account's last"
                         + "; write it again if one of its rows is booked later");
     }
 }

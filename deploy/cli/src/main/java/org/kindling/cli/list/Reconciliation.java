@@ -54,17 +54,23 @@ import org.kindling.protocol.ledger.Request;
 
 /** The rows of a bank's file beside the ledger: what the preview says of each, and the reversal of returned ones. */
 final class Reconciliation {
+    /** Banks date a transfer ahead over weekends and holidays. */
+    private static final int DAYS_AHEAD_MAX = 7;
+
     private final Dispatch dispatch;
     private final Club club;
     private final Actor treasury;
     private final Map<Integer, Transfer> transfers = new LinkedHashMap<>();
     private final Map<Integer, String> questions = new HashMap<>();
     private final Map<Integer, Address> byWords = new HashMap<>();
+    private final Map<Hash, Integer> misreadLines = new HashMap<>();
+    private final Map<Integer, BankEntry> misread = new HashMap<>();
     private final TreasuryTurn turn;
     private final BankMatching.Wish wish;
+    private List<BankEntry> entries = List.of();
     private Map<Hash, List<BankEntry>> corrections = Map.of();
-    private BankMatching.Result result = new BankMatching.Result(
-            Map.of(), List.of(), List.of(), List.of(), new BankBalance(Set.of(), List.of(), List.of()));
+    private BankMatching.Result result =
+            new BankMatching.Result(Map.of(), List.of(), List.of(), List.of(), BankBalance.empty());
 
     Reconciliation(Dispatch dispatch, Club club, Actor treasury, TreasuryTurn turn, BankMatching.Wish wish) {
         this.dispatch = dispatch;
@@ -102,34 +108,52 @@ final class Reconciliation {
                 questions.put(line, assignment.question());
             }
         });
+        all.forEach(entry -> entry.misread()
+                .forEach(mark -> misreadLines.put(mark, entry.row().line())));
+        all.forEach(entry -> entry.marks().forEach(misreadLines::remove));
     }
 
     /** Compares the rows with the ledger as it is now. */
     void refresh() {
         turn.begin();
         List<BankAnswer> stored = BankAnswer.in(notes(/* isOnlyAlive= */ false));
-        // A return or an answer may concern a deposit of any age.
-        List<BankEntry> entries = transfers.values().stream()
-                .map(row ->
-                        !stored.isEmpty() || row.units() < 0 && row.member().isPresent() ? LocalDate.EPOCH : row.date())
+        // A reconciled row, a return or an answer may concern a deposit of any age.
+        boolean readsAll = wish.isStrict() || !stored.isEmpty();
+        entries = transfers.values().stream()
+                .map(row -> readsAll || row.units() < 0 && row.member().isPresent() ? LocalDate.EPOCH : row.date())
                 .min(Comparator.naturalOrder())
                 .map(first -> TreasuryEntries.since(first, club, dispatch.peer()))
                 .orElse(List.of());
         corrections = entries.stream()
                 .filter(each -> each.corrects().isPresent())
                 .collect(Collectors.groupingBy(each -> each.corrects().orElseThrow()));
+        misread.clear();
+        entries.stream()
+                .filter(each -> each.begun().isEmpty() && each.units() > takenBack(each))
+                .forEach(each -> each.mark().map(misreadLines::get).ifPresent(line -> misread.put(line, each)));
         boolean lacksMarks =
                 isFork() || entries.stream().anyMatch(each -> each.mark().equals(Optional.of(each.id())));
         BankMatching.Ledger ledger = new BankMatching.Ledger(
-                entries,
-                stored,
-                mark -> lacksMarks && club.isBooked(treasury.account(), mark),
-                // The bank may be in any zone.
-                isFork() ? LocalDate.ofInstant(club.network().genesisTime(), ZoneOffset.ofHours(14)) : LocalDate.MIN);
+                entries, stored, mark -> lacksMarks && club.isBooked(treasury.account(), mark), forkDay());
         try {
             result = BankMatching.of(List.copyOf(transfers.values()), ledger, wish);
         } catch (IllegalArgumentException e) {
             throw new CommandFailed(ExitCode.USAGE, e.getMessage() + "; nothing was changed", e);
+        }
+    }
+
+    /** The bank may be in any zone. */
+    private LocalDate forkDay() {
+        return isFork() ? LocalDate.ofInstant(club.network().genesisTime(), ZoneOffset.ofHours(14)) : LocalDate.MIN;
+    }
+
+    /** Refuses a journal for days whose corrections and offsets only the old network knows. */
+    void requireDaysSinceFork() {
+        if (inherited().findAny().isPresent()
+                || transfers.values().stream().anyMatch(row -> !row.date().isAfter(forkDay()))) {
+            throw new CommandFailed(
+                    ExitCode.USAGE,
+                    "the file has rows from before the fork, whose corrections this network cannot see; keep the journals that you wrote before it, and export only later days, or leave out --journal; if the old network's statement shows that no imported booking of the file's days was corrected by hand, add --offset none; nothing was changed");
         }
     }
 
@@ -147,11 +171,13 @@ final class Reconciliation {
     }
 
     /** Writes the new answers, and withdraws all their requests that are open; empty if there are none. */
-    Optional<Runnable> storing() {
+    Optional<Runnable> storing(boolean writesJournal) {
         List<Request> written = notes(/* isOnlyAlive= */ false);
         int number = BankAnswer.in(written).size();
         List<Payload.Ask> asks = new ArrayList<>();
-        for (BankAnswer answer : result.answers()) {
+        List<BankAnswer> answers = new ArrayList<>(result.answers());
+        answers.addAll(writesJournal ? balance().claims() : List.of());
+        for (BankAnswer answer : answers) {
             // An interrupted answer gets its serial again, and only its missing pieces are sent.
             Hash place =
                     new Marks().next(club.network().id().toString(), Integer.toString(number++), answer.toString());
@@ -194,6 +220,14 @@ final class Reconciliation {
             lines.add(
                     "for each of these add --same LINE=ID if it is a row (ID+ID for several), --not-here ID if it is a transfer of another file, or --not-bank ID if it is cash or a corrected mistake; the last two also take 'all', --not-bank once for a file with unbooked rows. Reverse one that repeats a booked row");
         }
+        Set<String> strays =
+                inherited().flatMap(match -> match.names().stream()).collect(Collectors.toSet());
+        entries.stream()
+                .filter(entry -> strays.contains(entry.name()))
+                .forEach(entry -> lines.add(words(new Share(entry, -entry.units(), /* isInBank= */ false))
+                        + " may take back a deposit from before the fork; if a member should have that money, run 'kindling treasury deposit'; if none should, move it out of assets:cash in a journal of your own; then, or if it corrects something else, add --not-bank "
+                        + entry.name()
+                        + ", and likewise that deposit; if the bank took it back, import that row, or use --not-here"));
         result.notBank().forEach(share -> lines.add("to store as no row of the bank: " + words(share)));
         List<BookingRow> held = rows.stream()
                 .filter(row -> row.state() == RowState.UNMATCHED)
@@ -218,7 +252,16 @@ final class Reconciliation {
     /** Whether the row is left out although it may concern a member. */
     boolean isOpen(BookingRow row) {
         return row.state() == RowState.UNMATCHED
-                && (!is(row.line(), Finding.NO_MEMBER) || questions.containsKey(row.line()));
+                && (!is(row.line(), Finding.NO_MEMBER) || questions.containsKey(row.line()) || isMisread(row.line()));
+    }
+
+    /** A return may have the texts of its deposit, and then the mark too. */
+    private boolean isMisread(int line) {
+        Transfer row = transfers.get(line);
+        return misread.containsKey(line)
+                && (row == null || !row.isReturn() && !row.party().isAssigned())
+                && !is(line, Finding.IGNORED)
+                && !is(line, Finding.SAME);
     }
 
     /** A new row that the plan skips was declined, which leaves its money without a member. */
@@ -242,11 +285,46 @@ final class Reconciliation {
     }
 
     BookingRow explained(BookingRow row) {
+        if (isMisread(row.line())) {
+            BankEntry entry = Objects.requireNonNull(misread.get(row.line()));
+            return reopened(
+                    row,
+                    "release 0.4 has booked this row, which brought no money, as "
+                            + words(new Share(entry, entry.units(), /* isInBank= */ true)) + "; "
+                            + payBack(entry) + "; if it was taken back in another way, also "
+                            + (transfers.containsKey(row.line()) ? "--ignore " : "--skip ") + row.line());
+        }
         Match match = result.matches().get(row.line());
         Transfer transfer = transfers.get(row.line());
         if (match == null || transfer == null) {
             return row;
         }
+        Optional<BankEntry> cameBack = match.entry()
+                .filter(entry -> match.finding() == Finding.MARKED && !match.isBegun() && takenBack(entry) == 0)
+                .filter(any -> wish.isStrict()
+                        && transfer.isReturn()
+                        && transfer.member().isEmpty());
+        if (cameBack.isPresent()) {
+            String holder = name(cameBack.get().member());
+            return reopened(
+                    row,
+                    holder + " got it, but it may be money that has come back; if it is a deposit, add --assign "
+                            + ShellWord.of(row.line() + "=" + holder) + "; if not, " + payBack(cameBack.get())
+                            + ", and --ignore " + row.line());
+        }
+        if (match.finding() == Finding.NEW
+                && transfer.date().isAfter(LocalDate.now(ZoneOffset.UTC).plusDays(DAYS_AHEAD_MAX))) {
+            return reopened(
+                    row,
+                    "its date, " + transfer.date()
+                            + ", is in the future; import it once the bank has booked it, or correct --date-order");
+        }
+        return match.isInherited() && !match.names().isEmpty()
+                ? reopened(row, "booked before the fork, and perhaps taken back by " + String.join(",", match.names()))
+                : explained(row, transfer, match);
+    }
+
+    private BookingRow explained(BookingRow row, Transfer transfer, Match match) {
         Optional<Address> holder = holder(transfer, match);
         String name = holder.map(this::name).orElse("");
         String assign = "--assign " + ShellWord.of(row.line() + "=" + name);
@@ -260,9 +338,15 @@ final class Reconciliation {
                     ? reopened(row, note)
                     : known(row, transfer, match).as(RowState.BOOKED_BEFORE, note);
         }
+        if (match.isInherited()
+                && isFork()
+                && (meant != null || transfer.party().isAssigned())) {
+            return (match.finding() == Finding.MARKED ? known(row, transfer, match) : row)
+                    .as(RowState.BOOKED_BEFORE, "--assign does not move a booking from before the fork");
+        }
         return switch (match.finding()) {
             case NEW -> row.to(holder.orElseThrow(), transfer.party().isAssigned() ? "assigned" : "");
-            case MARKED -> known(row, transfer, match);
+            case MARKED -> bookedBefore(known(row, transfer, match), transfer, match);
             case TO_REBOOK ->
                 marked(row, match, BankEntry.REBOOKED + new BankDate(transfer.date()).transferReference())
                         .to(transfer.member().orElseThrow(), name + " has paid it back");
@@ -298,6 +382,20 @@ final class Reconciliation {
             case UNCLEAR_RETURN -> unclear(row, transfer, match, name);
             case REFUND -> refund(row, transfer, match, name);
         };
+    }
+
+    /** Rationale: {@code --new} cannot book it, because a repeated command would then book it twice. */
+    private static BookingRow bookedBefore(BookingRow row, Transfer transfer, Match match) {
+        return transfer.reply().choice() == BankAnswer.Choice.NEW && !match.isBegun()
+                ? row.as(
+                        RowState.BOOKED_BEFORE,
+                        "if this is a second transfer, as to another account, change its text in the file")
+                : row;
+    }
+
+    private String payBack(BankEntry entry) {
+        return name(entry.member()) + " runs: kindling wallet pay-back WALLET "
+                + entry.id().hex() + "; then add --not-bank " + entry.name() + ",ID with the id of that payment";
     }
 
     private static Stream<Share> held(Match match) {
@@ -428,12 +526,11 @@ final class Reconciliation {
     }
 
     private String booking(Match match, String name) {
-        boolean isInherited = match.finding() == Finding.SAME || match.finding() == Finding.IMPORTED;
         return match.shares().stream()
                 .map(this::words)
                 .reduce((one, other) -> one + " and " + other)
                 .orElse(
-                        isInherited
+                        match.isInherited()
                                 ? "a booking from before the fork"
                                 : "a deposit of " + name + " that is yet to be booked");
     }
@@ -562,8 +659,29 @@ final class Reconciliation {
         refresh();
     }
 
-    List<Share> offsets() {
-        return result.balance().offsets();
+    BankBalance balance() {
+        return result.balance();
+    }
+
+    Stream<Match> inherited() {
+        return result.matches().values().stream().filter(match -> match.isInherited() && isFork());
+    }
+
+    /** Refuses a journal that would contradict the offsets of another one. */
+    void requireOwnOffsets() {
+        balance()
+                .elsewhere()
+                .forEach((share, day) -> dispatch.printer()
+                        .message("the journal of another file, with a row of " + day + ", offsets " + words(share)));
+        if (!balance().elsewhere().isEmpty()) {
+            throw new CommandFailed(
+                            ExitCode.FAILED,
+                            "no journal was written; add --not-here ID to leave a booking above to the other journal; if a row of this file still is that booking, or this file replaces the other, add --offset ID, and delete the other journal or write it again")
+                    .because("journals-differ");
+        }
+        if (!balance().claims().isEmpty()) {
+            throw new CommandFailed(ExitCode.NOT_READY, "the ledger has changed; repeat the command for the journal");
+        }
     }
 
     /** Why the two journals together may not be the bank's file. */
@@ -584,16 +702,23 @@ final class Reconciliation {
     List<String> repeats() {
         List<Map.Entry<Address, Long>> imported = transfers.values().stream()
                 .filter(row -> wish.isStrict() && row.units() > 0 && row.reply().choice() != BankAnswer.Choice.NEW)
-                .flatMap(row -> held(Objects.requireNonNull(result.matches().get(row.line()))))
-                .filter(share -> share.entry().isImported()
-                        || share.entry().purpose().reference().startsWith(BankEntry.REBOOKED))
-                .map(share -> Map.entry(share.entry().member(), share.units()))
+                .flatMap(row ->
+                        imported(row, Objects.requireNonNull(result.matches().get(row.line()))))
                 .toList();
         return result.unexplained().stream()
                 .filter(hand -> hand.entry().units() > 0
                         && imported.contains(Map.entry(hand.entry().member(), hand.units() - takenBack(hand.entry()))))
                 .map(hand -> words(hand) + ", transaction " + hand.entry().id().hex())
                 .toList();
+    }
+
+    private static Stream<Map.Entry<Address, Long>> imported(Transfer row, Match match) {
+        return match.isInherited()
+                ? row.member().stream().map(member -> Map.entry(member, row.units()))
+                : held(match)
+                        .filter(share -> share.entry().isImported()
+                                || share.entry().purpose().reference().startsWith(BankEntry.REBOOKED))
+                        .map(share -> Map.entry(share.entry().member(), share.units()));
     }
 
     /** What the ledger has of each line. */
@@ -606,7 +731,7 @@ final class Reconciliation {
                     : Share.sum(match.shares().stream().filter(Share::isInBank).toList());
             int sign = Long.signum(transfer.units());
             if (result.balance().booked().contains(line)) {
-                booked.put(line, new BankJournal.Booked(sign * match.units(), sign * inBank));
+                booked.put(line, new BankJournal.Booked(sign * match.units(), sign * inBank, match.shares()));
             }
         });
         return booked;

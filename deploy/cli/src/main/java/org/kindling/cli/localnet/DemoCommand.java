@@ -1,12 +1,15 @@
 package org.kindling.cli.localnet;
 
+import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.Callable;
 import org.kindling.cli.lifecycle.ReaderWatch;
 import org.kindling.cli.lifecycle.Service;
 import org.kindling.cli.lifecycle.ShutdownSignal;
+import org.kindling.cli.lifecycle.StopRequest;
 import org.kindling.cli.network.ConsensusOption;
 import org.kindling.cli.network.StakeOption;
 import org.kindling.cli.support.CommandFailed;
@@ -136,8 +139,11 @@ public final class DemoCommand implements Callable<Integer> {
                 !isJson && CommandLine.Help.Ansi.AUTO.enabled());
         Stopper stopper = new Stopper();
         ShutdownSignal.prepare(stopper::stop);
+        Path own = UpCommand.lockDirectory(directory);
+        Stopper watch = new StopRequest(own).watch(ShutdownSignal::terminate);
         try (ReaderWatch reader = ReaderWatch.start(isKept ? () -> {} : stopper::stop);
                 LocalNetwork network = (consensus.isStake() ? builder : builder.spec(onWork())).build()) {
+            Files.createDirectories(own);
             printPlan(demoOutput, network, directory);
             Demonstration demonstration = new Demonstration(network, time, seed, demoOutput, stopper);
             DemoResult demoResult = demonstration.run();
@@ -150,9 +156,10 @@ public final class DemoCommand implements Callable<Integer> {
                 }
             }
             return demoResult.isOk() ? ExitCode.OK.code() : ExitCode.FAILED.code();
-        } catch (StartFailed | UncheckedIOException e) {
+        } catch (StartFailed | IOException | UncheckedIOException e) {
             throw new CommandFailed(ExitCode.FAILED, "the demonstration broke off: " + e.getMessage(), e);
         } finally {
+            watch.stop();
             if (!isKept) {
                 Directories.delete(directory);
             }

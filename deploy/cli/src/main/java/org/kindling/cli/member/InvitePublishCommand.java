@@ -127,6 +127,7 @@ final class InvitePublishCommand implements Runnable {
                 KnownInvitation.of(capsule.invitation().orElseThrow().grant());
         InvitationOutput.record(invitation, peer, printer);
         long otherPlaces = roster.openPlaces();
+        String others = roster.openInvitations();
         roster.learn(invitation);
 
         printer.result(
@@ -139,7 +140,7 @@ final class InvitePublishCommand implements Runnable {
                 + invitation.expiry().orElseThrow().truncatedTo(ChronoUnit.SECONDS) + "; each may owe "
                 + club.text(exposure.creditEach()));
         exposure.lines(club::text).forEach(printer::message);
-        Exposure.ofOpen(otherPlaces, exposure.creditEach(), club::text).ifPresent(printer::message);
+        Exposure.ofOpen(otherPlaces, others, exposure.creditEach(), club::text).ifPresent(printer::message);
         link.directions().forEach(printer::message);
         printer.message("to close it: kindling member revoke "
                 + (peer.directory().isPresent() ? roster.shortKey(invitation.key()) : "LINK") + admin.asTyped(peer));

@@ -27,6 +27,7 @@ import org.kindling.peer.core.chain.payload.TreasuryGuard;
 import org.kindling.protocol.Fault;
 import org.kindling.protocol.MailedText;
 import org.kindling.protocol.MalformedException;
+import org.kindling.protocol.Unit;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.crypto.SignatureRule;
@@ -141,7 +142,12 @@ final class MemberRecoverCommand implements Runnable {
         Signers stored = signers.byMembers(club, first, next);
         dispatch.printer()
                 .message("this gives " + address
-                        + (treasury.isPresent() ? ", the treasury" : ", with " + Count.of(account.net(), "unit"))
+                        + (treasury.isPresent()
+                                ? ", the treasury"
+                                : ", with "
+                                        + (network.amounts().equals(Unit.PLAIN)
+                                                ? Count.of(account.net(), "unit")
+                                                : club.text(account.net())))
                         + ", to "
                         + KeysText.of(next) + ", unless its signers object within "
                         + Durations.approximate(Duration.ofMillis(delayMillis))

@@ -307,6 +307,19 @@ public final class Roster {
                 .sum();
     }
 
+    /** Names the invitations that have most of the {@link #openPlaces}. */
+    public String openInvitations() {
+        List<String> open = invitations.values().stream()
+                .filter(each -> state(each) == State.OPEN)
+                .sorted(Comparator.comparingLong(this::usesLeft).reversed())
+                .map(each -> usesLeft(each) + " by "
+                        + (each.name().equals(People.FOUNDER)
+                                ? "the invitation for the founders' computers (" + shortKey(each.key()) + ")"
+                                : label(each.key())))
+                .toList();
+        return String.join(", ", open.stream().limit(3).toList()) + (open.size() > 3 ? ", and others" : "");
+    }
+
     /** The time until it expires, if a block is made in every interval. */
     Duration timeLeft(KnownInvitation invitation) {
         if (invitation.expiry().isPresent()) {

@@ -96,8 +96,10 @@ final class NetworkForkCommand implements Runnable {
     public void run() {
         NewFile.requireAbsent(out.resolve(NetworkFiles.SPEC_FILE));
         ForkSource source = read();
-        Fork taken = source.fork();
-        NetworkSpec old = taken.old();
+        NetworkSpec old = source.fork().old();
+        Bytes secret =
+                Bytes.random(new SecureRandom(), old.membership().secret().size());
+        Fork taken = source.fork().sealedWith(secret);
         KeyPair founder = KeyPair.generate(new SecureRandom());
         int admins = old.membership().admins().size();
         NetworkKeys keys = new NetworkKeys(
@@ -108,13 +110,14 @@ final class NetworkForkCommand implements Runnable {
                         .limit(admins)
                         .toList());
         Inheritance inheritance = taken.inheritance();
-        NetworkSpec fork = spec(taken, keys);
+        NetworkSpec fork = spec(taken, secret, keys);
         NewFile.writeAll(out, NetworkFiles.SPEC_FILE, written -> {
             InheritanceFile.write(written, taken.transactions(fork));
             keys.write(fork, List.of(), written, out);
         });
         print(
                 fork,
+                taken.hasTreasury(),
                 new Result(
                         fork.id(),
                         name,
@@ -155,14 +158,11 @@ final class NetworkForkCommand implements Runnable {
         }
     }
 
-    private NetworkSpec spec(Fork taken, NetworkKeys keys) {
-        NetworkSpec old = taken.old();
-        byte[] secret = new byte[old.membership().secret().size()];
-        new SecureRandom().nextBytes(secret);
+    private NetworkSpec spec(Fork taken, Bytes secret, NetworkKeys keys) {
         try {
             return taken.spec(
                     name,
-                    Bytes.wrap(secret),
+                    secret,
                     publicKeys(keys.validators()),
                     publicKeys(keys.operators()),
                     publicKeys(keys.admins()));
@@ -214,7 +214,7 @@ final class NetworkForkCommand implements Runnable {
         return Instant.ofEpochSecond(millis / 1_000);
     }
 
-    private void print(NetworkSpec fork, Result result) {
+    private void print(NetworkSpec fork, boolean hasTreasury, Result result) {
         if (result.blockTime().toEpochMilli() > fork.genesisTimeMillis() + CLOCK_TOLERANCE_MILLIS) {
             printer.message("the old ledger ends in the future, at " + result.blockTime()
                     + ". The fork goes by the clock of this machine, " + Instant.ofEpochMilli(fork.genesisTimeMillis())
@@ -229,10 +229,12 @@ final class NetworkForkCommand implements Runnable {
         printer.line(
                 "from      block " + result.height() + " of " + result.from().hex() + ", made at "
                         + inSeconds(result.blockTime().toEpochMilli()));
-        printer.line("inherits  "
-                + (fork.unit().equals(Unit.PLAIN)
-                        ? Count.of(result.units(), "unit")
-                        : fork.unit().text(result.units())) + " in " + Count.of(result.accounts(), "account")
+        String sum = fork.unit().equals(Unit.PLAIN)
+                ? Count.of(result.units(), "unit")
+                : fork.unit().text(result.units());
+        // A sum with the stock of a treasury tells a person nothing.
+        printer.line("inherits  " + (hasTreasury ? "the balances of " : sum + " in ")
+                + Count.of(result.accounts(), "account")
                 + (fork.membership().isOn() ? ", and " + Count.of(result.members(), "member") : ""));
         if (Feature.BOOKS.isIn(fork.firstRules())) {
             printer.line("          and the treasury, debts, limits, settings, removals, requests and orders");

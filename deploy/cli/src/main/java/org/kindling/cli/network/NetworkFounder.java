@@ -26,6 +26,7 @@ import org.kindling.protocol.ledger.Amount;
 import org.kindling.protocol.ledger.NetworkSpec;
 import org.kindling.protocol.ledger.RuleSet;
 import org.kindling.protocol.ledger.Voting;
+import org.kindling.protocol.proof.JournalPage;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -86,6 +87,8 @@ public final class NetworkFounder {
             description = "Also fund N development accounts, whose keys are public.")
     private int devAccounts;
 
+    private boolean isChecked;
+
     /** Accepts 0 to 1,000 accounts, which are derived within a second. */
     static final class DevAccounts implements ITypeConverter<Integer> {
         @Override
@@ -126,11 +129,11 @@ public final class NetworkFounder {
 
     /** Founds a private network that is quick, rests and pays no rewards. The settings decide its other rules. */
     public static void foundClub(Club club, Admins admins, CommandSpec command) {
-        foundClub(club, Duration.ofMillis(RuleSet.IDLE_MILLIS_MAX), admins, command);
+        foundClub(club, Duration.ofMillis(RuleSet.IDLE_MILLIS_MAX), /* isChecked= */ false, admins, command);
     }
 
-    /** The same for a club whose rests may have to be shorter than usual. */
-    public static void foundClub(Club club, Duration restMax, Admins admins, CommandSpec command) {
+    /** The same for a child, whose rests may have to be shorter than usual. */
+    public static void foundClub(Club club, Duration restMax, boolean isChecked, Admins admins, CommandSpec command) {
         NetworkFounder founder = new NetworkFounder();
         List<String> chosen = List.of("--profile", "--slot", "--idle", "--quota", "--reward", "--vote-reward");
         new BorrowedOptions("kindling network create", command, chosen).use(founder, options -> {
@@ -138,6 +141,7 @@ public final class NetworkFounder {
             founder.stake.forClub();
             founder.rules.forClub(club.rules(), restMax);
             founder.reward = 0;
+            founder.isChecked = isChecked;
             founder.invite.through(club.trackers());
             founder.unit = club.rules() == RuleSet.FIRST.version()
                     ? club.unit()
@@ -189,7 +193,8 @@ public final class NetworkFounder {
         allocations.add(allocation(keys.founder(), FOUNDER_UNITS));
         keys.operators().forEach(operator -> allocations.add(allocation(operator, OPERATOR_UNITS)));
         NetworkSpec open = consensus.isStake() ? onStake(name, keys, allocations) : onWork(name, keys, allocations);
-        NetworkSpec network = unit.applyTo(rules.applyTo(profile.applyTo(open, keys.admins())));
+        NetworkSpec network = unit.applyTo(rules.applyTo(profile.applyTo(open, keys.admins())))
+                .withRulesId(isChecked ? JournalPage.RULES_ID : open.rulesId());
         NewFile.requireAbsent(out.resolve(NetworkFiles.SPEC_FILE));
         NewFile.writeAll(out, NetworkFiles.SPEC_FILE, directory -> {
             if (admins.hasWalletFiles()) {

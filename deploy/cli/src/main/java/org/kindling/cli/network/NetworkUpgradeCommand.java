@@ -274,6 +274,11 @@ final class NetworkUpgradeCommand implements Runnable {
         if (Feature.FAILURES.isIn(version) && !Feature.FAILURES.isIn(before.version())) {
             HeldUpPayments.ofUpgrade(peer).forEach(printer::message);
         }
+        if (hasMembers && content.rules().rests() && !before.rules().rests()) {
+            printer.message(
+                    "warning: the founders' invitation and those of version 1 may expire by blocks, and then last"
+                            + " much longer; see 'kindling invite list', and withdraw them with 'kindling member revoke KEY'");
+        }
         if (version < RuleSet.LATEST_VERSION) {
             printer.message("for the latest rules: kindling network upgrade --rules " + RuleSet.LATEST_VERSION);
         }

@@ -35,7 +35,7 @@ public final class RulesOption {
             paramLabel = "VERSION",
             converter = Versions.class,
             description =
-                    "Version of the rules; earlier releases can join only with 1 or 2 (default: ${DEFAULT-VALUE}).")
+                    "Version of the rules; release 0.4 can join up to 3, and 0.3 up to 2 (default: ${DEFAULT-VALUE}).")
     private int version;
 
     @Option(

@@ -59,6 +59,8 @@ public final class PeerOption {
     @Mixin
     private TokenOption token;
 
+    private @Nullable String addressPrefix;
+
     /** The command that has this option. */
     public CommandSpec command() {
         return command.commandLine().getCommandSpec();
@@ -76,6 +78,14 @@ public final class PeerOption {
     /** The answer of a route without parameters. */
     public <A> A read(ApiRoute<Void, A> route) {
         return query(client -> client.call(route.at()));
+    }
+
+    /** Asked once, because a command reads hundreds of entries of the state by their addresses. */
+    public String addressPrefix() {
+        if (addressPrefix == null) {
+            addressPrefix = query(PeerClient::network).addressPrefix();
+        }
+        return addressPrefix;
     }
 
     /** The answer of a route, with its JSON. */

@@ -9,8 +9,10 @@ import picocli.CommandLine.Command;
         mixinStandardHelpOptions = true,
         subcommands = {
             ChildCreateCommand.class,
+            ChildWalletCommand.class,
             LedgerLists.OfChildren.class,
             Ending.OfChild.class,
+            ChildLeaveCommand.class,
             ChildExitCommand.class
         },
         footerHeading = "%nExamples:%n",

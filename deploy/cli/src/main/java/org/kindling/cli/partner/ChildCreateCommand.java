@@ -27,6 +27,7 @@ import org.kindling.cli.support.NetworkFiles;
 import org.kindling.cli.support.ShellWord;
 import org.kindling.cli.transaction.Actor;
 import org.kindling.cli.transaction.Club;
+import org.kindling.cli.transaction.Sending;
 import org.kindling.cli.wallet.send.CosignOption;
 import org.kindling.client.KindlingClient;
 import org.kindling.client.partner.Partners;
@@ -45,6 +46,8 @@ import org.kindling.protocol.crypto.KeyPair;
 import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.identity.NetworkId;
 import org.kindling.protocol.internal.EntryKind;
+import org.kindling.protocol.internal.Feature;
+import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.NetworkSpec;
 import org.kindling.protocol.ledger.Partnership;
 import org.kindling.protocol.ledger.Payload;
@@ -55,7 +58,9 @@ import org.kindling.protocol.ledger.Signers;
 import org.kindling.protocol.membership.MemberChange;
 import org.kindling.protocol.membership.MemberName;
 import org.kindling.protocol.membership.MemberRole;
+import org.kindling.protocol.proof.Evidence;
 import org.kindling.protocol.proof.Introduction;
+import org.kindling.protocol.proof.JournalPage;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -71,7 +76,7 @@ import picocli.CommandLine.Spec;
         },
         mixinStandardHelpOptions = true,
         footerHeading = "%nExample:%n",
-        footer = "  kindling child create camp club/founder.wallet --out camp --members --data me")
+        footer = "  kindling child create camp club/founder.wallet --out camp --checked --data me")
 final class ChildCreateCommand implements Runnable {
     private static final String DATA = "data";
     private static final String FOUNDER_FILE = "founder.wallet";
@@ -105,6 +110,12 @@ final class ChildCreateCommand implements Runnable {
             description = "Make the people of this ledger members of the child, with the same keys and names.")
     private boolean hasMembers;
 
+    @Option(
+            names = "--checked",
+            description =
+                    "Let this ledger verify each payment and keep the balances, so that members can leave without the child. It then has no fees, key changes or standing orders.")
+    private boolean isChecked;
+
     @Mixin
     private TermsOption terms;
 
@@ -131,6 +142,7 @@ final class ChildCreateCommand implements Runnable {
         }
         Club club = given.dispatch().club("a child");
         TermsOption.requireFit(club);
+        checkOptions(club);
         Actor treasury = given.treasury(club);
         Side parent = Side.of(given.dispatch().peer());
         found(name, Duration.ofMillis(silenceMillis / SIGNS), club, parent);
@@ -149,7 +161,7 @@ final class ChildCreateCommand implements Runnable {
                                     "auto"),
                             List.of());
             Side child = peer.side();
-            PledgeAct.Open open = openChild(parent, child, founder, notice, silenceMillis);
+            PledgeAct.Open open = marked(openChild(parent, child, founder, notice, silenceMillis));
             Hash id = open.pledge().id();
             given.dispatch().continuation().writesOutside();
             int members = admit(child, founder, club);
@@ -163,9 +175,38 @@ final class ChildCreateCommand implements Runnable {
                 club.awaitBlock(treasury.account());
             }
             connect(parent, child, id);
+            if (isChecked) {
+                ownTreasury(parent, open.pledge(), founder, treasury, club);
+            }
             output = new Output(id, name, child.network().id(), out, data, members);
         }
         given.printer().result(output, String.join(System.lineSeparator(), steps(output, parentName(parent))));
+    }
+
+    private void checkOptions(Club club) {
+        if (isChecked && hasMembers) {
+            throw new CommandFailed(
+                    ExitCode.USAGE,
+                    "--members admits keys that sign in this ledger; with --checked, invite the members instead");
+        }
+        if (isChecked) {
+            Sending.require(Feature.CHECKED_CHILDREN, club.network(), "a checked child");
+        }
+        if (hasMembers) {
+            given.printer()
+                    .message(
+                            "warning: with --members, a machine or wallet page of the child gets keys that also sign in this ledger; prefer --checked");
+        }
+    }
+
+    /** Several signers would have to sign again; their camp uses 'child leave' with {@code --to}. */
+    private void ownTreasury(Side parent, Pledge pledge, KeyPair founder, Actor treasury, Club club) {
+        PledgeAct.Choice choice = PledgeAct.Choice.signed(pledge, founder, Address.of(treasury.account()));
+        if (!treasury.isShared()
+                && parent.state().partner(pledge).account(choice).owner().isEmpty()) {
+            given.dispatch().send(treasury, Payload.Pledging.of(new PledgeAct.Leave(pledge, choice, 0)), club);
+            club.awaitBlock(treasury.account());
+        }
     }
 
     private void found(String name, Duration restMax, Club club, Side parent) {
@@ -179,6 +220,7 @@ final class ChildCreateCommand implements Runnable {
                             UnitOption.of(club.words().unit()),
                             club.network().versionOfRules()),
                     restMax,
+                    isChecked,
                     new NetworkFounder.Admins() {},
                     spec);
             return;
@@ -220,10 +262,16 @@ final class ChildCreateCommand implements Runnable {
         child.awaitBlock(founder.publicKey(), timeout());
         Optional<StoredPartner> earlier =
                 child.others().stream().findFirst().map(other -> child.state().partner(new Pledge(other.id())));
+        NetworkSpec rules = NetworkFiles.read(out);
+        if ((rules.rulesId() == JournalPage.RULES_ID) != isChecked) {
+            throw new CommandFailed(
+                    ExitCode.REFUSED,
+                    "the child in '" + out + "' was founded " + (isChecked ? "without" : "with")
+                            + " --checked; repeat it so, or choose another directory with --out DIR");
+        }
         if (earlier.isPresent()) {
             Stream.of("--notice", "--silence").forEach(option -> IgnoredOption.warn(spec, option, "the child exists"));
         }
-        NetworkSpec rules = NetworkFiles.read(out);
         Duration rests =
                 Duration.ofMillis(child.state().number(EntryKind.IDLE.at())).multipliedBy(SIGNS);
         if (earlier.isEmpty() && silenceMillis < rests.toMillis()) {
@@ -243,11 +291,20 @@ final class ChildCreateCommand implements Runnable {
                 client -> Partners.of(client).introduce(units, time, password, new PledgeAct.Contact(List.of())));
         PledgeAct.Open own = ofParent.accept(ofChild.charter(), parentName(parent), Partnership.Role.CHILD, silent);
         if (earlier.isEmpty()) {
-            send(child, founder, Payload.Pledging.of(own));
+            send(
+                    child,
+                    founder,
+                    Payload.Pledging.of(
+                            marked(child.query(client -> Partners.of(client).sealed(own)))));
         } else if (!earlier.get().pledge().equals(own.pledge())) {
             throw otherNetwork();
         }
-        return ofChild.accept(ofParent.charter(), given.name(), Partnership.Role.PARENT, silent);
+        PledgeAct.Open open = ofChild.accept(ofParent.charter(), given.name(), Partnership.Role.PARENT, silent);
+        return parent.query(client -> Partners.of(client).sealed(open));
+    }
+
+    private PledgeAct.Open marked(PledgeAct.Open open) {
+        return isChecked ? Evidence.checked(open) : open;
     }
 
     private static String parentName(Side parent) {
@@ -327,8 +384,14 @@ final class ChildCreateCommand implements Runnable {
                 "  invite a member    kindling invite create --admin-key " + ShellWord.of(out.resolve(FOUNDER_FILE))
                         + " --name NAME" + data,
                 "  move units in      kindling wallet send WALLET --to @" + child.name() + "=20",
-                "  and back           kindling wallet send WALLET --to @" + parent + "=5" + data,
+                isChecked
+                        ? "  and back           kindling child leave " + child.name() + " WALLET"
+                        : "  and back           kindling wallet send WALLET --to @" + parent + "=5" + data,
                 "  end it             kindling child end " + child.name() + " WALLET",
-                "Keep a second peer or a recent 'kindling backup' of it: after a loss, the balances are paid from a copy.");
+                isChecked
+                        ? "Members join with the file of 'kindling child wallet " + child.name()
+                                + " WALLET --save FILE'; on a phone, they paste the invitation into the wallet of '"
+                                + parent + "'."
+                        : "Keep a second peer or a recent 'kindling backup' of it: after a loss, the balances are paid from a copy.");
     }
 }

@@ -9,7 +9,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.kindling.api.PeerRoutes;
@@ -45,6 +44,7 @@ import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.internal.EntryKind;
 import org.kindling.protocol.internal.Feature;
 import org.kindling.protocol.ledger.Address;
+import org.kindling.protocol.ledger.ChildKey;
 import org.kindling.protocol.ledger.Pledge;
 import org.kindling.protocol.ledger.PledgeAct;
 import org.kindling.protocol.ledger.Signers;
@@ -81,10 +81,10 @@ final class ChildExitCommand implements Runnable {
 
     @Option(
             names = "--copy",
-            required = true,
             paramLabel = "DIR",
-            description = "Data directory or backup of any peer of the child, running or not.")
-    private Path copy;
+            description =
+                    "Data directory or backup of any peer of the child, running or not; a checked child needs none.")
+    private @Nullable Path copyOrNone;
 
     @Option(
             names = "--to",
@@ -98,6 +98,12 @@ final class ChildExitCommand implements Runnable {
             paramLabel = "HEX",
             description = "With --to: the first key of another account of the child for which the wallet signs.")
     private @Nullable String firstKey;
+
+    @Option(
+            names = "--even-if-running",
+            description =
+                    "In a fork: pay out a child that is not frozen, although its accounts can spend the same units there.")
+    private boolean isEvenIfRunning;
 
     @Mixin
     private PassphraseOption passphrase;
@@ -160,22 +166,16 @@ final class ChildExitCommand implements Runnable {
                     ExitCode.USAGE, "'" + name + "' is no child of this ledger; name a peer of the parent with --data");
         }
         List<KeyPair> keys = wallets.stream().map(passphrase::readAny).toList();
-        if (!DirectoryProbe.hasPeer(copy)) {
-            throw new CommandFailed(
-                    ExitCode.USAGE, "'" + copy + "' is not the data directory of a peer, nor its backup");
+        if (before.isChecked()) {
+            endChecked(parent, before, keys, club);
+            return;
         }
-        try (ChildPeer peer = ChildPeer.ofCopy(copy)) {
-            Side child = peer.side();
-            if (!child.network().fingerprint().equals(Optional.of(before.fingerprint()))) {
-                throw new CommandFailed(
-                        ExitCode.REFUSED,
-                        "'" + copy + "' has the ledger of another network, '"
-                                + child.network().name() + "'; nothing was signed");
-            }
+        try (ChildPeer peer = ChildPeer.ofCopy(copy())) {
+            Side child = sideOf(peer, before);
             Family family = new Family(parent, child, before.id());
-            ExitPlan.begin(family.copy(), before, Instant.now()).ifPresent(runs -> refuse(before.name(), runs));
-            Optional<PublicKey> own = payee.flatMap(
-                    address -> choose(family, keys, address.text(club.words().prefix()), club));
+            ExitPlan.begin(family.copy(), before, Instant.now()).ifPresent(runs -> requireAsked(before.name(), runs));
+            Optional<PublicKey> own = payee.flatMap(address -> choose(
+                    family, inChild(family, keys), address.text(club.words().prefix()), club));
             if (!before.hasEnded()) {
                 end(before, keys, club);
             }
@@ -196,12 +196,89 @@ final class ChildExitCommand implements Runnable {
         }
     }
 
-    private static void refuse(String child, ExitPlan.StillRuns runs) {
-        String message = "'" + child + "' still makes blocks as far as this peer knows, and does not believe a fork"
-                + " that it has ended; nothing was signed; its administrator must run there: kindling child end "
-                + child + " WALLET; if its validators are gone, repeat this command after "
-                + LedgerLists.time(runs.until());
+    private Path copy() {
+        if (copyOrNone == null) {
+            throw new CommandFailed(
+                    ExitCode.USAGE, "'" + name + "' is not checked, so name a copy of it with --copy DIR");
+        }
+        if (!DirectoryProbe.hasPeer(copyOrNone)) {
+            throw new CommandFailed(
+                    ExitCode.USAGE, "'" + copyOrNone + "' is not the data directory of a peer, nor its backup");
+        }
+        return copyOrNone;
+    }
+
+    private Side sideOf(ChildPeer peer, PartnerAnswer known) {
+        Side child = peer.side();
+        if (!child.network().fingerprint().equals(Optional.of(known.fingerprint()))) {
+            throw new CommandFailed(
+                    ExitCode.REFUSED,
+                    "'" + copy() + "' has the ledger of another network, '"
+                            + child.network().name() + "'; nothing was signed");
+        }
+        return child;
+    }
+
+    /** A copy only brings the payments that are not reported; validators pay the owners after the notice. */
+    private void endChecked(Side parent, PartnerAnswer before, List<KeyPair> keys, Club club) {
+        if (to != null) {
+            throw new CommandFailed(
+                    ExitCode.USAGE,
+                    "'" + name + "' is checked; use: kindling child leave " + name + " WALLET --to ACCOUNT");
+        }
+        Hash id = before.id();
+        if (copyOrNone != null) {
+            try (ChildPeer peer = ChildPeer.ofCopy(copy())) {
+                Continuation.of(dispatch.peer()).writesOutside();
+                Optional<Long> reported;
+                do {
+                    reported = parent.other(id).payments();
+                    parent.take(sideOf(peer, before).post(parent.letter(id)), timeout());
+                } while (!parent.other(id).payments().equals(reported));
+            }
+        }
+        if (parent.state().partner(new Pledge(id)).lacksNotice()) {
+            if (before.hasEnded()) {
+                requireAsked(name, new ExitPlan.StillRuns(before.runsUntil().filter(Instant.now()::isBefore)));
+            }
+            end(parent.other(id), keys, club);
+        }
+        PartnerAnswer after = parent.other(id);
+        if (after.state() == PartnerAnswer.State.ENDING) {
+            throw new CommandFailed(ExitCode.NOT_READY, LedgerLists.payout(after))
+                    .because(Fault.PLEDGE_NOT_OVER.slug());
+        }
+        dispatch.printer()
+                .result(
+                        new Output(after, before.held() - after.held(), List.of()),
+                        String.join(
+                                System.lineSeparator(),
+                                LedgerLists.describe(after, club.words().unit())));
+    }
+
+    private void requireAsked(String child, ExitPlan.StillRuns runs) {
+        String risk = "'" + child + "' "
+                + (runs.until().isPresent()
+                        ? "still makes blocks as far as this peer knows"
+                        : "is silent, but can resume")
+                + ", and does not believe a fork that it has ended, so its accounts can spend there what they get here";
+        if (isEvenIfRunning) {
+            dispatch.printer().message("warning: " + risk);
+            return;
+        }
+        String message = risk + "; nothing was signed; its administrator must run there: kindling child end " + child
+                + " WALLET; if its validators are gone for good, add --even-if-running";
         throw new CommandFailed(ExitCode.REFUSED, message).because("child-runs");
+    }
+
+    /** A member's wallet stands for its key in the child, if that has a balance there. */
+    private List<KeyPair> inChild(Family family, List<KeyPair> keys) {
+        KeyPair derived =
+                ChildKey.of(keys.get(0), family.parent().other(family.id()).fingerprint());
+        boolean isMeant = firstKey == null
+                ? keys.size() == 1
+                : firstKey.equals(derived.publicKey().hex());
+        return isMeant && family.account(derived.publicKey()).isPresent() ? List.of(derived) : keys;
     }
 
     /** Returns the account that has chosen. */
@@ -279,6 +356,7 @@ final class ChildExitCommand implements Runnable {
         }
         Continuation.of(dispatch.peer()).writesOutside();
         Letter shown = child.post(parent.letter(id));
+        requireAllDeposits(shown, parent.state().partner(shown.pledge()));
         parent.take(shown, timeout());
         Slot known = parent.state().partner(shown.pledge()).seen();
         boolean isOlder = shown.evidence()
@@ -295,6 +373,18 @@ final class ChildExitCommand implements Runnable {
                                 ? "warning: this ledger knows a later state of the child than this copy's" + time
                                         + "; only a copy with that state can claim"
                                 : "this ledger has the copy's last final state" + time);
+    }
+
+    /** A restored child has new blocks, so their age does not show what it lacks. */
+    private void requireAllDeposits(Letter shown, StoredPartner stored) {
+        if (shown.status().stream().anyMatch(status -> status.received() < stored.confirmed())
+                && shown.evidence().finality().stream()
+                        .anyMatch(step -> step.slot().isAfter(stored.seen()))) {
+            String message =
+                    "'" + copy() + "' lacks a confirmed deposit, so it pays no balance; use a copy that has it;"
+                            + " if there is none, the treasurer repays the members, and gets the child's money 400 days after the end";
+            throw new CommandFailed(ExitCode.REFUSED, message).because("copy-too-old");
+        }
     }
 
     private static void requireDecided(PartnerAnswer child, boolean isChoiceLost) {
@@ -330,7 +420,7 @@ final class ChildExitCommand implements Runnable {
             if (answer.status(stored.root()).isEmpty()) {
                 throw new CommandFailed(
                                 ExitCode.REFUSED,
-                                "'" + copy
+                                "'" + copy()
                                         + "' lacks the state of the child that counts; use the newest copy that was shown, or a later one")
                         .because("copy-too-old");
             }
@@ -347,10 +437,9 @@ final class ChildExitCommand implements Runnable {
                             balance.units(),
                             Reason.NO_MEMBER)));
         }
-        OptionalLong held = family.isFork() ? OptionalLong.of(stored.available()) : OptionalLong.empty();
         return parent.other(id).state() == PartnerAnswer.State.ENDED
                 ? List.of()
-                : Stream.concat(ExitPlan.unpaid(family, names, decided, held).stream(), unnamed.stream())
+                : Stream.concat(ExitPlan.unpaid(family, names, decided, stored.available()).stream(), unnamed.stream())
                         .toList();
     }
 
@@ -367,7 +456,7 @@ final class ChildExitCommand implements Runnable {
         if (after.state() != PartnerAnswer.State.ENDED && after.owed() > 0) {
             if (unpaid.isEmpty() || unpaid.stream().anyMatch(each -> each.reason() != Reason.NOT_COVERED)) {
                 printer.line("The owner of each other account runs: kindling child exit " + after.name()
-                        + " WALLET --to ACCOUNT --copy " + ShellWord.of(copy));
+                        + " WALLET --to ACCOUNT --copy " + ShellWord.of(copy()));
             }
             if (unpaid.stream().anyMatch(each -> each.reason() == Reason.KEYS_CHANGED)
                     && !Feature.PRESENT_KEYS.isIn(club.network().versionOfRules())) {
@@ -383,7 +472,8 @@ final class ChildExitCommand implements Runnable {
             case KEYS_CHANGED -> "it has changed its keys, so its signers must choose an account";
             case NO_MEMBER -> "its key is no member here, so it must choose an account";
             case NOT_IN_DECIDED_STATE -> "it got these units after the state that counts";
-            case NOT_COVERED -> "this fork lacks deposits of the child, and holds too little; the treasury must pay it";
+            case NOT_COVERED ->
+                "this ledger lacks deposits of the child, and holds too little; the treasury must pay it, and get them from their payers";
         };
     }
 

@@ -77,6 +77,11 @@ final class Ending {
 
     private static String effect(PartnerAnswer other, Club club) {
         String notice = Durations.approximate(Duration.ofMillis(other.noticeMillis()));
+        if (other.relation() == PartnerAnswer.Relation.PARTNER
+                && other.divergence().isPresent()) {
+            return "after the end nothing more is sent or received. The two ledgers disagree, so the debt is wrong, and what is under way can be booked"
+                    + " as arrived or returned although it is not. Before settling, compare 'kindling partner payments' with the payees' 'kindling wallet history'.";
+        }
         if (other.relation() == PartnerAnswer.Relation.PARTNER) {
             return "after the end nothing more is sent or received. What has not arrived comes back once the other club answers, or else after "
                     + notice + "."
@@ -87,6 +92,13 @@ final class Ending {
                                                     club.network().versionOfRules())
                                             ? "."
                                             : ", which then needs 'kindling network upgrade'."));
+        }
+        if (other.isChecked()) {
+            return "the end freezes the child. The parent pays each balance to its owner: as soon as it has accepted the last report, and at the latest "
+                    + notice + " after an end there. Payments that are not reported by then are undone.";
+        }
+        if (other.divergence().isPresent()) {
+            return "the end freezes the child. The parent pays its balances only from a state that has all confirmed deposits. What is unpaid after 400 days goes to the parent's treasury.";
         }
         return "the end freezes the child. The parent pays its balances once it has the child's last state: at once if the child runs, or else "
                 + notice

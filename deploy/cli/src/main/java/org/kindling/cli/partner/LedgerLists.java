@@ -37,6 +37,11 @@ final class LedgerLists {
         lines.add(other.name() + "  " + Slug.of(other.relation()) + ", " + Slug.of(other.state()));
         lines.add("  balance    " + LedgerWords.debt(other, unit));
         lines.add("  under way  " + unit.text(other.underWay()));
+        other.payments()
+                .ifPresent(count -> lines.add("  checked    " + Count.of(count, "payment")
+                        + (other.relation() == PartnerAnswer.Relation.CHILD
+                                ? " reported"
+                                : " made; each is safe once the parent counts it, too")));
         if (other.relation() == PartnerAnswer.Relation.PARTNER && other.state() == PartnerAnswer.State.OPEN) {
             lines.add("  can send   " + unit.text(other.sendable()) + "; the limit is " + unit.text(other.limit()));
         }
@@ -50,9 +55,22 @@ final class LedgerLists {
                     "  contact    " + other.lastContact().map(LedgerLists::time).orElse("none since this peer started")
                             + (other.urls().isEmpty() ? "; it has no URL" : "; " + String.join(" ", other.urls())));
             other.problem().ifPresent(problem -> lines.add("  problem    " + problem));
+        } else {
+            other.doubt().ifPresent(problem -> lines.add("  problem    " + problem));
         }
         next(other).ifPresent(text -> lines.add("  next       " + text));
         return lines;
+    }
+
+    /** When a checked child that has ended is paid out. */
+    static String payout(PartnerAnswer child) {
+        return child.state() != PartnerAnswer.State.ENDING
+                ? "the owners get their balances now"
+                : child.noticeEnds()
+                        .map(end -> "reports count until " + time(end) + ", and then the owners get their balances")
+                        .orElse(
+                                "this fork pays once the child is frozen by 'kindling child end' there, or after: kindling child exit "
+                                        + child.name() + " WALLET --even-if-running");
     }
 
     private static Optional<String> next(PartnerAnswer other) {
@@ -60,6 +78,10 @@ final class LedgerLists {
         boolean isChild = other.relation() == PartnerAnswer.Relation.CHILD;
         String exit = "kindling child exit " + other.name() + " --copy DIR";
         Optional<String> notice = other.noticeEnds().map(end -> "the notice runs until " + time(end));
+        if (isChild && other.isChecked() && other.hasEnded() && other.state() != PartnerAnswer.State.ENDED) {
+            return Optional.of(payout(other) + "; an account without an owner needs: kindling child leave "
+                    + other.name() + " WALLET");
+        }
         return switch (other.state()) {
             case WAITING ->
                 Optional.of((isPartner

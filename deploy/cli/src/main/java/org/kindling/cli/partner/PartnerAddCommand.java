@@ -117,7 +117,8 @@ final class PartnerAddCommand implements Runnable {
                     + theirs.charter().fingerprint().hex());
             // The treasury may have been adopted in the wallet.
             EarlierNames.enter(dispatch, List.of(treasury));
-            if (!cosign.send(treasury, Payload.Pledging.of(open), club, dispatch)) {
+            PledgeAct sealed = own.query(client -> Partners.of(client).sealed(open));
+            if (!cosign.send(treasury, Payload.Pledging.of(sealed), club, dispatch)) {
                 printer.message("afterwards repeat this command, which then prints the reply for the other treasurer");
                 return;
             }

@@ -86,7 +86,9 @@ final class PartnerCarryCommand implements Runnable {
         Letter letter = in == null ? own.letter(before.id()) : take(in, own, before);
         PartnerAnswer after = own.other(before.id());
         Unit unit = own.network().amounts();
-        if (in != null) {
+        if (in != null && after.divergence().isPresent()) {
+            printer.message("warning: the letter contradicts this ledger, and payments have stopped");
+        } else if (in != null) {
             printer.message("the letter is entered; it has brought " + unit.text(after.received() - before.received())
                     + " in payments");
         }
@@ -121,6 +123,7 @@ final class PartnerCarryCommand implements Runnable {
         if (other.relation() == PartnerAnswer.Relation.CHILD
                 && other.state() == PartnerAnswer.State.ENDING
                 && other.noticeEnds().isEmpty()
+                && !other.isChecked()
                 && theirs.status().filter(status -> !status.hasEnded()).isPresent()) {
             throw new CommandFailed(
                             ExitCode.REFUSED,
@@ -131,13 +134,16 @@ final class PartnerCarryCommand implements Runnable {
                     .because("child-runs");
         }
         Letter answer = own.take(theirs, Duration.ofSeconds(timeoutSeconds));
-        if (new Side.News(theirs, own.state().partner(theirs.pledge())).hasPayments()) {
+        if (new Side.News(theirs, own.state().partner(theirs.pledge())).hasPayments()
+                && own.other(other.id()).divergence().isEmpty()) {
             printer.message("warning: payments in this letter have not arrived, because "
                     + (own.other(other.id()).hasEnded()
                             ? "the partnership has ended"
-                            : "it is too old" + dated(theirs)
-                                    + "; ask for a new one, and if that has a wrong date, have the clock of '"
-                                    + other.name() + "' corrected, and do what 'kindling status' says there"));
+                            : other.isChecked()
+                                    ? "earlier ones are missing; take a letter of this ledger there, and bring the answer"
+                                    : "it is too old" + dated(theirs)
+                                            + "; ask for a new one, and if that has a wrong date, have the clock of '"
+                                            + other.name() + "' corrected, and do what 'kindling status' says there"));
         }
         return answer;
     }

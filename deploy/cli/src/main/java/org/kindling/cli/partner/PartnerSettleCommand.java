@@ -104,6 +104,7 @@ final class PartnerSettleCommand implements Runnable {
                                 + "; to book another transfer nevertheless, give its amount and --force");
         };
         long after = other.owed() + other.underWay() + (isPaid ? -plan.units() : plan.units());
+        other.divergence().or(other::doubt).ifPresent(problem -> given.printer().message("warning: " + problem));
         given.printer()
                 .message("this books that '" + other.name() + (isPaid ? "' was paid " : "' has paid ")
                         + club.text(plan.units()) + " by bank; "

@@ -172,9 +172,11 @@ final class Side {
         WaitOption.untilNothingMissing(what, timeout, () -> {
             StoredPartner stored = state().partner(letter.pledge());
             if (new News(letter, stored).exists()) {
-                return Optional.of(
-                        other(letter.pledge().id()).problem().orElse("'kindling status' shows whether blocks are made")
-                                + "; repeating the command is harmless");
+                PartnerAnswer other = other(letter.pledge().id());
+                // No wait enters a letter that contradicts this ledger.
+                return Optional.of(other.problem().orElse("'kindling status' shows whether blocks are made")
+                                + "; repeating the command is harmless")
+                        .filter(any -> other.divergence().isEmpty());
             }
             return Optional.of("it is not final yet")
                     .filter(any -> !letter(letter.pledge().id()).status().equals(Optional.of(stored.status())));
@@ -200,7 +202,9 @@ final class Side {
 
         /** Whether it has payments that have not arrived. */
         boolean hasPayments() {
-            return letter.batches().stream().anyMatch(batch -> batch.after() > stored.received());
+            return letter.batches().stream().anyMatch(batch -> batch.after() > stored.received())
+                    || letter.evidence().pages().stream()
+                            .anyMatch(page -> page.after() > stored.journal().taken());
         }
 
         /** Whether the pledge covers the next batch; that of a fork may not. */
@@ -225,11 +229,16 @@ final class Side {
         private boolean counts(PledgeAct.Sighting seen) {
             PledgeAct.Report report =
                     new PledgeAct.Report(letter.pledge(), seen, Hash.ZERO, Remittance.Batch.NONE, Bytes.EMPTY);
+            Optional<Evidence> paths = Optional.of(Evidence.of(letter.evidence().accounts()));
+            boolean hasPage = stored.isChecked()
+                    && letter.evidence().hasPageAfter(stored.journal().taken());
             return !ReportRule.isClosed(stored)
                     && seen.signed()
                             .filter(anchor -> !stored.seen().isAfter(anchor.slot()))
                             .isPresent()
-                    && (new ReportRule(report).isNews(stored) || canPay() && ReportRule.takesPayments(stored, seen));
+                    && (hasPage
+                            || new ReportRule(report, paths).isNews(stored)
+                            || canPay() && ReportRule.takesPayments(stored, seen));
         }
 
         private boolean hasBalances() {

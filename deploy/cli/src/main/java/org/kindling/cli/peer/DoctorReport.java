@@ -116,6 +116,8 @@ record DoctorReport(List<String> lines, List<Way> ways, List<Complaint> complain
         TOO_FEW_COPIES,
         /** Payments to another ledger are under way, and are not confirmed. */
         PARTNER_UNREACHABLE,
+        /** This ledger and another disagree about past payments. */
+        PARTNER_DIVERGED,
         CHILD_SILENT,
         /** The public listener lacks a valid certificate or a URL, now or soon. */
         WALLETS_UNREACHABLE,

@@ -271,7 +271,12 @@ final class PeerCheck {
         Instant now = Instant.now();
         List<Complaint> complaints = new ArrayList<>();
         for (PartnerAnswer other : otherLedgers(client)) {
-            if (other.underWay() > 0 && (other.problem().isPresent() || isLate(other, client, now))) {
+            if (other.divergence().isPresent()) {
+                complaints.add(new Complaint(
+                        Reason.PARTNER_DIVERGED,
+                        "payments with '" + other.name() + "' have stopped",
+                        other.divergence().get()));
+            } else if (other.underWay() > 0 && (other.problem().isPresent() || isLate(other, client, now))) {
                 complaints.add(
                         new Complaint(
                                 Reason.PARTNER_UNREACHABLE,

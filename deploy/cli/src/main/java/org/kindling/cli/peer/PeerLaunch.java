@@ -31,6 +31,7 @@ import org.kindling.files.FileFailure;
 import org.kindling.files.NewerFormat;
 import org.kindling.http.AllowedOrigins;
 import org.kindling.localnet.process.Await;
+import org.kindling.localnet.process.Leftovers;
 import org.kindling.localnet.process.RunningPeer;
 import org.kindling.localnet.process.RunningPeer.ApiAddress;
 import org.kindling.localnet.process.StartFailed;
@@ -222,8 +223,10 @@ public final class PeerLaunch {
                     ExitCode.USAGE, "--https would reach its authority without --proxy; leave one of them out");
         }
         ShutdownSignal.prepareToStart();
+        Leftovers.whenParentEnds(ShutdownSignal::terminate);
         Facilities facilities = Facilities.open(seeds.wayOut());
         AdaptiveHeap heap = AdaptiveHeap.start(facilities.vertx());
+        Stopper watch = new StopRequest(data).watch(ShutdownSignal::terminate);
         try (InheritanceFile inheritance = InheritanceFile.read(network);
                 RunningPeer peer = RunningPeer.start(facilities, options, apiAddress)) {
             ShutdownSignal.started();
@@ -237,20 +240,19 @@ public final class PeerLaunch {
             inheritance.submitTo(peer.node());
             production.requireSupported(peer.node().spec());
             production.requireHistory(StartReport.ownValidator(peer), canFindPeers(peer, options), data);
-            Stopper watch = new StopRequest(data).watch(ShutdownSignal::stop);
             monitoring.during(() -> new MonitoredPeer(facilities.vertx(), peer.node()), () -> {
                 whenReady.accept(peer);
                 peer.node().stopped().onFailure(failure -> ShutdownSignal.stop());
                 peer.node().listen(heap::count);
                 ShutdownSignal.await();
             });
-            watch.stop();
         } catch (StartFailed e) {
             ShutdownSignal.started();
             boolean isRefused = e.getCause() instanceof NewerFormat || DirectoryLock.isHeldElsewhere(data);
             ExitCode code = isRefused ? ExitCode.REFUSED : ExitCode.FAILED;
             throw new CommandFailed(code, String.valueOf(e.getMessage()), e);
         } finally {
+            watch.stop();
             Await.result(facilities.close(), "the workers did not stop");
         }
     }

@@ -17,9 +17,12 @@ import org.kindling.api.status.StatusAnswer;
 import org.kindling.cli.option.PeerOption;
 import org.kindling.cli.option.WaitOption;
 import org.kindling.cli.option.file.FileHealth;
+import org.kindling.cli.peer.DoctorReport.Complaint;
+import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.Count;
 import org.kindling.cli.support.CutPeers;
 import org.kindling.cli.support.Durations;
+import org.kindling.cli.support.ExitCode;
 import org.kindling.cli.support.Printer;
 import org.kindling.cli.support.Steps;
 import org.kindling.cli.transaction.Club;
@@ -85,8 +88,9 @@ public final class StatusCommand implements Runnable {
     }
 
     private Optional<String> missing() {
-        peer.query(client -> client.findAnswer(PeerRoutes.READY.at()));
         StatusAnswer status = peer.read(PeerRoutes.STATUS);
+        // After the count of links: a peer learns only from its first link that it lacks blocks.
+        peer.query(client -> client.findAnswer(PeerRoutes.READY.at()));
         long linksNeeded = links != null ? links : hasSource(status.discovery()) ? 1 : 0;
         return status.links() >= linksNeeded
                 ? Optional.empty()
@@ -130,12 +134,7 @@ public final class StatusCommand implements Runnable {
             rules.proposals().forEach(proposal -> printer.line("proposed  " + proposal.words()));
         });
         status.build().ifPresent(build -> printer.line("build     " + build.describe()));
-        if (status.rules().filter(rules -> Feature.BOOKS.isIn(rules.version())).isPresent()) {
-            Club.ifAny(peer).flatMap(Club::summary).ifPresent(summary -> printer.line("books     " + summary));
-        }
-        peer.query(client -> PeerCheck.ofLedgers(status, client))
-                .forEach(complaint ->
-                        printer.line("problem   " + complaint.words() + "; 'kindling doctor' has the remedy"));
+        printLedgers(status);
         printer.line("producer  " + (status.mining() ? "yes" : "no"));
         printRoles(status);
         status.load().ifPresent(load -> printer.line("load      " + load.words()));
@@ -158,6 +157,28 @@ public final class StatusCommand implements Runnable {
                                 source.state(),
                                 source.nextTry().map(Instant::toString).orElse("")))
                         .toList());
+    }
+
+    private void printLedgers(StatusAnswer status) {
+        try {
+            printLedgersNow(status);
+        } catch (CommandFailed e) {
+            if (e.exitCode() != ExitCode.NOT_READY) {
+                throw e;
+            }
+            // A peer that catches up may not answer these questions, and the rest of its status is needed most then.
+            printer.line("books     not known now: " + e.getMessage());
+        }
+    }
+
+    /** Prints nothing if a question fails. */
+    private void printLedgersNow(StatusAnswer status) {
+        List<Complaint> complaints = peer.query(client -> PeerCheck.ofLedgers(status, client));
+        if (status.rules().filter(rules -> Feature.BOOKS.isIn(rules.version())).isPresent()) {
+            Club.ifAny(peer).flatMap(Club::summary).ifPresent(summary -> printer.line("books     " + summary));
+        }
+        complaints.forEach(
+                complaint -> printer.line("problem   " + complaint.words() + "; 'kindling doctor' has the remedy"));
     }
 
     private void printStorage(StatusAnswer status) {

@@ -25,6 +25,7 @@ import org.kindling.protocol.MalformedException;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.SignatureRule;
 import org.kindling.protocol.file.FileRecord;
+import org.kindling.protocol.internal.SealedPasswords;
 import org.kindling.protocol.proof.Charter;
 import org.kindling.protocol.proof.LedgerProof;
 import org.kindling.protocol.proof.ProofCodec;
@@ -152,6 +153,15 @@ public final class ProveCommand implements Runnable {
                         .because("not-final");
             }
             Charter charter = proof.charter().orElseThrow(() -> new ProofRefused(ProofRefused.Reason.INCOMPLETE));
+            if (charter.rules().membership().isPrivate()
+                    && proof.transactions().stream()
+                            .anyMatch(shown -> !SealedPasswords.plainIn(
+                                            shown.body().payload())
+                                    .isEmpty())) {
+                throw new CommandFailed(
+                        ExitCode.REFUSED,
+                        "this transaction contains the password of a partnership, which a proof would show");
+            }
             Trust.inFounders(charter).verify(proof, SignatureRule.best());
             return charter.fingerprint();
         } catch (MalformedException | ProofRefused e) {

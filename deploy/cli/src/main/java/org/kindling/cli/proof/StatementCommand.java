@@ -134,7 +134,9 @@ public final class StatementCommand implements Runnable {
                     "Also write FILE.proof for an auditor. It shows all transactions of the network from the first day until now.")
     private boolean hasProof;
 
-    @Option(names = "--with-secret", description = "Write the proof even if it shows a renewed secret of the network.")
+    @Option(
+            names = "--with-secret",
+            description = "Write the proof even if it shows a secret of the network or of a partner.")
     private boolean mayShowSecret;
 
     @Mixin

@@ -75,20 +75,29 @@ public final class Settings implements IDefaultValueProvider {
             "--again",
             "--another",
             "--continue",
+            "--give-up",
             "--id",
             "--ask-again",
             "--on",
             "--take-over",
             "--resend",
             "--force",
+            "--even-if-running",
             "--dry-run",
             "--yes",
             "--skip",
             "--assign",
             "--same",
+            "--new",
+            "--ignore",
+            "--imported",
+            "--not-bank",
+            "--not-here",
             "--incoming",
             "--outgoing",
             "--journal",
+            "--bank-account",
+            "--offset",
             "--round",
             "--column",
             "--operator",
@@ -210,7 +219,17 @@ public final class Settings implements IDefaultValueProvider {
 
     /** The setting of an option of the command that runs. */
     public Optional<Setting> find(OptionSpec option) {
-        return find(option, () -> directory(option.command()));
+        return find(option, () -> directory(option.command())).filter(setting -> isMeant(option, setting.value()));
+    }
+
+    /** Where commands use one name for different things, the value tells which is meant. */
+    private static boolean isMeant(OptionSpec option, String value) {
+        String command = option.command().name();
+        return switch (name(option)) {
+            case "--only" -> !command.equals("show") || value.matches("(?i)server|pure|hybrid");
+            case "--against" -> command.equals("tracker") == value.contains("://");
+            default -> true;
+        };
     }
 
     /** The setting of an option, for a peer with this data directory. */
@@ -230,7 +249,7 @@ public final class Settings implements IDefaultValueProvider {
         }
         return directory
                 .get()
-                .map(StoredOptions::new)
+                .map(data -> StoredOptions.of(data, option.command()))
                 .flatMap(stored -> find(option, stored.read(), Source.DATA_DIRECTORY, "'" + stored.file() + "'"));
     }
 
@@ -255,7 +274,12 @@ public final class Settings implements IDefaultValueProvider {
 
     /** Whether the option can be set in the environment and in the settings file. */
     public static boolean isSettable(OptionSpec option) {
-        return option.longestName().length() >= 4 && Stream.of(option.names()).noneMatch(COMMAND_LINE_ONLY::contains);
+        // The setting "idle" is the rest of a network, which 'bench memory' must not take for its wait.
+        boolean isHomonym =
+                option.longestName().equals("--idle") && option.command().name().equals("memory");
+        return !isHomonym
+                && option.longestName().length() >= 4
+                && Stream.of(option.names()).noneMatch(COMMAND_LINE_ONLY::contains);
     }
 
     /** Whether this value turns a switch on. */
@@ -312,7 +336,7 @@ public final class Settings implements IDefaultValueProvider {
         return keys.isEmpty()
                 ? List.of()
                 : directory(command)
-                        .map(StoredOptions::new)
+                        .map(data -> StoredOptions.of(data, command))
                         .map(stored -> warnings(stored.read(), keys, "'" + stored.file() + "'"))
                         .orElse(List.of());
     }

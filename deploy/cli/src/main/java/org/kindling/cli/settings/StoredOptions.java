@@ -22,24 +22,37 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
 /**
- * The options of {@code kindling peer} that a data directory remembers, in a settings file of its own.
+ * The options of a command that a data directory remembers, in a settings file of its own.
  *
  * @param directory the data directory
+ * @param command {@code peer} or {@code host}. Rationale for two files: an option such as {@code --listen auto} suits
+ *     only one of them
  */
-public record StoredOptions(Path directory) {
+public record StoredOptions(Path directory, String command) {
+    public static final String HOST = "host";
+    private static final String PEER = "peer";
+
     private static final String HEADER =
             "# Options of 'kindling peer' for this directory. 'kindling peer --remember' writes this file again.\n";
 
-    /** The directory keeps its network by itself, an invitation is a secret, and the caller chooses the output. */
-    private static final List<String> NEVER = List.of(Settings.DATA, "--network", "--join", "--json");
+    /** The directory keeps network and whitelist itself, an invitation is a secret, and callers choose the output. */
+    private static final List<String> NEVER = List.of(Settings.DATA, "--network", "--only", "--join", "--json");
 
     private static final String TRACKER = "tracker";
 
     /** Those of two invitations. */
     private static final int TRACKERS_MAX = 2 * Capsule.TRACKERS_MAX;
 
+    public StoredOptions(Path directory) {
+        this(directory, PEER);
+    }
+
+    static StoredOptions of(Path directory, CommandSpec command) {
+        return new StoredOptions(directory, command.name().equals(HOST) ? HOST : PEER);
+    }
+
     public Path file() {
-        return directory.resolve("options.properties");
+        return directory.resolve(command.equals(HOST) ? "host-options.properties" : "options.properties");
     }
 
     public boolean exists() {
@@ -47,7 +60,8 @@ public record StoredOptions(Path directory) {
     }
 
     static boolean isStorable(OptionSpec option) {
-        return option.command().qualifiedName().equals("kindling peer")
+        return List.of("kindling peer", "kindling host")
+                        .contains(option.command().qualifiedName())
                 && Settings.isSettable(option)
                 && !option.usageHelp()
                 && !option.versionHelp()
@@ -172,7 +186,7 @@ public record StoredOptions(Path directory) {
     }
 
     private void write(Properties stored) {
-        StringBuilder text = new StringBuilder(HEADER);
+        StringBuilder text = new StringBuilder(HEADER.replace(PEER, command));
         for (String key : new TreeSet<>(stored.stringPropertyNames())) {
             for (String value : stored.getProperty(key).split(SettingsFile.NEXT, -1)) {
                 text.append(SettingsFile.line(key, value));

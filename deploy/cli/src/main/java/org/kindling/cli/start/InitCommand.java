@@ -92,7 +92,7 @@ public final class InitCommand implements Runnable {
             defaultValue = "" + RuleSet.LATEST_VERSION,
             paramLabel = "VERSION",
             converter = RulesOption.Versions.class,
-            description = "Version of the rules; 2 has no books, but peers of the previous release can join (default:"
+            description = "Version of the rules; release 0.4 can join with 3, and 0.3 with 2, without books (default:"
                     + " ${DEFAULT-VALUE}).")
     private int rules;
 

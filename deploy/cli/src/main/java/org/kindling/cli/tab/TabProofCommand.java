@@ -1,7 +1,9 @@
 package org.kindling.cli.tab;
 
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.ExitCode;
 import org.kindling.cli.support.Printer;
@@ -10,6 +12,8 @@ import org.kindling.client.tab.ChequeRefused;
 import org.kindling.client.tab.HeldTab;
 import org.kindling.client.tab.TabProof;
 import org.kindling.protocol.Slug;
+import org.kindling.protocol.crypto.Domain;
+import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.ledger.Cheque;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -29,6 +33,8 @@ import picocli.CommandLine.Parameters;
 final class TabProofCommand implements Runnable {
     /** What the largest QR code holds. */
     private static final int QR_BYTES_MAX = 2_953;
+
+    private static final int FRAME_CHARACTERS = 1_000;
 
     @Mixin
     private TabWallet wallet;
@@ -71,7 +77,8 @@ final class TabProofCommand implements Runnable {
             if (hasQr && proof.length() <= QR_BYTES_MAX) {
                 printer.qr(proof);
             } else if (hasQr) {
-                printer.message("this proof is too long for a QR code; pass on its text, or connect the till once");
+                printer.message("this proof needs several QR codes; the wallet page of the till scans them all");
+                frames(proof).forEach(printer::qr);
             }
         }
     }
@@ -84,5 +91,17 @@ final class TabProofCommand implements Runnable {
                 : TabWallet.stored(() -> book.proof(tab.id()))
                         .filter(any -> tab.isUsable(System.currentTimeMillis()))
                         .map(TabProof::text);
+    }
+
+    /** In the form of the wallet's {@code frames.js}. */
+    static List<String> frames(String text) {
+        int count = (text.length() - 1) / FRAME_CHARACTERS + 1;
+        String checksum = Hash.tagged(Domain.WALLET_FRAMES, text.getBytes(StandardCharsets.UTF_8))
+                .hex()
+                .substring(0, 8);
+        return IntStream.range(0, count)
+                .mapToObj(i -> "kindling-part:" + (i + 1) + "/" + count + ":" + checksum + ":"
+                        + text.substring(i * FRAME_CHARACTERS, Math.min(text.length(), (i + 1) * FRAME_CHARACTERS)))
+                .toList();
     }
 }

@@ -1,6 +1,8 @@
 package org.kindling.cli.tab;
 
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -32,10 +34,14 @@ import org.kindling.client.tab.Settlement;
 import org.kindling.client.tab.TabSender;
 import org.kindling.client.tab.Tabs;
 import org.kindling.client.tab.Till;
+import org.kindling.club.rent.RentPlan;
+import org.kindling.peer.club.tabs.step.RentCheques;
+import org.kindling.peer.shell.disk.log.SmallFile;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.KeyPair;
 import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.ledger.Address;
+import org.kindling.protocol.ledger.Cheque;
 import org.kindling.protocol.ledger.Tab;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -75,7 +81,7 @@ final class TabSettleCommand implements Runnable {
     @Option(
             names = "--without-cheque",
             description = "With --close: also the tabs of which this till has never had a cheque. Their cheques in a"
-                    + " lost till, or as rent in your peer, become worthless.")
+                    + " lost till become worthless.")
     private boolean closesUnserved;
 
     @Option(
@@ -216,7 +222,10 @@ final class TabSettleCommand implements Runnable {
 
     private void close(Till till, Actor actor, Tabs tabs, Club club) {
         List<HeldTab> open = (payer == null ? TabWallet.stored(till::tabs) : new TabWords(till).named(payer))
-                .stream().filter(HeldTab::isOpen).toList();
+                .stream()
+                        .filter(HeldTab::isOpen)
+                        .map(tab -> RentPlan.isRent(tab.terms()) ? withRent(tab, till) : tab)
+                        .toList();
         List<Hash> ids = open.stream().map(HeldTab::id).toList();
         if (actor.isShared() && ids.size() > 1) {
             throw new CommandFailed(
@@ -236,8 +245,38 @@ final class TabSettleCommand implements Runnable {
             }
         } else {
             continuation.writesOutside();
-            report(peer.query(client -> tabs.with(sender(actor)).close(till, ids)), till);
+            List<Hash> others = new ArrayList<>();
+            for (HeldTab tab : open) {
+                if (RentPlan.isRent(tab.terms())) {
+                    peer.query(client -> tabs.closing(till, tab.id()));
+                } else {
+                    others.add(tab.id());
+                }
+            }
+            report(peer.query(client -> tabs.with(sender(actor)).close(till, others)), till);
         }
+    }
+
+    /** Gives the till the latest cheque of a rent, from the data directory of the payee's peer. */
+    private HeldTab withRent(HeldTab tab, Till till) {
+        Optional<Path> own = Optional.of(wallet.file()).filter(Files::isDirectory);
+        Optional<Cheque> latest = own
+                .or(peer::directory)
+                .flatMap(data -> new SmallFile(data.resolve(RentCheques.FILE), damage -> {}).read())
+                .stream()
+                .flatMap(stored -> RentCheques.decode(stored, () -> {}).all().stream())
+                .map(kept -> kept.rent().cheque())
+                .filter(cheque -> cheque.tab().equals(tab.id()))
+                .findFirst();
+        if (latest.isEmpty() && own.isEmpty()) {
+            throw new CommandFailed(
+                            ExitCode.REFUSED,
+                            "tab " + Dispatch.shortId(tab.id()) + " pays rent for files, and closing it needs the"
+                                    + " latest cheque, which this peer lacks; nothing was signed; name the payee's peer"
+                                    + " with --data once it has one, or another tab by its id")
+                    .because("rent-elsewhere");
+        }
+        return latest.map(cheque -> TabWallet.stored(() -> till.resume(cheque))).orElse(tab);
     }
 
     private void confirmUnserved(List<HeldTab> tabs, TabWords words) {
@@ -245,8 +284,8 @@ final class TabSettleCommand implements Runnable {
                 .filter(tab -> tab.latest().isEmpty())
                 .map(tab -> "tab " + Dispatch.shortId(tab.id()) + " of " + words.name(words.other(tab)))
                 .collect(Collectors.joining(", "));
-        String risk = "this till has never had a cheque of " + unserved + "; if that is rent for files, whose cheques"
-                + " your peer keeps, or if a lost till had cheques, closing loses what is not settled";
+        String risk = "this till has never had a cheque of " + unserved + "; if rent is on its way, or if a lost till"
+                + " had cheques, closing loses what is not settled";
         if (!unserved.isEmpty() && !closesUnserved && !Terminal.confirms(risk + ". Go on?")) {
             throw new CommandFailed(
                             ExitCode.REFUSED,

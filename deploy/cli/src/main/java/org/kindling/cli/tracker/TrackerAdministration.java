@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.kindling.cli.option.DirectoryProbe;
 import org.kindling.cli.option.HostPort;
@@ -194,7 +195,7 @@ public final class TrackerAdministration implements AutoCloseable {
     }
 
     /** Reads the stored whitelist again and serves it; an invalid one changes nothing. */
-    synchronized void reload(Tracker tracker, Printer printer) {
+    synchronized void reload(Tracker tracker, Consumer<String> report) {
         if (lockedDirectory == null) {
             return;
         }
@@ -203,9 +204,9 @@ public final class TrackerAdministration implements AutoCloseable {
                     new ServedFile(lockedDirectory.directoryPath()).read().orElse(Choice.open());
             requested = null;
             Await.result(tracker.serve(served, stored), "the tracker did not take over its whitelist");
-            printer.message("SIGHUP: " + describe());
+            report.accept(describe());
         } catch (CommandFailed | StartFailed invalid) {
-            printer.message("SIGHUP: nothing changed: " + invalid.getMessage());
+            report.accept("nothing changed: " + invalid.getMessage());
         }
     }
 

@@ -13,6 +13,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.kindling.cli.lifecycle.FatalErrors;
 import org.kindling.cli.lifecycle.MemoryBudget;
+import org.kindling.cli.lifecycle.RequestFile;
 import org.kindling.cli.lifecycle.ShutdownSignal;
 import org.kindling.cli.lifecycle.StopRequest;
 import org.kindling.cli.monitor.Monitoring;
@@ -169,14 +170,18 @@ public final class TrackerOption {
                     Tracker.start(vertx, options.serving(administration.served())), "the tracker did not start");
             Optional<TrackerAdministration.Opened> opened = administer(administration, tracker, adminAt());
             administration.storeRequested(printer);
-            HangupSignal.handle(() -> reload(administration, tracker, printer));
+            HangupSignal.handle(() -> reload(administration, tracker, text -> printer.message("SIGHUP: " + text)));
+            Optional<Stopper> reloads = Optional.ofNullable(place.data())
+                    .map(data -> new RequestFile(data.resolve("reload"))
+                            .watch("reload-request", () -> reload(administration, tracker, printer::message)));
             Optional<Stopper> watch = Optional.ofNullable(place.data())
-                    .map(directoryPath -> new StopRequest(directoryPath).watch(ShutdownSignal::stop));
+                    .map(directoryPath -> new StopRequest(directoryPath).watch(ShutdownSignal::terminate));
             monitoring.during(
                     () -> new MonitoredTracker(tracker),
                     () -> whileRunning.accept(
                             new Running(tracker, opened, administration.describe(), monitoring.url())));
             watch.ifPresent(Stopper::stop);
+            reloads.ifPresent(Stopper::stop);
             Await.result(tracker.close(), "the tracker did not stop");
         } catch (StartFailed e) {
             throw failure(e, place.option(), place.at());
@@ -186,30 +191,30 @@ public final class TrackerOption {
     }
 
     /** Reads all files again that may change while the tracker runs. */
-    private void reload(TrackerAdministration administration, Tracker tracker, Printer printer) {
+    private void reload(TrackerAdministration administration, Tracker tracker, Consumer<String> report) {
         if (administration.isStored()) {
-            administration.reload(tracker, printer);
+            administration.reload(tracker, report);
         } else if (!certificate.isGiven() && blocklists.isEmpty()) {
-            printer.message("SIGHUP: nothing to read again without --data, --blocklist or --tls-certificate");
+            report.accept("nothing to read again without --data, --blocklist or --tls-certificate");
         }
         if (!blocklists.isEmpty()) {
-            block(administration.served(), tracker, printer);
+            block(administration.served(), tracker, report);
         }
         try {
             Await.result(tracker.renewCertificate(), "the old certificate stays")
-                    .ifPresent(description -> printer.message("SIGHUP: " + description));
+                    .ifPresent(report);
         } catch (StartFailed invalid) {
-            printer.message("SIGHUP: " + invalid.getMessage());
+            report.accept(String.valueOf(invalid.getMessage()));
         }
     }
 
-    private void block(ServedNetworks served, Tracker tracker, Printer printer) {
+    private void block(ServedNetworks served, Tracker tracker, Consumer<String> report) {
         try {
             Blocklist blocklist = Blocklist.read(blocklists);
             Await.result(tracker.block(served, blocklist.torrents()), "the tracker did not take over its blocklist");
-            printer.message("SIGHUP: " + blocklist.describe());
+            report.accept(blocklist.describe());
         } catch (CommandFailed | StartFailed invalid) {
-            printer.message("SIGHUP: the old blocklist stays: " + invalid.getMessage());
+            report.accept("the old blocklist stays: " + invalid.getMessage());
         }
     }
 

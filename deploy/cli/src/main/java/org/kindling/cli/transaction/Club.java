@@ -386,7 +386,7 @@ public final class Club extends PeerBooks implements ClubView {
     /** The same, where nothing else of the club is needed. */
     public static StateView stateOf(PeerOption peer) {
         return new MovingState(address -> {
-            AccountAnswer account = peer.query(client -> client.account(address));
+            AccountAnswer account = peer.query(client -> client.account(address.text(peer.addressPrefix())));
             return new Account(Amount.of(account.balance()), account.nonce());
         });
     }

@@ -2,6 +2,7 @@ package org.kindling.cli.transaction;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -239,6 +240,11 @@ public final class Dispatch {
     /** Adds a transaction that was submitted in another way to the result. */
     public void add(Hash transaction) {
         sent.add(new Actor.Sent(transaction, List.of()));
+    }
+
+    /** Moves the first transactions to the end of the result, where scripts expect them. */
+    public void listLast(int count) {
+        Collections.rotate(sent, -count);
     }
 
     /** Those submitted so far. */

@@ -7,15 +7,19 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.kindling.api.PeerRoutes;
 import org.kindling.api.chain.NetworkAnswer;
+import org.kindling.api.pledge.PartnerAnswer;
 import org.kindling.cli.option.PeerOption;
 import org.kindling.cli.support.CommandFailed;
+import org.kindling.cli.support.ExitCode;
 import org.kindling.cli.transaction.journal.Continuation;
 import org.kindling.client.PeerClient;
 import org.kindling.client.Receipt;
 import org.kindling.client.SignedPayload;
 import org.kindling.client.SigningTerms;
 import org.kindling.client.TransactionSigner;
+import org.kindling.client.http.ProblemException;
 import org.kindling.client.wallet.NodeKey;
 import org.kindling.client.wallet.Wallet;
 import org.kindling.client.wallet.WalletFile;
@@ -24,6 +28,7 @@ import org.kindling.protocol.ledger.Amount;
 import org.kindling.protocol.ledger.PartlySigned;
 import org.kindling.protocol.ledger.Payload;
 import org.kindling.protocol.ledger.TransactionBody;
+import org.kindling.protocol.proof.JournalPage;
 import org.slf4j.LoggerFactory;
 
 /**
@@ -96,7 +101,7 @@ public final class Sender {
         }
         checkHeldUp(payload);
         return Optional.of(peer.query(
-                client -> terms.begin(numbered(next(client)), SignedPayload.containing(payload, reference))));
+                client -> terms.begin(numbered(next(client, payload)), SignedPayload.containing(payload, reference))));
     }
 
     /** Signs and submits, unless an earlier run has. Afterwards the transaction is on the peer's disk. */
@@ -126,7 +131,7 @@ public final class Sender {
 
     private SignedPayload sign(PeerClient client, Payload payload) throws IOException {
         checkHeldUp(payload);
-        TransactionSigner next = next(client);
+        TransactionSigner next = next(client, payload);
         check.run();
         TransactionSigner own = numbered(next);
         return isForSigners && payload.isFree()
@@ -134,8 +139,30 @@ public final class Sender {
                 : SignedPayload.of(payload, reference, own, own.follower(next), terms::sign);
     }
 
-    private TransactionSigner next(PeerClient client) throws IOException {
+    /** Refuses a payment that depends on a ledger with another history. */
+    public static void requireSameHistory(PartnerAnswer other) {
+        other.divergence().ifPresent(problem -> {
+            throw new CommandFailed(ExitCode.REFUSED, "this payment was not signed: " + problem);
+        });
+    }
+
+    /** In a checked child. A peer that cannot read its whole history knows of no difference. */
+    public static void requireSameHistoryAsParent(PeerClient client) throws IOException {
+        try {
+            client.find(PeerRoutes.PARTNERS.at())
+                    .ifPresent(answer -> answer.partners().forEach(Sender::requireSameHistory));
+        } catch (ProblemException e) {
+            if (!List.of("history-missing", "indexing", "block-damaged").contains(e.code())) {
+                throw e;
+            }
+        }
+    }
+
+    private TransactionSigner next(PeerClient client, Payload payload) throws IOException {
         NetworkAnswer network = client.network();
+        if (network.branch() == JournalPage.RULES_ID && !payload.units().isZero()) {
+            requireSameHistoryAsParent(client);
+        }
         if (network.blockIntervalMillis().isEmpty()) {
             LoggerFactory.getLogger(Sender.class)
                     .warn(

@@ -64,6 +64,8 @@ public final class TransactionWords {
             Map.entry("end", "ends the partnership with"),
             Map.entry("return", "returns what has not arrived at"),
             Map.entry("exit", "pays balances of"),
+            Map.entry("leave", "claims an account of"),
+            Map.entry("withdraw", "sends a balance to its owner in"),
             Map.entry("release", "releases what was reserved for"));
 
     private final TransactionSummary summary;
@@ -312,7 +314,7 @@ public final class TransactionWords {
         Optional<Charter> other = Evidence.decode(open.evidence()).flatMap(Evidence::charter);
         String relation = switch (open.role()) {
             case PARTNER -> "partner";
-            case PARENT -> "child";
+            case PARENT -> Evidence.isChecked(open.evidence()) ? "checked child" : "child";
             case CHILD -> "parent";
         };
         String name = other.map(charter -> charter.rules().name()).orElse("");

@@ -13,6 +13,7 @@ import org.kindling.cli.support.Memberships;
 import org.kindling.peer.core.chain.entry.Preview;
 import org.kindling.peer.core.chain.payload.TreasuryGuard;
 import org.kindling.protocol.crypto.PublicKey;
+import org.kindling.protocol.internal.Feature;
 import org.kindling.protocol.ledger.Payload;
 import org.kindling.protocol.ledger.Setting;
 
@@ -65,10 +66,7 @@ public final class Votes {
      * @return how many must still vote
      */
     public int cast(Payload.Configure vote, String effect) {
-        if (vote.setting() == Setting.PRIVATE_DEBTS && !Memberships.hasMembers(club.network())) {
-            throw new CommandFailed(
-                    ExitCode.REFUSED, "everyone can read a network without members, so its debts cannot be private");
-        }
+        checkPrivacy(vote);
         SettingAnswer before = club.setting(vote.setting(), vote.member());
         if (before.needed() == 0) {
             throw new CommandFailed(
@@ -158,5 +156,18 @@ public final class Votes {
 
     private int missing(TreasuryGuard guard, Set<PublicKey> given) {
         return guard.missing(given) + (given.stream().anyMatch(this::counts) ? 0 : 1);
+    }
+
+    private void checkPrivacy(Payload.Configure vote) {
+        if (vote.setting() == Setting.PRIVATE_DEBTS && !Memberships.hasMembers(club.network())) {
+            throw new CommandFailed(
+                    ExitCode.REFUSED, "everyone can read a network without members, so its debts cannot be private");
+        }
+        if (vote.equals(Payload.Configure.of(Setting.PRIVATE_DEBTS, 1))
+                && (club.state().isChild() || !club.state().has(Feature.MASKS))) {
+            dispatch.printer()
+                    .message(
+                            "warning: in a child ledger, and before version 4 of the rules, a member's program can read other balances from its proofs");
+        }
     }
 }

@@ -12,6 +12,7 @@ import org.kindling.api.json.JsonInline;
 import org.kindling.api.ledger.AccountAnswer;
 import org.kindling.api.ledger.StakeAnswer;
 import org.kindling.api.status.OwnValidatorStatus;
+import org.kindling.cli.key.Terminal;
 import org.kindling.cli.option.AccountArgument;
 import org.kindling.cli.option.LedgerArguments;
 import org.kindling.cli.option.LedgerWords;
@@ -73,9 +74,17 @@ final class WalletBalanceCommand implements Runnable {
                     stake.map(own -> new OwnStake(own.staked(), own.isGuilty().orElse(null)))));
             return;
         }
-        printer.line(network.amounts().text(account.value().net()));
-        if (Memberships.hasMembers(network)) {
-            Club.ifAny(peer).ifPresent(club -> explainBooks(club, address, key));
+        Optional<Club> books = Memberships.hasMembers(network) ? Club.ifAny(peer) : Optional.empty();
+        Optional<String> owed = books.filter(club -> isTreasury(club, address)).flatMap(Club::summary);
+        // Scripts read the stock of a treasury, which tells a person nothing.
+        if (owed.isPresent() && Terminal.isAttached()) {
+            printer.line(owed.get());
+        } else {
+            printer.line(network.amounts().text(account.value().net()));
+            owed.ifPresentOrElse(
+                    summary ->
+                            printer.message("this is the treasury, whose units are only a stock to issue: " + summary),
+                    () -> books.ifPresent(club -> explainBooks(club, key)));
         }
         long reserved = HistoryNames.tabs(peer, network, address, /* isOnlyAlive= */ true).stream()
                 .filter(tab -> tab.payer().equals(address))
@@ -88,18 +97,16 @@ final class WalletBalanceCommand implements Runnable {
         stake.ifPresent(own -> explain(own, Memberships.hasMembers(network)));
     }
 
-    @SuppressWarnings("OptionalUsedAsFieldOrParameterType")
-    private void explainBooks(Club club, String address, Optional<PublicKey> key) {
-        if (club.totals()
+    private static boolean isTreasury(Club club, String address) {
+        return club.totals()
                 .treasury()
                 .filter(known ->
                         known.address().equals(address) && !club.state().isChild())
-                .isPresent()) {
-            club.summary()
-                    .ifPresent(summary ->
-                            printer.message("this is the treasury, whose units are only a stock to issue: " + summary));
-            return;
-        }
+                .isPresent();
+    }
+
+    @SuppressWarnings("OptionalUsedAsFieldOrParameterType")
+    private void explainBooks(Club club, Optional<PublicKey> key) {
         key.flatMap(own -> peer.answer(PeerRoutes.MEMBER.at(own.hex())).value().creditLimit())
                 .ifPresent(limit -> printer.message("it may owe up to " + club.text(limit)));
         key.filter(any -> Feature.REVERSALS.isIn(club.network().versionOfRules())

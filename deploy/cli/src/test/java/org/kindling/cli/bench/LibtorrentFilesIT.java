@@ -12,8 +12,10 @@ import java.util.Random;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.kindling.bench.file.FilesBench;
+import org.kindling.cli.InstalledPeers;
 import org.kindling.protocol.file.Content;
 import org.kindling.protocol.file.FileHasher;
 
@@ -68,6 +70,7 @@ final class LibtorrentFilesIT {
     }
 
     @Test
+    @ExtendWith(InstalledPeers.class)
     void theBenchmarkCopiesTheSameFileWithLibtorrent() {
         FilesBench.Load load = new FilesBench.Load(/* fileBytes= */ 300_000, /* files= */ 1, /* rounds= */ 1);
         FilesBench.Rivals rivals = new FilesBench.Rivals(Optional.of(PYTHON), Optional.empty());

@@ -148,6 +148,7 @@ final class BooksIT {
                 err: the club owes Cleo 1.00 EUR … --to treasury=1.00 --kind withdrawal
                 err: 8.00 EUR stay due
                 me$ wallet send ~/anna.wallet --to treasury=1.34 --kind withdrawal
+                no err: no links
                 admin@me$ member revoke Ben --write-off --wait final
                 err: the write-off of 3.34 EUR
                 me$ member list

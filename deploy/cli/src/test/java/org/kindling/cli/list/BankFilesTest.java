@@ -8,8 +8,10 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.LocalDate;
+import java.time.Year;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -22,6 +24,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.kindling.cli.list.bank.BankFile;
 import org.kindling.cli.list.bank.BankRow;
 import org.kindling.cli.list.csv.Column;
+import org.kindling.cli.list.csv.DateColumn;
 import org.kindling.protocol.crypto.Hash;
 
 /** What is refused of a bank's table, and the formats other than CSV. */
@@ -37,6 +40,7 @@ final class BankFilesTest {
         Status       | 5;Posted / 7;Held  | state 'Held'             | STATUS=none    | 500 700
         Penznem      | 5;EUR / 7;HUF      | --column currency=4      | CURRENCY=4     | 500
         Balance      | 5;15 / 7;8         | balance in line 3        | BALANCE=none   | 500 700
+        Balance Impact | 5;Credit / 7;    | tells no direction       | DIRECTION=none | 500 700
         Amount (USD) | 5;6 / 7;8          | --column amount=3        | AMOUNT=3       | 500 700
         """)
     void whatIsNotUnderstoodIsRefusedWithARemedy(
@@ -164,6 +168,122 @@ final class BankFilesTest {
 
         assertThat(Lists.bank(file, Map.of()).closing()).contains(1800L);
         assertThat(Lists.items(Lists.deposits(file))).hasSize(1);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"Balance Impact, Payment;Memo", "Hatas, Payment;Memo", "Balance Impact, Shopping Cart Item;"})
+    void aRowThatMovesNoMoneyIsNoDeposit(String heading, String kind) {
+        byte[] file = utf8("Date;Name;Gross;Type;" + heading + "\n2021-01-13;Anna;5;" + kind
+                + "\n2021-01-13;Anna;5;Payment;Credit\n2021-01-14;Hall;-3;Payment;Debit");
+
+        assertThat(told(file, Map.of())).isEqualTo("500 -300");
+        assertThat(BankList.read(Lists.bank(file, Map.of()), "").get(0).misread())
+                .contains(Hash.sha256(utf8("kindling-import-1\ndeposit\n2021-01-13\n500\nanna\n\n2")));
+    }
+
+    @Test
+    void aPaymentThatWasPartlyRefundedIsRefused() {
+        assertThat(told(utf8("Date;Name;Amount;Amount Refunded\n2021-01-13;Anna;5;0\n2021-01-14;Ben;9;4"), Map.of()))
+                .startsWith("500 column 4 ('Amount Refunded') says that money was given back");
+    }
+
+    @Test
+    void releasedMoneyAndABatchAreQuestions() {
+        Assignments members = new Assignments(
+                new Payers(List.of(
+                        new Payers.Member("Ben Ott", "kd1b", true), new Payers.Member("Ida Kern", "kd1i", true))),
+                "kd");
+        List<BankRow> rows = Lists.bank(utf8("""
+                Date;Name;Type;Amount;Part;Fee
+                2021-01-13;Ben Ott;Payment Release;48;
+                2021-01-14;Credits (2);;85;
+                ;Ben Ott, Way 3;;;60
+                ;Ida Kern, Way 4;;;25
+                2021-01-15;Ida Kern;Visszatartas;-3;
+                2021-01-16;Ida Kern;Feloldas;3;
+                2021-01-17;Credits (2);;9;
+                ;Ben Ott;;4;
+                ;Ida Kern;;5;
+                """), Map.of()).rows();
+
+        assertThat(members.of(rows.get(0)).question()).contains("has come back");
+        assertThat(members.of(rows.get(1)).question()).contains("Ben Ott, Ida Kern", "--same 3=ID+ID");
+        assertThat(members.of(rows.get(5)).question()).contains("has come back");
+        assertThat(members.of(rows.get(6)).question()).contains("Ben Ott, Ida Kern");
+    }
+
+    @Test
+    void aRefundedFeeCountsWithoutBalances() {
+        BankFile file =
+                Lists.bank(utf8("Date;Name;Gross;Fee\n2021-01-13;Udo;100;-3,20\n2021-01-14;Udo;-100;2,90"), Map.of());
+
+        assertThat(file.transfers().map(BankRow.Transfer::change)).containsExactly(9_680L, -9_710L);
+    }
+
+    @Test
+    void aShortYearMayComeFirstAndItsRowKeepsItsReleasedMark() {
+        byte[] file = utf8("Date;Name;Amount\n21-01-13;Ben;5\n21-01-14;Hall;-3");
+        BankFile read = BankFile.open(file, Map.of())
+                .apply(new BankFile.Terms(Lists.EUROS, "EUR", Optional.of(DateColumn.Order.YMD), Map.of()));
+
+        assertThat(told(file, Map.of())).contains("--date-order ymd");
+        assertThat(told(utf8("Date;Name;Amount\n13-01-21;Ben;5\n14-01-21;Hall;-3"), Map.of()))
+                .isEqualTo("500 -300");
+        assertThat(read.transfers().map(BankRow.Transfer::date))
+                .containsExactly(LocalDate.of(2021, 1, 13), LocalDate.of(2021, 1, 14));
+        assertThat(BankList.read(read, "").get(0).marks())
+                .contains(Hash.sha256(utf8("kindling-import-1\ndeposit\n2013-01-21\n500\nben\n\n1")));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "26/12/02, true",
+        "26-12-23, true",
+        "26-10-25 26-11-25, true",
+        "25-12-01 26-01-01, true",
+        "25-12-27 25-12-28, true",
+        "28-07-26, false",
+        "23/12/26, false",
+        "15/12/25 15/01/26, false"
+    })
+    void onlyPlausibleYearsInFrontAreAskedAbout(String dates, boolean isAsked) {
+        assertThat(DateColumn.mayBeginWithYear(List.of(dates.split(" ", -1)), Year.of(2027)))
+                .isEqualTo(isAsked);
+    }
+
+    @Test
+    void aHoldMakesOneLaterCreditARelease() {
+        BankFile file = Lists.bank(utf8("""
+                Date;Name;Status;Amount;Fee;Balance
+                2021-01-13;Ben;Completed;5;0;5
+                2021-01-14;Ben;Pending;-5;0;0
+                2021-01-15;Ben;Completed;5;0;5
+                2021-01-16;Ben;Completed;5;0;10
+                """), Map.of());
+
+        assertThat(file.transfers().map(BankRow.Transfer::isReturn)).containsExactly(false, false, true, false);
+    }
+
+    @Test
+    void statementsContinueEachOtherInEitherOrder() {
+        String first = statement("A", 100, 600);
+        String second = statement("B", 600, 1_100);
+
+        assertThat(Lists.bank(camt(first + second), Map.of()).opening()).contains(100L);
+        assertThat(Lists.bank(camt(second + first), Map.of()).opening()).contains(100L);
+        assertThat(told(camt(first + statement("C", 700, 1_200)), Map.of()))
+                .contains("'A' closes with 6.00 EUR, but 'C' opens with 7.00 EUR");
+        assertThat(told(camt((first + first).replaceAll("<Bal>.*?</Bal>", "")), Map.of()))
+                .contains("statement 'A' twice");
+    }
+
+    private static String statement(String id, long opening, long closing) {
+        return "<Stmt><Id>" + id + "</Id>" + balance("OPBD", opening) + balance("CLBD", closing)
+                + entry("5", "CRDT", "BOOK", part("", "Ben")) + "</Stmt>";
+    }
+
+    private static byte[] camt(String statements) {
+        return utf8(camt("", 0).replaceAll("<Stmt>.*</Stmt>", statements));
     }
 
     @Test

@@ -112,14 +112,7 @@ final class BankIT {
                     me$ statement --since %s --until %s --file ~/old.journal
                     me$ network fork next --out ~/next
                     """.formatted(day, day.plusDays(30)));
-            club.peer("fork").serve("--network ~/next --validator ~/next/validator-1.wallet");
-            Patience.until(
-                    "the fork has its inheritance",
-                    () -> club.peer("fork")
-                                    .read("/v1/network")
-                                    .at("/forkOf/partsMissing")
-                                    .asInt(1)
-                            == 0);
+            serveFork(club);
             bank(rows.toArray(String[]::new));
             club.play("""
                     %1$s
@@ -130,6 +123,9 @@ final class BankIT {
                     exit: 1
                     fork$ treasury reverse ~/club/founder.wallet %2$s Ben --reference 'Bank return of %3$s' --wait final
                     %1$s --journal ~/bank.journal
+                    err: rows from before the fork … --offset none
+                    exit: 2
+                    %1$s --journal ~/bank.journal --offset none
                     fork$ dues set ~/club/founder.wallet 10 Cleo --every year --first %4$s --last %5$s --wait final
                     fork$ dues list
                     out: Cleo … paid
@@ -146,9 +142,270 @@ final class BankIT {
         Files.writeString(
                 directory.resolve("all.journal"), "include old.journal\ninclude new.journal\ninclude bank.journal\n");
 
-        assertThat(hledger("balance"))
+        assertThat(hledger("balance --depth 2"))
                 .contains("assets:bank,37.00 EUR", "members:Anna,-7.00 EUR")
-                .doesNotContain("cash", "equity", "Ben");
+                .doesNotContain("cash", "equity", "Ben", "fork");
+        assertThat(hledger("balance --end " + day.plusDays(1))).contains("liabilities:before fork,2.00 EUR");
+    }
+
+    private static void serveFork(TestNetwork club) throws Exception {
+        club.peer("fork").serve("--network ~/next --validator ~/next/validator-1.wallet");
+        Patience.until(
+                "the fork has its inheritance",
+                () -> club.peer("fork")
+                                .read("/v1/network")
+                                .at("/forkOf/partsMissing")
+                                .asInt(1)
+                        == 0);
+    }
+
+    @Test
+    @Tag("interop")
+    void aRowThatIsReversedAfterAForkIsOpenUntilAMemberHasIt() throws Exception {
+        try (TestNetwork club = Clubs.found(directory, "")) {
+            Clubs.admit(club);
+            bank("Ben,Dues,9,,9");
+            String deposit = booked(club, "");
+            club.play("""
+                    me$ statement --since %s --until %s --file ~/old.journal
+                    me$ network fork next --out ~/next
+                    """.formatted(day, day.plusDays(30)));
+            serveFork(club);
+            club.play("fork$ treasury reverse ~/club/founder.wallet %s Ben --wait final", deposit);
+            String line = IMPORT.substring("me$ ".length()) + " --journal ~/bank.journal --overwrite --offset none";
+
+            CommandOutput asked = club.peer("fork").run(line);
+
+            assertThat(asked.exitCode()).isEqualTo(1);
+            assertThat(asked.out()).contains("unmatched", "perhaps taken back");
+            assertThat(asked.err()).contains("--skip").doesNotContain("--ignore");
+            String again = club.peer("fork")
+                    .run("treasury deposit ~/club/founder.wallet --to Ben=9 --wait final")
+                    .text();
+            club.play("""
+                    fork$ %1$s --ignore 2
+                    exit: 2
+                    fork$ %1$s --assign 2=Anna
+                    err: booked before the fork … treasury reverse
+                    exit: 2
+                    fork$ %1$s --not-bank %2$s
+                    err: perhaps booked twice
+                    exit: 1
+                    fork$ %1$s --not-bank %3$.12s
+                    out: booked before
+                    fork$ %1$s --assign Dues=Anna
+                    out: --assign does not move
+                    fork$ statement --since %4$s --file ~/new.journal
+                    """.formatted(
+                            line, asked.err().replaceAll("(?s).*add --not-bank (\\w+), and.*", "$1"), again, day));
+            club.peer("fork").kill();
+        }
+        Files.writeString(
+                directory.resolve("all.journal"), "include old.journal\ninclude new.journal\ninclude bank.journal\n");
+        assertThat(hledger("balance"))
+                .contains("assets:bank,9.00 EUR", "members:Ben,-9.00 EUR")
+                .doesNotContain("cash");
+    }
+
+    @Test
+    @Tag("interop")
+    void oneOfTwoJournalsOffsetsABooking() throws Exception {
+        try (TestNetwork club = Clubs.found(directory, "")) {
+            Clubs.admit(club);
+            bank("Ben,Trip,20,,");
+            Files.writeString(directory.resolve("other.csv"), HEADINGS + day + ",Ben,Dues,20,,");
+            String line = IMPORT + " --journal ~/bank.journal --overwrite";
+
+            club.play("""
+                    me$ treasury reverse ~/club/founder.wallet %3$s --wait available:1
+                    %1$s --ignore 2
+                    %2$s --same 2=%3$.12s
+                    exit: 1
+                    %2$s --new 2 --not-bank %3$.12s
+                    err: offsets the deposit %3$.12s … no journal was written … --not-here ID … --offset ID
+                    exit: 1
+                    %2$s --not-here %3$.12s
+                    %2$s --offset %3$.12s
+                    %1$s --not-here all
+                    err: no journal was written
+                    exit: 1
+                    %1$s --not-here all,%3$.12s
+                    me$ statement --since %4$s --file ~/club.journal
+                    """.formatted(line, line.replace("~/bank", "~/other"), booked(club, ""), day));
+        }
+        Files.writeString(
+                directory.resolve("all.journal"),
+                "include club.journal\ninclude bank.journal\ninclude other.journal\n");
+
+        assertThat(hledger("balance")).contains("assets:bank,40.00 EUR").doesNotContain("cash");
+    }
+
+    @Test
+    @Tag("interop")
+    void twoAccountsWithAnEqualRowKeepTheirOwnBalancesAndOffsets() throws Exception {
+        try (TestNetwork club = Clubs.found(directory, "")) {
+            Clubs.admit(club);
+            bank("Bank,Fee,-5,,95", "Ben,Gift,20,,115");
+            Files.writeString(
+                    directory.resolve("other.csv"), HEADINGS + day + ",Bank,Fee,-5,,495\n" + day + ",Anna,Dues,7,,502");
+            Files.writeString(directory.resolve("next.csv"), HEADINGS + day.plusDays(1) + ",Hall,Rent,-15,,100");
+            Files.writeString(
+                    directory.resolve("all.journal"),
+                    "include club.journal\ninclude bank.journal\ninclude other.journal\ninclude next.journal\n");
+            String gift = club.me()
+                    .run(IMPORT.substring("me$ ".length()) + " --json")
+                    .json()
+                    .at("/rows/1/transaction")
+                    .asText();
+            String line = IMPORT + " --journal ~/bank.journal --overwrite";
+            String other = line.replace("~/bank", "~/other");
+
+            club.play("""
+                    me$ treasury reverse ~/club/founder.wallet %3$s --wait available:1
+                    %4$s --offset %3$.12s
+                    err: need --journal
+                    exit: 2
+                    %1$s --ignore 3
+                    %1$s --not-here %3$.12s
+                    """.formatted(line, other, gift, IMPORT));
+            assertThat(directory.resolve("bank.journal")).content().doesNotContain("corrected");
+            club.play("""
+                    %1$s
+                    %2$s --new 3
+                    err: no journal was written
+                    exit: 1
+                    %2$s --not-here %3$.12s
+                    %4$s
+                    me$ statement --since %5$s --file ~/club.journal
+                    """.formatted(line, other, gift, line.replace("~/bank", "~/next"), day));
+            assertThat(hledger("balance", 1)).contains("balance assertion", "--bank-account NAME");
+            club.play("%s --not-here %.12s --bank-account savings".formatted(other, gift));
+        }
+
+        assertThat(hledger("balance", 1)).contains("then the main account's");
+        assertThat(balance("club other bank next", 0))
+                .contains("assets:bank,100.00 EUR", "assets:bank:savings,502.00 EUR", "equity:opening,-600.00 EUR")
+                .doesNotContain("cash");
+        assertThat(hledger("balance --depth 2")).doesNotContain("carried");
+    }
+
+    @Test
+    @Tag("interop")
+    void anOpeningBalanceDoesNotSwallowAnAccountWithoutBalances() throws Exception {
+        try (TestNetwork club = Clubs.found(directory, "")) {
+            bank("Bank,Fee,-5,,95");
+            Files.writeString(directory.resolve("other.csv"), HEADINGS + day.minusDays(3) + ",Hall,Rent,-15,,");
+            Files.writeString(directory.resolve("all.journal"), "include bank.journal\ninclude other.journal\n");
+            String line = IMPORT + " --journal ~/bank.journal --overwrite";
+            String other = line.replace("~/bank", "~/other");
+
+            club.play(line + "\n" + other);
+            assertThat(hledger("balance", 1)).contains("balance assertion", "--bank-account NAME");
+            club.play(other + " --bank-account savings");
+        }
+
+        assertThat(hledger("balance"))
+                .contains("assets:bank,95.00 EUR", "assets:bank:savings,-15.00 EUR", "equity:opening,-100.00 EUR");
+        assertThat(hledger("balance --depth 2")).doesNotContain("carried");
+    }
+
+    @Test
+    @Tag("interop")
+    void journalsAreRightTogetherOrHledgerFails() throws Exception {
+        try (TestNetwork club = Clubs.found(directory, "")) {
+            Clubs.admit(club);
+            String first = export("a", "9,Ben,Dues,10,,110", "8,Hall,Rent,-110,,0");
+            String second = export("b", "7,Shop,Gift,40,,40");
+            String third = export("c", "4,Hall,Rent,-5,,35", "3,Eva Lang,Son,30,,65");
+            String savings = export("s", "10,Bank,Interest,3,,503", "7,Anna,Trip,70,,573", "6,Udo Kern,Camp,8,,581")
+                    + " --bank-account savings --not-here ";
+            String statement = "me$ statement --since " + day.minusDays(10) + " --file ~/club.journal --overwrite";
+            String ben = transaction(club, first).substring(0, 12);
+            club.play(String.join(
+                    "\n", second, third, savings + "all", "exit: 1", savings + ben, "no err: edited", statement));
+
+            for (String names : List.of("club s a b c", "club s c b a", "s club b a c")) {
+                assertThat(balance(names, 0))
+                        .contains("bank,65.00", "savings,581.00", "opening,-600.00", "income:other,-81.00");
+            }
+            for (String names : List.of(
+                    "club a b c s",
+                    "s a b c club",
+                    "s a b c",
+                    "club a b c",
+                    "club s b c",
+                    "club s a c",
+                    "club s a b b c")) {
+                assertThat(balance(names, 1)).contains("then the main account's", "without gap");
+            }
+            // No export of the main account covers the day of Kern's row.
+            for (String late : List.of(third + " --assign Lang=Cleo", savings + ben + " --assign Kern=Cleo")) {
+                club.play(late.replace(".journal", ".unused") + "\n" + statement);
+                assertThat(balance("club s a b c", 1)).contains("again if a row was booked since");
+                club.play(late);
+                assertThat(balance("club s a b c", 0)).contains("bank,65.00", "opening,-600.00");
+            }
+            assertThat(hledger("balance")).contains("income:other,-43.00", "Cleo,-38.00");
+            club.play(statement.replace(
+                    day.minusDays(10).toString(), day.minusDays(4).toString()));
+            assertThat(balance("club c", 0)).contains("bank,65.00");
+            eachEditedJournalIsKept(club, third);
+        }
+    }
+
+    private void eachEditedJournalIsKept(TestNetwork club, String line) throws IOException {
+        Path journal = directory.resolve("c.journal");
+        String written = Files.readString(journal);
+        Files.writeString(journal, written.replace("expenses:other", "expenses:rent"));
+        club.play(line + "\nerr: is kept as … c.journal.edited");
+        Files.writeString(journal, written + "; audited");
+        club.play(line + "\nerr: is kept as … c.journal.edited2");
+
+        assertThat(journal).hasContent(written);
+        assertThat(directory.resolve("c.journal.edited")).content().contains("expenses:rent");
+        assertThat(directory.resolve("c.journal.edited2")).content().endsWith("; audited");
+    }
+
+    @Test
+    @Tag("interop")
+    void aClosingBalanceHasARowThatAnotherFormatDatesLater() throws Exception {
+        try (TestNetwork club = Clubs.found(directory, "")) {
+            Clubs.admit(club);
+            String line = export("a", "0,Ben,Dues,10,,");
+            String ben = transaction(club, line + " --assign 2=Anna");
+            club.play("me$ treasury reverse ~/club/founder.wallet %s --wait available:1", ben);
+            club.play(line + " --assign 2=Ben");
+
+            club.play(export("a", "2,Ben,Fees,10,,-90") + " --same 2=" + ben.substring(0, 12));
+            club.play(export("b", "1,Hall,Rent,-5,,-95"));
+            club.play("me$ statement --since %s --file ~/club.journal", day.minusDays(2));
+        }
+
+        assertThat(balance("club a b", 0)).contains("assets:bank,-95.00", "opening,100.00");
+    }
+
+    /** Each row begins with its age in days. Returns the command that imports them, and writes their journal. */
+    private String export(String name, String... rows) throws IOException {
+        Files.writeString(
+                directory.resolve(name + ".csv"),
+                Stream.of(rows)
+                        .map(row -> row.split(",", 2))
+                        .map(row -> day.minusDays(Long.parseLong(row[0])) + "," + row[1])
+                        .collect(Collectors.joining("\n", HEADINGS, "")));
+        return (IMPORT + " --journal ~/bank.journal --overwrite").replace("~/bank", "~/" + name);
+    }
+
+    private static String transaction(TestNetwork club, String line) throws IOException {
+        return club.me()
+                .run(line.substring("me$ ".length()) + " --json")
+                .json()
+                .at("/rows/0/transaction")
+                .asText();
+    }
+
+    private String balance(String journals, int exitCode) throws Exception {
+        Files.writeString(directory.resolve("all.journal"), journals.replaceAll("(\\w+) ?", "include $1.journal\n"));
+        return hledger("balance", exitCode);
     }
 
     @Test
@@ -464,6 +721,79 @@ final class BankIT {
         }
     }
 
+    @Test
+    @Tag("interop")
+    void aDebitThatWasBookedAsADepositIsPaidBack() throws Exception {
+        try (TestNetwork club = Clubs.found(directory, "")) {
+            Clubs.admit(club);
+            Files.writeString(
+                    directory.resolve("bank.csv"),
+                    "Date,Name,Amount,Af Bij\n" + day + ",Anna,80,Af\n" + day + ",Ben,12,Bij");
+            // Release 0.4 read the file in this way.
+            String wrong = booked(club, " --column direction=none");
+            String line = IMPORT + " --journal ~/bank.journal --overwrite";
+
+            club.play("""
+                    %1$s
+                    out: release 0.4 has booked this row … wallet pay-back WALLET %2$s … --not-bank %2$.12s,ID
+                    exit: 1
+                    """.formatted(IMPORT, wrong));
+            String back = club.me()
+                    .run("wallet pay-back ~/anna.wallet " + wrong + " --wait final")
+                    .text();
+            club.play("""
+                    %s --not-bank %.12s,%s
+                    me$ statement --since %s --file ~/club.journal
+                    """.formatted(line, wrong, back, day));
+        }
+        Files.writeString(directory.resolve("all.journal"), "include club.journal\ninclude bank.journal\n");
+
+        assertThat(hledger("balance")).contains("assets:bank,-68.00 EUR").doesNotContain("cash", "Anna");
+    }
+
+    @Test
+    void releasedMoneyThatWasBookedIsAskedAboutUntilItIsPaidBack() throws IOException {
+        try (TestNetwork club = Clubs.found(directory, "")) {
+            Clubs.admit(club);
+            bank("Anna,Payment Release,48,,");
+            String wrong = booked(club, " --assign 2=Anna");
+            club.play("""
+                    %1$s
+                    %1$s --reconcile --assign 2=Anna
+                    %1$s --reconcile
+                    out: may be money that has come back … pay-back WALLET %2$s … --ignore 2
+                    exit: 1
+                    """.formatted(IMPORT, wrong));
+            String back = club.me()
+                    .run("wallet pay-back ~/anna.wallet " + wrong + " --wait final")
+                    .text();
+
+            club.play("%1$s --not-bank %2$s,%3$s --ignore 2\n%1$s --reconcile".formatted(IMPORT, wrong, back));
+
+            Clubs.awaitBalance(club, "Anna", "0.00 EUR");
+        }
+    }
+
+    @Test
+    void aRowWaitsForItsDayAndAnEqualOneForAnotherText() throws IOException {
+        try (TestNetwork club = Clubs.found(directory, "")) {
+            Clubs.admit(club);
+            bank("Ben,Club,10,,\n" + day.plusDays(40) + ",Anna,Dues,7,,");
+            club.play("""
+                    %1$s
+                    out: unmatched … is in the future
+                    err: 1 booked
+                    exit: 1
+                    %1$s --new 2 --skip 3
+                    out: booked before … change its text
+                    """.formatted(IMPORT));
+            bank("Ben,Club savings,10,,");
+            club.play(IMPORT + " --new 2");
+
+            Clubs.awaitBalance(club, "Ben", "20.00 EUR");
+        }
+    }
+
     private static String booked(TestNetwork club, String options) throws IOException {
         return club.me()
                 .run(IMPORT.substring("me$ ".length()) + options + " --json")
@@ -498,13 +828,18 @@ final class BankIT {
     }
 
     private String hledger(String report) throws Exception {
-        ProcessBuilder builder = new ProcessBuilder("hledger", "-f", "all.journal", report, "--strict", "-O", "csv")
+        return hledger(report, 0);
+    }
+
+    private String hledger(String report, int exitCode) throws Exception {
+        ProcessBuilder builder = new ProcessBuilder(
+                        ("hledger -f all.journal " + report + " --strict -O csv").split(" ", -1))
                 .directory(directory.toFile())
                 .redirectErrorStream(true);
         builder.environment().put("LC_ALL", "C.UTF-8");
         Process process = builder.start();
         String printed = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        assertThat(process.waitFor()).as(printed).isZero();
+        assertThat(process.waitFor()).as(printed).isEqualTo(exitCode);
         return printed.replace("\"", "");
     }
 }

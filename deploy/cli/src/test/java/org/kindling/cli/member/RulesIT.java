@@ -27,6 +27,7 @@ final class RulesIT {
         try (TestNetwork club = Networks.club(directory, "--rules 1 --admins 3")) {
             club.play("""
                     admin@me$ network upgrade --idle 1h --dry-run
+                    err: expire by blocks … member revoke
                     err: version 4
                     err: nothing was signed
                     """);

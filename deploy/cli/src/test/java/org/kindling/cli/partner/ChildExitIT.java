@@ -180,9 +180,16 @@ final class ChildExitIT {
     /** Last, because the fork takes the place of the club. */
     @Test
     @Order(Integer.MAX_VALUE)
-    void aForkPaysAChildOnlyOnceThatIsFrozen() throws Exception {
+    void aForkPaysAChildOnlyOnceThatIsFrozenOrIfAsked() throws Exception {
         club.play("me$ child create camp ~/club/founder.wallet --out ~/camp --members --notice 1s");
         TestPeer camp = start("camp");
+        club.play("me$ child create tour ~/club/founder.wallet --out ~/tour --notice 1s");
+        TestPeer tour = start("tour");
+        String there = club.me()
+                .run("child wallet tour ~/anna.wallet --save ~/anna-tour.wallet")
+                .text();
+        club.play("me$ wallet send ~/anna.wallet --to %s@tour=7 --until-arrived --timeout 120", there);
+        tour.stop();
         club.play("""
                 me$ wallet send ~/ben.wallet --to @camp=40 --until-arrived --timeout 120
                 me$ wallet send ~/ben.wallet --to Anna=1 --wait final
@@ -220,6 +227,16 @@ final class ChildExitIT {
         await(fork, "camp", child -> child.state() == PartnerAnswer.State.ENDED);
         assertThat(fork.run("child list").text()).contains("camp  child, ended");
         club.play("""
+                fork$ child exit tour --copy ~/tour/data
+                exit: 4
+                err: add --even-if-running
+                """);
+        fork.run("child exit tour --copy ~/tour/data --even-if-running");
+        await(fork, "tour", child -> child.state() == PartnerAnswer.State.DECIDED);
+        club.play("""
+                fork$ child exit tour ~/anna.wallet --to Anna --copy ~/tour/data --even-if-running
+                out: paid now  7.00 EUR
+                err: can spend there what they get here
                 fork$ wallet balance Anna
                 out: 111.00 EUR
                 fork$ wallet balance Ben

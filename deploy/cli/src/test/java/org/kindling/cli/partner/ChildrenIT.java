@@ -14,7 +14,7 @@ class ChildrenIT {
     private Path directory;
 
     /** From the club to the camp and back. */
-    private static void carry(TestNetwork club) {
+    static void carry(TestNetwork club) {
         club.play("""
                 me$ partner carry camp --save ~/there
                 $ partner carry club --in ~/there --save ~/back --data ~/camp/data

@@ -2,8 +2,12 @@ package org.kindling.cli.partner;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.ByteArrayInputStream;
+import java.io.InputStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -11,7 +15,9 @@ import org.kindling.cli.TestNetwork;
 import org.kindling.client.light.VerifiedClient;
 import org.kindling.client.partner.Partners;
 import org.kindling.client.wallet.Wallet;
+import org.kindling.protocol.Bytes;
 import org.kindling.protocol.crypto.Hash;
+import org.kindling.protocol.proof.Introduction;
 import org.kindling.protocol.proof.WalletLink;
 
 /** Two clubs that accept each other's money. */
@@ -21,7 +27,7 @@ class PartnersIT {
     @TempDir
     private Path directory;
 
-    private static void introduce(TestNetwork chess, TestNetwork rowing, String terms) {
+    private static void introduce(TestNetwork chess, TestNetwork rowing, String terms) throws Exception {
         String offer = chess.me().run("partner offer " + terms).text();
         String reply = rowing.me()
                 .run("partner add chess ~/rowing/founder.wallet %s " + terms, offer)
@@ -29,6 +35,15 @@ class PartnersIT {
         chess.play("me$ partner add rowing ~/chess/founder.wallet %s " + terms, reply);
         Ledgers.await(chess.me(), "partner list", "partner, open");
         Ledgers.await(rowing.me(), "partner list", "partner, open");
+        chess.play("me$ statement --since 2020-01-01 --file ~/opened.csv --with-proof");
+        byte[] proof = Files.readAllBytes(chess.directory().resolve("opened.csv.proof"));
+        try (InputStream frames = new GZIPInputStream(
+                new ByteArrayInputStream(proof, "kindling statement proof 1\n".length(), proof.length))) {
+            Introduction theirs = Introduction.parse(reply);
+            assertThat(Bytes.wrap(frames.readAllBytes()).hex())
+                    .contains(theirs.treasury().bytes().hex())
+                    .doesNotContain(theirs.password().hex());
+        }
     }
 
     @Test

@@ -1,12 +1,17 @@
 package org.kindling.cli.release;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
+import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -17,7 +22,9 @@ import org.kindling.cli.Kindling;
 import org.kindling.cli.ReleasedFiles;
 import org.kindling.client.PeerClient;
 import org.kindling.client.partner.Partners;
+import org.kindling.peer.club.books.statement.AuditReader;
 import org.kindling.protocol.ledger.RuleSet;
+import org.kindling.protocol.proof.Letter;
 import org.kindling.tracker.Patience;
 
 /**
@@ -77,12 +84,37 @@ final class ReleasedClubUpgradeIT {
             at(CLUB, "tab settle ~/bar.wallet --close");
 
             assertNothingIsLostOrDoubled();
-            at(CLUB, "statement --year 2024 --file ~/again.csv --with-proof");
+            assertThatThrownBy(() -> at(CLUB, "statement --year 2024 --file ~/again.csv --with-proof"))
+                    .hasMessageContaining("would show the password");
+            at(CLUB, "statement --year 2024 --file ~/again.csv --with-proof --with-secret");
             for (String file : List.of("~/2024.csv", "~/again.csv")) {
                 assertThat(run("verify " + file + ".proof " + file + " --fingerprint " + FINGERPRINT)
                                 .out())
                         .contains("153.00");
             }
+            assertNoProofShowsAPassword();
+        }
+    }
+
+    private void assertNoProofShowsAPassword() throws Exception {
+        at(CLUB, "statement Bar --since 2025-01-01 --file ~/bar.csv --with-proof");
+        run("verify ~/bar.csv.proof ~/bar.csv --fingerprint " + FINGERPRINT);
+        Letter letter = Letter.decode(
+                PeerClient.of(directory.resolve(CLUB.data())).call(PeerRoutes.PARTNER_LETTER.at("rowing")));
+        assertThat(unpacked("again.csv.proof")).contains(letter.password().hex());
+        assertThat(unpacked("bar.csv.proof")).doesNotContain(letter.password().hex());
+
+        at(CLUB, "partner end rowing " + CLUB.founder() + " --wait final");
+        for (String scope : List.of("Bar --year 2024", "Anna --since 2025-01-01", "--since 2025-01-01")) {
+            assertThatThrownBy(() -> at(CLUB, "statement " + scope + " --file ~/no.csv --with-proof"))
+                    .hasMessageContaining("password for the payments with 'rowing'");
+        }
+    }
+
+    private String unpacked(String proof) throws IOException {
+        try (InputStream file = Files.newInputStream(directory.resolve(proof))) {
+            assertThat(AuditReader.begins(file)).isTrue();
+            return HexFormat.of().formatHex(new GZIPInputStream(file).readAllBytes());
         }
     }
 

@@ -12,6 +12,7 @@ import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.kindling.cli.Main;
 import org.kindling.cli.support.CommandFailed;
@@ -67,6 +68,37 @@ final class SettingsTest {
                 .singleElement()
                 .asString()
                 .contains("several lines", "'listen'");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "tracker, only, village, true",
+        "show, only, village, false",
+        "show, only, hybrid, true",
+        "import deposits, same, 3, false",
+        "import deposits, new, 3, false",
+        "import deposits, ignore, 3, false",
+        "import deposits, imported, 3, false",
+        "import deposits, not-bank, 3, false",
+        "import deposits, not-here, 3, false",
+        "import deposits, offset, 3, false",
+        "network create, idle, 1h, true",
+        "bench memory, idle, 1h, false",
+        "bench tracker, against, anvil, false",
+        "bench tracker, against, udp://a.test:1, true",
+        "bench payments, against, anvil, true",
+        "bench payments, against, udp://a.test:1, false"
+    })
+    void aSettingReachesOnlyTheCommandsThatMeanTheSame(String words, String key, String value, boolean counts)
+            throws Exception {
+        CommandLine command = Main.commandLine();
+        for (String word : words.split(" ", -1)) {
+            command = command.getSubcommands().get(word);
+        }
+
+        assertThat(settings(key + "=" + value)
+                        .defaultValue(command.getCommandSpec().findOption(key)))
+                .isEqualTo(counts ? value : null);
     }
 
     @Test

@@ -20,6 +20,9 @@ public final class Leftovers {
         exec "$@"
         """;
 
+    /** The system property with the id of the process that a peer must not outlive. */
+    static final String PARENT = "kindling.parent";
+
     private static final Set<Process> PROCESSES = ConcurrentHashMap.newKeySet();
 
     private Leftovers() {}
@@ -28,7 +31,7 @@ public final class Leftovers {
      * Starts a program that ends with the present process, even if that is killed. It has no standard input.
      *
      * <p>Rationale: a killed process can end nothing, but the operating system closes its pipes. On Windows only a
-     * normal end of the present process ends the program.
+     * normal end of the present process ends the program, unless that calls {@link #whenParentEnds}.
      */
     public static Process start(ProcessBuilder program) throws IOException {
         if (File.separatorChar == '/') {
@@ -40,6 +43,18 @@ public final class Leftovers {
         PROCESSES.removeIf(other -> !other.isAlive());
         PROCESSES.add(process);
         return process;
+    }
+
+    /** In a {@link PeerProcess}, runs the action once the process that has started it is gone. */
+    public static void whenParentEnds(Runnable action) {
+        Long pid = Long.getLong(PARENT);
+        if (pid != null) {
+            Runnable watch = () -> {
+                ProcessHandle.of(pid).ifPresent(parent -> parent.onExit().join());
+                action.run();
+            };
+            Daemons.named("watch-parent").newThread(watch).start();
+        }
     }
 
     /** Ends and deletes all that is left; called when the process ends. */

@@ -34,6 +34,7 @@ public record PeerProcess(Process process) {
             command.addAll(NativeCode.loads() ? COMPILER_OPTIONS : List.of());
         }
         command.addAll(ManagementFactory.getRuntimeMXBean().getInputArguments());
+        command.add("-D" + Leftovers.PARENT + "=" + ProcessHandle.current().pid());
         ClassArchives.ofLauncher()
                 .map(ClassArchives::peer)
                 .filter(Files::isReadable)

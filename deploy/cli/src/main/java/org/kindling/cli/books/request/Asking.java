@@ -2,6 +2,7 @@ package org.kindling.cli.books.request;
 
 import java.time.LocalDate;
 import java.time.ZoneId;
+import java.util.Iterator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.kindling.cli.option.AccountArgument;
@@ -15,6 +16,7 @@ import org.kindling.cli.transaction.PurposeOption;
 import org.kindling.cli.transaction.Sending;
 import org.kindling.client.Books;
 import org.kindling.club.Acts;
+import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Amount;
@@ -106,11 +108,13 @@ final class Asking {
 
     /** Opens requests, and names each. */
     static void send(Actor payee, Payload.Ask ask, Club club, Dispatch dispatch) {
-        dispatch.send(payee, ask, club);
+        Iterator<Hash> ids = dispatch.send(payee, ask, club).stream()
+                .flatMap(sent -> sent.requests().stream())
+                .iterator();
         for (Request request : ask.requests(Address.of(payee.account()))) {
             dispatch.printer()
-                    .message("request " + Dispatch.shortId(request.id()) + " asks " + club.name(request.payer())
-                            + " for " + new RequestWords(club).amount(request.amount(), ask.schedule()));
+                    .message("request " + Dispatch.shortId(ids.next()) + " asks " + club.name(request.payer()) + " for "
+                            + new RequestWords(club).amount(request.amount(), ask.schedule()));
         }
     }
 }

@@ -82,7 +82,10 @@ final class DuesSetCommand implements Runnable {
         Actor treasury = wallet.ofTreasury(club);
         DuesPlan.Wish wish = wish(club);
         club.awaitTreasury();
-        Plan<DuesPlan.Finding> plan = Sending.checked(() -> DuesPlan.of(club, wish));
+        List<Payload> earlier = dispatch.continuation().earlier().stream()
+                .map(step -> step.body().payload())
+                .toList();
+        Plan<DuesPlan.Finding> plan = Sending.checked(() -> DuesPlan.continuing(club, wish, earlier));
         Printer printer = dispatch.printer();
         plan.objections().stream()
                 .collect(Collectors.groupingBy(
@@ -100,8 +103,9 @@ final class DuesSetCommand implements Runnable {
         if (!endings.isEmpty()) {
             Sending.confirm("These members must consent again. Go on?");
         }
-        asks.forEach(ask -> Asking.send(treasury, ask, club, dispatch));
         endings.forEach(ending -> dispatch.send(treasury, ending, club));
+        asks.forEach(ask -> Asking.send(treasury, ask, club, dispatch));
+        dispatch.listLast(endings.size());
         if (!asks.isEmpty()) {
             printer.message("each consents once, in the wallet or with 'kindling request pay'; 'kindling dues list'"
                     + " shows who has not");

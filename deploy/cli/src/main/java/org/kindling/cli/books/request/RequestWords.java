@@ -116,7 +116,7 @@ record RequestWords(Club club) {
         Request terms = Club.terms(request);
         return List.of(
                 Dispatch.shortId(request.id()),
-                Slug.of(request.state())
+                (request.months() > 0 && request.waits() ? "not agreed" : Slug.of(request.state()))
                         + (request.needsConsent().orElse(false) ? ", needs consent" : "")
                         + request.cosigned()
                                 .map(keys -> ", signed by " + club.signerNames(keys))

@@ -1,6 +1,8 @@
 package org.kindling.cli.list.bank;
 
 import java.time.LocalDate;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -22,10 +24,16 @@ public record BankRow(int line, Texts texts, Optional<Transfer> transfer, String
     /**
      * @param party the payer of incoming money, and the payee of outgoing money; may be empty
      * @param others cells of unknown meaning, by the number of their column
+     * @param details the rows below it that have no date, such as the parts of a batch
      * @param holder the name on the side of the club's account; may be empty
      */
     public record Texts(
-            String party, List<String> references, Map<Integer, String> others, String holder, Readings readings) {
+            String party,
+            List<String> references,
+            Map<Integer, String> others,
+            List<String> details,
+            String holder,
+            Readings readings) {
         public String text() {
             return references.stream().filter(part -> !part.isEmpty()).collect(Collectors.joining(" "));
         }
@@ -76,7 +84,7 @@ public record BankRow(int line, Texts texts, Optional<Transfer> transfer, String
         return ignored(line, texts, UNSETTLED);
     }
 
-    boolean isUnsettled() {
+    public boolean isUnsettled() {
         return cause.equals(UNSETTLED);
     }
 
@@ -117,6 +125,39 @@ public record BankRow(int line, Texts texts, Optional<Transfer> transfer, String
                 .toList();
     }
 
+    /** A provider releases what it has held back, in any language, as a later credit of that party and amount. */
+    static List<BankRow> withReleases(List<BankRow> rows) {
+        Map<List<?>, Integer> held = new HashMap<>();
+        Set<Integer> released = new HashSet<>();
+        rows.stream()
+                .filter(row -> row.transfer.isPresent()
+                        && !row.isReturn()
+                        && !row.texts.party().isEmpty())
+                .sorted(Comparator.comparing((BankRow row) -> row.money().date())
+                        .thenComparingLong(row -> row.money().change()))
+                .forEach(row -> {
+                    Transfer money = row.money();
+                    List<?> key = List.of(row.texts.party(), Math.abs(money.change()));
+                    if (money.change() < 0) {
+                        held.merge(key, 1, Integer::sum);
+                    } else if (money.fee() == 0 && held.getOrDefault(key, 0) > 0) {
+                        held.merge(key, -1, Integer::sum);
+                        released.add(row.line);
+                    }
+                });
+        return rows.stream()
+                .map(row -> released.contains(row.line) ? row.asReturn() : row)
+                .toList();
+    }
+
+    private Transfer money() {
+        return transfer.orElseThrow();
+    }
+
+    private BankRow asReturn() {
+        return of(line, texts, new Transfer(money().date(), money().units(), 0, money().id(), /* isReturn= */ true));
+    }
+
     private BankRow without(Set<String> holders) {
         List<String> names = Stream.of(texts.holder(), texts.party())
                 .filter(name -> !name.isEmpty())
@@ -127,7 +168,13 @@ public record BankRow(int line, Texts texts, Optional<Transfer> transfer, String
         String party = String.join(" / ", others.size() == 1 ? others : names);
         return of(
                 line,
-                new Texts(party, texts.references(), texts.others(), others.size() == 1 ? "" : party, texts.readings()),
+                new Texts(
+                        party,
+                        texts.references(),
+                        texts.others(),
+                        texts.details(),
+                        others.size() == 1 ? "" : party,
+                        texts.readings()),
                 transfer.orElseThrow());
     }
 

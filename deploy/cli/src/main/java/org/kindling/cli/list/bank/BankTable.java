@@ -1,5 +1,7 @@
 package org.kindling.cli.list.bank;
 
+import java.time.Year;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -43,6 +45,8 @@ final class BankTable {
     private final List<String> statedCurrencies;
     private final boolean areDebitsNegative;
     private final boolean marksCredits;
+    private final List<Integer> impacts;
+    private final List<Integer> refunds;
     private boolean isComplete = true;
 
     private BankTable(Table headed, Map<Column, String> chosen, BankFile.Terms terms) {
@@ -83,6 +87,37 @@ final class BankTable {
                 && !table.has(Column.DIRECTION)
                 && !chosen.containsKey(Column.DIRECTION)
                 && dated.stream().anyMatch(BankTable::isMarkedAsCredit);
+        this.impacts = IntStream.range(0, table.width())
+                .filter(at -> !chosen.containsKey(Column.DIRECTION) && isImpact(at, dated))
+                .boxed()
+                .toList();
+        this.refunds = IntStream.range(0, table.width())
+                .filter(at -> BankWords.REFUNDED.isIn(table.heading(at)))
+                .filter(at -> MONEY.stream()
+                        .noneMatch(column -> table.positionsOf(column).contains(at)))
+                .boxed()
+                .toList();
+        Check.argument(
+                terms.order().isPresent()
+                        || !DateColumn.mayBeginWithYear(table.cells(Column.DATE), Year.now(ZoneOffset.UTC)),
+                "the dates may begin with the year; add --date-order ymd, dmy or mdy");
+    }
+
+    /** By its heading, or by directions beside a word for none. */
+    private boolean isImpact(int at, List<Table.Row> dated) {
+        List<String> cells = dated.stream()
+                .map(row -> row.at(at))
+                .filter(cell -> !cell.isEmpty())
+                .distinct()
+                .toList();
+        List<String> others =
+                cells.stream().filter(cell -> !BankWords.MEMO.is(cell)).toList();
+        return BankWords.IMPACT.is(table.heading(at))
+                ? !cells.isEmpty()
+                : !others.isEmpty()
+                        && others.size() < cells.size()
+                        && others.stream()
+                                .allMatch(cell -> columns.isIncoming(cell).isPresent());
     }
 
     static BankFile read(Table headed, Map<Column, String> chosen, BankFile.Terms terms) {
@@ -92,7 +127,12 @@ final class BankTable {
     private BankFile file(boolean checksBalances) {
         List<BankRow> written =
                 IntStream.range(0, rows.size()).mapToObj(this::row).toList();
-        List<BankRow> read = withFees(written, Math::abs);
+        // Where the fee of a payment is negative, a positive one is refunded.
+        boolean areFeesSigned = written.stream()
+                .flatMap(row -> row.transfer().stream())
+                .anyMatch(known -> known.units() > 0 && known.fee() < 0);
+        LongUnaryOperator likeliest = areFeesSigned ? fee -> -fee : Math::abs;
+        List<BankRow> read = withFees(written, likeliest);
         List<String> notes = new ArrayList<>(table.description());
         Optional<Long> opening = Optional.empty();
         Check.argument(
@@ -105,7 +145,7 @@ final class BankTable {
                 table.heading(Column.DATE));
         if (checksBalances && isComplete) {
             // A fee has either sign, or is a part of the amount already.
-            read = Stream.<LongUnaryOperator>of(Math::abs, fee -> -fee, fee -> 0)
+            read = Stream.<LongUnaryOperator>of(likeliest, Math::abs, fee -> -fee, fee -> fee, fee -> 0)
                     .limit(table.has(Column.FEE) ? Long.MAX_VALUE : 1)
                     .map(taken -> withFees(written, taken))
                     .flatMap(each -> Stream.of(each, withHolds(each, -1), withHolds(each, 1)))
@@ -124,7 +164,9 @@ final class BankTable {
                         ? table.positionsOf(column).toString()
                         : Words.stable(table.heading(column)))
                 .collect(Collectors.joining(" "));
-        return new BankFile(BankRow.withPartiesOfReturns(read, List.of()), opening, source, notes);
+        List<BankRow> all = BankRow.withPartiesOfReturns(read, List.of());
+        boolean isOfProvider = table.has(Column.FEE) || !impacts.isEmpty();
+        return new BankFile(isOfProvider ? BankRow.withReleases(all) : all, opening, source, notes);
     }
 
     /**
@@ -273,6 +315,9 @@ final class BankTable {
         Check.argument(
                 hasAmount(row),
                 "no amount; if another column has it, name that with --column debit=NUMBER or credit=NUMBER");
+        if (movesNoMoney(row)) {
+            return BankRow.ignored(row.line(), texts, "it does not change the balance");
+        }
         for (int at : table.positionsOf(Column.STATUS)) {
             Check.argument(
                     row.at(at).isEmpty() || BankWords.SETTLED.is(row.at(at)),
@@ -296,8 +341,12 @@ final class BankTable {
             isComplete = false;
             return BankRow.ignored(row.line(), texts, "outgoing, with more decimals than the network has");
         }
+        if (isIncoming) {
+            requireNoRefund(row);
+        }
         long units = Math.abs(signed(row.cell(money)));
         boolean isReturn = isAgainstColumn
+                || isIncoming && row.all().stream().anyMatch(BankWords.RELEASE::isIn)
                 || BankWords.RETURN.isIn(
                         texts.text() + " " + String.join(" ", texts.others().values()));
         return BankRow.of(
@@ -309,6 +358,31 @@ final class BankTable {
                         balance(row.cell(Column.FEE)).orElse(0L),
                         BankWords.id(row.cell(Column.ID)),
                         isReturn));
+    }
+
+    private boolean movesNoMoney(Table.Row row) {
+        if (impacts.stream().map(row::at).anyMatch(BankWords.MEMO::is)
+                || row.all().stream()
+                        .filter(cell -> !row.cells(Column.REFERENCE).contains(cell))
+                        .anyMatch(BankWords.ITEM::is)) {
+            return true;
+        }
+        for (int at : impacts) {
+            Check.argument(
+                    columns.isIncoming(row.at(at)).isPresent(),
+                    "%s tells no direction; --skip the row if it moves no money, or add --column direction=none if all rows do",
+                    columns.name(at));
+        }
+        return false;
+    }
+
+    private void requireNoRefund(Table.Row row) {
+        for (int at : refunds) {
+            Check.argument(
+                    balance(row.at(at)).orElse(0L) == 0,
+                    "%s says that money was given back; export refunds as rows of their own, or --skip the row, and then book the rest by hand, or reverse that part if the row was imported before",
+                    columns.name(at));
+        }
     }
 
     /** Some banks have all three columns, and fill the amount also for a debit. */
@@ -383,8 +457,31 @@ final class BankTable {
                 row.cell(party),
                 references,
                 others,
+                details(index),
                 row.cell(party == Column.PAYER ? Column.PAYEE : Column.PAYER),
                 earlier.of(row));
+    }
+
+    /** The rows without dates below a row, if they have no amounts, or if those add up to its own. */
+    private List<String> details(int index) {
+        Table.Row row = rows.get(index);
+        List<Table.Row> below =
+                rows.subList(row.cell(Column.DATE).isEmpty() ? rows.size() : index + 1, rows.size()).stream()
+                        .takeWhile(each -> each.cell(Column.DATE).isEmpty() && !balanceLines.contains(each.line()))
+                        .toList();
+        boolean addsUp = below.stream().mapToLong(this::size).sum() == size(row);
+        return below.stream()
+                .takeWhile(each -> addsUp || !hasAmount(each))
+                .map(each -> String.join(" ", each.all()))
+                .toList();
+    }
+
+    private long size(Table.Row row) {
+        return MONEY.stream()
+                .flatMap(column -> balance(row.cell(column)).stream())
+                .mapToLong(Math::abs)
+                .max()
+                .orElse(0);
     }
 
     private boolean isContinuation(int index) {

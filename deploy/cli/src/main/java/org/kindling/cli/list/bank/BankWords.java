@@ -27,6 +27,19 @@ enum BankWords {
             retoure, storno, stornering, terugboeking, chargeback, reversal,
             (returned|unpaid) (direct debit|debit|dd|payment|item|cheque|check),
             (ach|debit|payment) return(ed)?, rejet, impaye, recibo devuelto, devolucion (de )?recibo, insoluto"""),
+    /** Money that a provider has held back, and that a member has paid before. */
+    RELEASE("""
+            (payment|hold|reserve) release, cancellation of hold, reversal of [a-z ]*hold, zahlungsfreigabe,
+            (freigabe|aufhebung) [a-z ]*einbehalt[a-z]*, deblocage, annulation de [a-z ]*suspension, liberacion de,
+            cancelacion de [a-z ]*retencion, vrijgave, sblocco"""),
+    /** Headings of a column that tells whether a row moves money at all. */
+    IMPACT("balance impact, auswirkung auf guthaben, impact sur le solde, repercusiones en el saldo, effect op saldo"),
+    /** In such a column: it moves none. */
+    MEMO("memo, vermerk, nota"),
+    /** In the heading of the part of a payment that was given back. */
+    REFUNDED("refunded, refund amount, [a-z]*erstattet[a-z]*, terugbetaald, teruggestort, rembourse, reembolsado"),
+    /** Kinds of rows that repeat a payment's amount. */
+    ITEM("shopping cart item, invoice (item|sent), warenkorbartikel"),
     OPENING("""
             (anfangssaldo|alter (kontostand|saldo)|saldovortrag|beginsaldo|saldo (iniziale|inicial|anterior))( [
             0-9 ]+)?, (opening|beginning) balance( as of)?[0-9 ]*, solde initial, ancien solde, likutis pradziai"""),

@@ -3,11 +3,16 @@ package org.kindling.cli.list.bank;
 import java.math.BigDecimal;
 import java.time.LocalDate;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.kindling.cli.list.csv.AmountColumn;
 import org.kindling.cli.list.csv.DateColumn;
@@ -20,11 +25,14 @@ final class Camt {
     private final BankFile.Terms terms;
     private final List<BankRow> rows = new ArrayList<>();
 
-    /** The latest balance of each account. */
-    private final Map<String, Long> balances = new HashMap<>();
+    /** The statements of each account that have balances. */
+    private final Map<String, List<Period>> periods = new HashMap<>();
 
-    /** Of all accounts together; empty once a statement has none, or does not continue the one before. */
-    private Optional<Long> opening = Optional.of(0L);
+    private final Set<List<?>> contents = new HashSet<>();
+    private boolean hasAllBalances = true;
+
+    /** @param day of its last balance, as it is written */
+    private record Period(String id, String day, long opening, long closing) {}
 
     private Camt(BankFile.Terms terms) {
         this.terms = terms;
@@ -45,7 +53,7 @@ final class Camt {
                         statements.stream()
                                 .flatMap(each -> each.texts("Acct/Ownr/Nm").stream())
                                 .toList()),
-                reader.opening,
+                reader.opening(),
                 statements.get(0).name(),
                 List.of("CAMT: the number of a transaction stands for its line"));
     }
@@ -62,10 +70,18 @@ final class Camt {
                     rows.size() <= Table.ROWS_MAX, "it has more than %s rows; export a shorter period", Table.ROWS_MAX);
         }
         List<BankRow> own = rows.subList(first, rows.size());
+        String account = statement.text("Acct/Id/IBAN", "Acct/Id/Othr/Id");
+        String id = Printable.of(statement.text("Id"), 40);
         Optional<Long> before = balance(statement, "OPBD").or(() -> balance(statement, "PRCD"));
         Optional<Long> after = balance(statement, "CLBD");
+        List<?> entries =
+                own.stream().map(row -> List.of(row.subject(), row.transfer())).toList();
+        Check.argument(
+                own.isEmpty() || contents.add(List.of(account, statement.text("Id"), before, entries)),
+                "it has statement '%s' twice; download it from the bank again",
+                id);
         if (before.isEmpty() || after.isEmpty() || own.stream().anyMatch(BankRow::isBad)) {
-            opening = Optional.empty();
+            hasAllBalances = false;
             return;
         }
         long reached = before.get()
@@ -76,13 +92,45 @@ final class Camt {
         Check.argument(
                 reached == after.get(),
                 "the opening balance and the entries of statement '%s' give %s, but its closing balance is %s; download it from the bank again, without a filter",
-                Printable.of(statement.text("Id"), 40),
+                id,
                 terms.unit().text(reached),
                 terms.unit().text(after.get()));
-        Long earlier = balances.put(statement.text("Acct/Id/IBAN", "Acct/Id/Othr/Id"), reached);
-        opening = earlier == null
-                ? opening.map(sum -> sum + before.get())
-                : opening.filter(any -> earlier.equals(before.get()));
+        String day = statement.texts("Bal/Dt/Dt", "Bal/Dt/DtTm").stream()
+                .max(Comparator.naturalOrder())
+                .orElse("");
+        periods.computeIfAbsent(account, any -> new ArrayList<>()).add(new Period(id, day, before.get(), reached));
+    }
+
+    /** Of all accounts together. */
+    private Optional<Long> opening() {
+        return hasAllBalances
+                ? Optional.of(periods.values().stream().mapToLong(this::opening).sum())
+                : Optional.empty();
+    }
+
+    /** Statements of one day may come in either order. */
+    private long opening(List<Period> listed) {
+        List<Period> forwards = new ArrayList<>(listed);
+        List<Period> backwards = new ArrayList<>(listed);
+        Collections.reverse(backwards);
+        forwards.sort(Comparator.comparing(Period::day));
+        backwards.sort(Comparator.comparing(Period::day));
+        Optional<Integer> gap = gap(forwards);
+        if (gap.isPresent() && gap(backwards).isPresent()) {
+            Period earlier = forwards.get(gap.get() - 1);
+            Period later = forwards.get(gap.get());
+            throw new IllegalArgumentException("statement '" + earlier.id() + "' closes with "
+                    + terms.unit().text(earlier.closing()) + ", but '" + later.id() + "' opens with "
+                    + terms.unit().text(later.opening()) + "; download the period from the bank again, without a gap");
+        }
+        return (gap.isEmpty() ? forwards : backwards).get(0).opening();
+    }
+
+    private static Optional<Integer> gap(List<Period> ordered) {
+        return IntStream.range(1, ordered.size())
+                .filter(at -> ordered.get(at - 1).closing() != ordered.get(at).opening())
+                .boxed()
+                .findFirst();
     }
 
     private Optional<Long> balance(XmlElement statement, String code) {
@@ -185,6 +233,7 @@ final class Camt {
                 Stream.concat(own.stream(), needsMore ? entry.texts("AddtlNtryInf").stream() : Stream.empty())
                         .toList(),
                 Map.of(),
+                List.of(),
                 names(part, side.equals("Dbtr") ? "Cdtr" : "Dbtr"),
                 new BankRow.Readings(
                         List.of(),

@@ -52,7 +52,8 @@ final class EarlierReadings {
                 Stream.concat(Stream.of(table), released.stream())
                         .flatMap(each -> each.cells(Column.DATE).stream())
                         .toList(),
-                terms.order());
+                // That release read no short year first.
+                terms.order().map(order -> order == DateColumn.Order.YMD ? DateColumn.Order.DMY : order));
     }
 
     BankRow.Readings of(Table.Row row) {

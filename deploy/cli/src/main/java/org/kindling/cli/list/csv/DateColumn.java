@@ -2,9 +2,12 @@ package org.kindling.cli.list.csv;
 
 import java.time.DateTimeException;
 import java.time.LocalDate;
+import java.time.Year;
 import java.util.List;
+import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -19,8 +22,11 @@ public final class DateColumn {
     private static final Pattern COMPACT = Pattern.compile("(20\\d\\d)(\\d\\d)(\\d\\d)");
     private static final Pattern YEAR_LAST =
             Pattern.compile("(\\d{1,2})([-/.]) ?(\\d{1,2})\\2 ?(\\d{4}|\\d\\d)" + TIME);
+    private static final Pattern SHORT = Pattern.compile("(\\d\\d)[-/](\\d\\d)[-/](\\d\\d)" + TIME);
     private static final Pattern IN_WORDS = Pattern.compile("(?:(?<day>\\d{1,2}) (?:de )?(?<month>[a-z]+)(?: de)?"
             + "|(?<monthFirst>[a-z]+) (?<dayAfter>\\d{1,2})) (?<year>\\d{4}|\\d\\d)");
+
+    private static final int RECENT_YEAR = 2020;
 
     /** Spreadsheets count days from here on, and save that number where a cell has lost its format. */
     static final LocalDate DAY_ZERO = LocalDate.of(1899, 12, 30);
@@ -41,10 +47,11 @@ public final class DateColumn {
 
     private final Set<Order> orders;
 
-    /** Whether the day or the month comes first. */
+    /** Whether the day, the month or a year of two digits comes first. */
     public enum Order {
         DMY,
-        MDY
+        MDY,
+        YMD
     }
 
     /** @param chosen empty to let the cells decide */
@@ -62,6 +69,21 @@ public final class DateColumn {
         return number(parts, 1) > MONTHS.size()
                 ? Optional.of(Order.DMY)
                 : Optional.of(Order.MDY).filter(any -> number(parts, 3) > MONTHS.size());
+    }
+
+    /** For {@code 26-12-23}: if all begin with recent years, which are later or vary less than the ends. */
+    public static boolean mayBeginWithYear(List<String> cells, Year now) {
+        List<Matcher> dates =
+                cells.stream().map(SHORT::matcher).filter(Matcher::matches).toList();
+        NavigableSet<Integer> starts =
+                dates.stream().map(date -> year(date.group(1))).collect(Collectors.toCollection(TreeSet::new));
+        NavigableSet<Integer> ends =
+                dates.stream().map(date -> year(date.group(3))).collect(Collectors.toCollection(TreeSet::new));
+        return !dates.isEmpty()
+                && dates.stream().allMatch(date -> number(date, 2) <= MONTHS.size())
+                && starts.first() >= RECENT_YEAR
+                && starts.last() <= now.getValue()
+                && (starts.size() < ends.size() || starts.last() > ends.last());
     }
 
     /** The number of the month with this {@link Words#plain} name. */
@@ -92,6 +114,11 @@ public final class DateColumn {
             return Optional.of(LocalDate.of(number(iso, 1), number(iso, 2), number(iso, 3)));
         }
         Matcher parts = YEAR_LAST.matcher(cell);
+        if (parts.matches() && orders.contains(Order.YMD)) {
+            return Optional.of(parts)
+                    .filter(any -> parts.group(1).length() == 2)
+                    .map(any -> LocalDate.of(year(parts.group(1)), number(parts, 3), number(parts, 4)));
+        }
         if (parts.matches()) {
             boolean isDayFirst = parts.group(2).equals(".") || number(parts, 1) == number(parts, 3) || isDayFirst(cell);
             return Optional.of(LocalDate.of(

@@ -38,10 +38,10 @@ public record Exposure(long creditEach, long creditMax, Optional<Long> bytesADay
     }
 
     /** For the open places of invitations under this default limit; empty if they get nothing. */
-    public static Optional<String> ofOpen(long places, long creditEach, LongFunction<String> amount) {
+    public static Optional<String> ofOpen(long places, String which, long creditEach, LongFunction<String> amount) {
         return Optional.of(credit(places, creditEach))
                 .filter(units -> units > 0)
                 .map(units -> "earlier invitations still admit " + Count.of(places, "member") + ", who can take "
-                        + amount.apply(units) + "; see 'kindling invite list'");
+                        + amount.apply(units) + ": " + which + "; see 'kindling invite list'");
     }
 }

@@ -58,6 +58,12 @@ public final class Continuation {
             description = "Finish an equal command that was interrupted, however long ago, and begin no new one.")
     private boolean isContinued;
 
+    @Option(
+            names = "--give-up",
+            paramLabel = "ID",
+            description = "As --continue, and pay again for this transaction, which a checked child denies.")
+    private List<String> givenUp = new ArrayList<>();
+
     private @Nullable Run run;
 
     /** The steps of earlier runs that this one may come to. */
@@ -98,6 +104,15 @@ public final class Continuation {
     /** That of the command which asks this peer. */
     public static Continuation of(PeerOption peer) {
         return Mixins.find(peer.command(), Continuation.class).orElseThrow();
+    }
+
+    boolean givesUp(String transactionId) {
+        return givenUp.contains(transactionId);
+    }
+
+    /** The option that forbids beginning a new command. */
+    private Optional<String> continuing() {
+        return givenUp.isEmpty() ? Optional.of("--continue").filter(any -> isContinued) : Optional.of("--give-up");
     }
 
     private Run run() {
@@ -144,14 +159,16 @@ public final class Continuation {
                     ExitCode.USAGE, "--another, --continue and --id exclude each other; use one of them");
         }
         if (run().keepsJournal()) {
-            run().store().open(run().peer(), isContinued);
+            run().store().open(run().peer(), continuing().isPresent());
         }
         isOpened = true;
         if (continues()) {
             repeatSteps();
-        } else if (isContinued) {
+        } else if (continuing().isPresent()) {
             throw new CommandFailed(
-                            ExitCode.REFUSED, "no equal command is unfinished here; to begin one, leave out --continue")
+                            ExitCode.REFUSED,
+                            "no equal command is unfinished here; to begin one, leave out "
+                                    + continuing().orElseThrow())
                     .because("nothing-to-continue");
         }
     }
@@ -206,9 +223,12 @@ public final class Continuation {
 
     /** Forgets the earlier runs, none of whose transactions can take effect any more. Called before any plan. */
     public void beginAnew(String why) {
-        if (isContinued) {
+        if (continuing().isPresent()) {
             run().store().end();
-            throw new CommandFailed(ExitCode.REFUSED, why + "; to begin a new one, leave out --continue")
+            throw new CommandFailed(
+                            ExitCode.REFUSED,
+                            why + "; to begin a new one, leave out "
+                                    + continuing().orElseThrow())
                     .because("nothing-to-continue")
                     .with(WriteReport.NOT_MADE);
         }
@@ -323,7 +343,12 @@ public final class Continuation {
         List<Hash> ids = Stream.concat(journal().ids().stream(), signedElsewhere.stream())
                 .distinct()
                 .toList();
-        return isOpened && !hasWrittenOutside && ids.isEmpty() && !continues() && !isContinued && !run().isOn("--id")
+        return isOpened
+                        && !hasWrittenOutside
+                        && ids.isEmpty()
+                        && !continues()
+                        && continuing().isEmpty()
+                        && !run().isOn("--id")
                 ? WriteReport.NOT_MADE
                 : new WriteReport(Outcome.UNKNOWN, ids, Optional.of(true).filter(any -> continues()));
     }

@@ -41,6 +41,7 @@ record Meaning(Hash hash, Optional<Path> wallet, boolean isKnown) {
             "--another",
             "--api",
             "--continue",
+            "--give-up",
             "--copies",
             "--copy",
             "--data",

@@ -12,6 +12,7 @@ import org.kindling.cli.option.PeerOption;
 import org.kindling.cli.option.WaitOption;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.ExitCode;
+import org.kindling.cli.support.WriteReport;
 import org.kindling.client.OutcomeUnknownException;
 import org.kindling.client.Receipt;
 import org.kindling.client.SignedPayload;
@@ -21,6 +22,7 @@ import org.kindling.client.payment.Outcome;
 import org.kindling.protocol.Fault;
 import org.kindling.protocol.ledger.PaymentReference;
 import org.kindling.protocol.ledger.Transaction;
+import org.kindling.protocol.proof.JournalPage;
 
 /** Submits the steps of a {@link CommandJournal}, each with one nonce for as long as a version of it can be made. */
 final class StepSender {
@@ -143,6 +145,19 @@ final class StepSender {
                                     + " follows one that this peer lacks; type this command again once the peer has caught up, or at the first peer; if the missing one is lost for good, fill its nonce: kindling wallet cancel WALLET --nonce "
                                     + nextNonce)
                     .because(Fault.NONCE_GAP.slug());
+        }
+        if (JournalPage.isIrrefutable(step.newest())) {
+            String id = step.newest().id().hex();
+            if (Continuation.of(peer).givesUp(id)) {
+                discard(step);
+                return Optional.empty();
+            }
+            throw new CommandFailed(
+                            ExitCode.REFUSED,
+                            "the checked child shows another transaction in the place of this payment, but could still report it to its parent; to pay again at that risk, and repeat no other step, add --give-up "
+                                    + id)
+                    .because(Fault.NONCE_USED.slug())
+                    .with(new WriteReport(Outcome.UNKNOWN, journal.ids(), Optional.of(true)));
         }
         List<Receipt> made = new ArrayList<>();
         WaitOption.untilNothingMissing("the outcome of " + name, timeout, () -> {

@@ -2,11 +2,15 @@ package org.kindling.cli.wallet.send;
 
 import java.io.IOException;
 import java.net.HttpURLConnection;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import org.kindling.api.chain.NetworkAnswer;
+import org.kindling.api.pledge.ChildAccountsAnswer;
 import org.kindling.api.pledge.ForeignPaymentsAnswer;
 import org.kindling.api.pledge.PartnerAnswer;
 import org.kindling.cli.option.LedgerWords;
@@ -14,15 +18,19 @@ import org.kindling.cli.option.WaitOption;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.ExitCode;
 import org.kindling.cli.support.Printer;
+import org.kindling.cli.transaction.Club;
 import org.kindling.cli.transaction.Dispatch;
+import org.kindling.cli.transaction.Sender;
 import org.kindling.client.PeerClient;
 import org.kindling.client.http.ProblemException;
 import org.kindling.client.partner.Partners;
 import org.kindling.protocol.Fault;
 import org.kindling.protocol.crypto.Hash;
+import org.kindling.protocol.crypto.KeyPair;
 import org.kindling.protocol.internal.Feature;
 import org.kindling.protocol.internal.Payloads;
 import org.kindling.protocol.ledger.Address;
+import org.kindling.protocol.ledger.ChildKey;
 import org.kindling.protocol.ledger.Payload;
 import org.kindling.protocol.ledger.PledgeAct;
 import org.kindling.protocol.membership.MemberName;
@@ -34,6 +42,8 @@ final class ForeignPayments {
     private final LedgerWords words;
     private final Printer printer;
     private final Map<Hash, Long> sums = new HashMap<>();
+    private final KeyPair key;
+    private final Map<Hash, PartnerAnswer> entered = new LinkedHashMap<>();
 
     /** @param text the amount and the payee, for people */
     record Part(Payload payload, PartnerAnswer ledger, String text) {
@@ -65,7 +75,8 @@ final class ForeignPayments {
                 && words.accounts().named(recipient).isEmpty();
     }
 
-    ForeignPayments(PeerClient client, NetworkAnswer network, LedgerWords words, Printer printer) {
+    ForeignPayments(PeerClient client, NetworkAnswer network, LedgerWords words, Printer printer, KeyPair key) {
+        this.key = key;
         this.client = client;
         this.network = network;
         this.words = words;
@@ -106,6 +117,13 @@ final class ForeignPayments {
         ledger.get().problem().filter(any -> isFirst).ifPresent(problem -> printer.message("warning: " + problem));
         try {
             Partners.Payee payee = payee(ledger.get(), recipient.substring(0, at), payer);
+            if (ledger.get().isChecked()
+                    && ledger.get().relation() == PartnerAnswer.Relation.PARENT
+                    && payee.address().equals(payer)) {
+                throw new CommandFailed(
+                        ExitCode.REFUSED,
+                        "a checked child cannot pay the same key in its parent; nothing was sent; 'kindling child leave' there brings the whole balance back");
+            }
             return Optional.of(Partners.of(client).pay(payer, payee, units, reference));
         } catch (IllegalArgumentException e) {
             throw new CommandFailed(ExitCode.USAGE, e.getMessage() + "; nothing was sent", e);
@@ -115,6 +133,15 @@ final class ForeignPayments {
     /** Between a parent and its child, the payer needs no connection to name itself. */
     private Partners.Payee payee(PartnerAnswer ledger, String account, Address payer) throws IOException {
         String own = words.name(payer.text(network.addressPrefix()));
+        // The validators of a child could give the payer's name to any key.
+        if (ledger.isChecked()
+                && ledger.relation() == PartnerAnswer.Relation.CHILD
+                && (account.isEmpty() || MemberName.isSimilar(own, account))) {
+            entered.put(ledger.id(), ledger);
+            printer.message("this goes to the key that 'kindling child wallet' derives from this wallet");
+            return new Partners.Payee(
+                    ledger, Address.of(ChildKey.of(key, ledger.fingerprint()).publicKey()), own);
+        }
         if (account.isEmpty()) {
             return self(ledger, payer, own);
         }
@@ -132,6 +159,13 @@ final class ForeignPayments {
     }
 
     private Partners.Payee self(PartnerAnswer ledger, Address payer, String name) throws IOException {
+        if (ledger.isChecked()) {
+            throw new CommandFailed(
+                    ExitCode.USAGE,
+                    "members have other keys in '" + ledger.name() + "', so name the recipient: ADDRESS@"
+                            + ledger.name()
+                            + "; nothing was sent; 'kindling child leave' there brings the whole balance back");
+        }
         if (ledger.relation() == PartnerAnswer.Relation.PARTNER
                 || client.account(payer).keys().isPresent()) {
             throw new CommandFailed(
@@ -146,7 +180,47 @@ final class ForeignPayments {
         return new Partners.Payee(ledger, payer, name);
     }
 
+    /** What precedes the payer's first deposit for itself in a checked child, so that an end repays it. */
+    List<Payload> ownerships(Address payer) throws IOException {
+        Partners partners = Partners.of(client);
+        List<Payload> missing = new ArrayList<>();
+        for (PartnerAnswer child : entered.values()) {
+            KeyPair derived = ChildKey.of(key, child.fingerprint());
+            List<ChildAccountsAnswer.Owned> owned = partners.accounts(child.id().hex(), payer);
+            if (owned.stream().noneMatch(account -> account.key().equals(derived.publicKey()))) {
+                if (!owned.isEmpty() && !payer.equals(Address.of(key.publicKey()))) {
+                    throw new CommandFailed(
+                            ExitCode.REFUSED,
+                            "this account has entered '" + child.name()
+                                    + "' with another key; nothing was sent; pay the address of your wallet there: ADDRESS@"
+                                    + child.name()
+                                    + "; if that wallet is lost or stolen, 'kindling child wallet' makes one for a new invitation");
+                }
+                missing.add(partners.own(child.id().hex(), derived, payer));
+            }
+        }
+        return missing;
+    }
+
+    static void requireUnowned(Payload ownership, Club club) {
+        PledgeAct.Leave act = (PledgeAct.Leave) Payloads.pledgeAct(ownership).orElseThrow();
+        Address owner = club.state()
+                .partner(act.pledge())
+                .account(act.choice())
+                .owner()
+                .orElse(act.choice().payee());
+        if (!owner.equals(act.choice().payee())) {
+            throw new CommandFailed(
+                            ExitCode.REFUSED,
+                            "this wallet's key in the child has named "
+                                    + club.name(owner.text(club.words().prefix()))
+                                    + " as its owner, which cannot change; nothing was sent; join there with a new wallet, and pay its address")
+                    .because(Fault.PLEDGE_OF_OTHERS.slug());
+        }
+    }
+
     private void requireSendable(PartnerAnswer ledger, long units) {
+        Sender.requireSameHistory(ledger);
         String list =
                 "'kindling " + (ledger.relation() == PartnerAnswer.Relation.PARTNER ? "partner" : "child") + " list'";
         if (ledger.state() != PartnerAnswer.State.OPEN) {

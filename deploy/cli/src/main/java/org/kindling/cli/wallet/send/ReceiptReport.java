@@ -6,6 +6,7 @@ import org.kindling.api.json.JsonInline;
 import org.kindling.api.ledger.PayloadSummary;
 import org.kindling.api.ledger.SubmitAnswer;
 import org.kindling.api.ledger.TransactionAnswer;
+import org.kindling.api.status.StatusAnswer;
 import org.kindling.cli.option.PeerOption;
 import org.kindling.cli.option.WaitTargetOption;
 import org.kindling.cli.support.CommandFailed;
@@ -40,9 +41,12 @@ record ReceiptReport(Receipt receipt, Optional<Hash> replaces, Optional<Hash> ca
     /** @param isShown false if the peer is too old to show it; else absent */
     private record Reference(@JsonInline SubmitAnswer answer, Optional<Boolean> isShown) {}
 
-    /** Called before anything is signed. */
+    /** Called before anything is signed. The only validator needs no link while it knows no other peer. */
     static void warnWithoutLinks(PeerOption peer, Printer printer) {
-        if (peer.query(PeerClient::status).links() == 0) {
+        StatusAnswer status = peer.query(PeerClient::status);
+        boolean isOnlyPeer = status.discovery().known() == 0
+                && status.validator().filter(own -> own.share() >= 1).isPresent();
+        if (status.links() == 0 && !isOnlyPeer) {
             printer.message(
                     "warning: this peer has no links, so other peers receive the transaction only once it has one");
         }

@@ -20,6 +20,7 @@ import org.kindling.client.wallet.Wallet;
 import org.kindling.protocol.Fault;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.ledger.Payload;
+import org.kindling.protocol.proof.JournalPage;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -77,6 +78,11 @@ public final class WalletCancelCommand implements Runnable {
         Sender sender = dispatch.sender(actor.wallet().file(), signer)
                 .numberedBy(next -> nonce == null ? replacement(next, signer, cancelled) : next.withNonce(nonce));
         Payload payload = dispatch.continuation().plan(Payload.class, () -> new Payload.Notarisation(cancelled));
+        if (dispatch.peer().query(PeerClient::network).branch() == JournalPage.RULES_ID) {
+            dispatch.printer()
+                    .message(
+                            "warning: a checked child can still report a cancelled payment to its parent; if you pay again, both could count");
+        }
         if (cosign.passesOn(sender, payload, dispatch.printer())) {
             return;
         }

@@ -1,9 +1,11 @@
 package org.kindling.cli.wallet.send;
 
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import org.kindling.api.ledger.AccountAnswer;
 import org.kindling.cli.option.LedgerArguments;
 import org.kindling.cli.option.LedgerWords;
 import org.kindling.cli.option.PeerOption;
@@ -22,10 +24,13 @@ import org.kindling.client.PeerClient;
 import org.kindling.client.SignedPayload;
 import org.kindling.club.WriteOffPlan;
 import org.kindling.protocol.Fault;
+import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.identity.NetworkId;
+import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.NetworkSpec;
 import org.kindling.protocol.ledger.PartlySigned;
+import org.kindling.protocol.ledger.Payload;
 import org.kindling.protocol.ledger.TransactionBody;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -74,7 +79,9 @@ public final class WalletCosignCommand implements Runnable {
 
     @Option(
             names = "--force",
-            description = "Also a write-off of what can still come back from a tab or another ledger.")
+            description =
+                    "Also in place of a waiting transaction, or a write-off of what can still come back from a tab"
+                            + " or another ledger.")
     private boolean isForced;
 
     @Mixin
@@ -114,9 +121,29 @@ public final class WalletCosignCommand implements Runnable {
             return;
         }
         waiting.requireReachable(peer);
+        if (!isForced && peer.query(client -> hasRival(client, signed.body()))) {
+            throw new CommandFailed(
+                            ExitCode.REFUSED,
+                            "another transaction of this account waits with the same nonce; nothing was sent; if both"
+                                    + " are meant, begin this one anew once that is final; to replace it, add --force")
+                    .because(Fault.CONFLICTING_TRANSACTION.slug());
+        }
         ReceiptReport.warnWithoutLinks(peer, printer);
         new ReceiptReport(Sender.submit(new SignedPayload(signed.complete(), Optional.empty()), peer))
                 .finish(Dispatch.of(peer));
+    }
+
+    /** Files that are begun together have one nonce. A cancellation names what it replaces. */
+    private static boolean hasRival(PeerClient client, TransactionBody body) throws IOException {
+        AccountAnswer account = client.account(Address.of(body.sender()));
+        return account.nonce() <= body.nonce()
+                && body.nonce() < account.nextNonce()
+                && !isHeld(client, body.id())
+                && !(body.payload() instanceof Payload.Notarisation named && isHeld(client, named.document()));
+    }
+
+    private static boolean isHeld(PeerClient client, Hash id) throws IOException {
+        return client.transaction(id).filter(known -> known.drop().isEmpty()).isPresent();
     }
 
     /** The debt may have changed since the first signature. A repetition is not judged by its own effect. */

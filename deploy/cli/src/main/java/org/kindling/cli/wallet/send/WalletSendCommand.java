@@ -48,6 +48,7 @@ import org.kindling.protocol.ledger.Payload;
 import org.kindling.protocol.ledger.Payment;
 import org.kindling.protocol.ledger.PaymentReference;
 import org.kindling.protocol.ledger.Purpose;
+import org.kindling.protocol.proof.JournalPage;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -199,6 +200,12 @@ public final class WalletSendCommand implements Runnable, IgnoredOption.Source {
             words.doubt().ifPresent(dispatch.printer()::message);
             Payload.Booking booking = Sending.checked(() -> booking(payments));
             if (first.isEmpty()) {
+                if (club.network().branch() == JournalPage.RULES_ID) {
+                    dispatch.peer().query(client -> {
+                        Sender.requireSameHistoryAsParent(client);
+                        return client;
+                    });
+                }
                 check(booking, club);
                 Sending.confirmRecipients(payments, words, dispatch.printer());
             }
@@ -331,7 +338,8 @@ public final class WalletSendCommand implements Runnable, IgnoredOption.Source {
     private List<Payload> plan(PeerClient client) throws IOException {
         NetworkAnswer network = client.network();
         LedgerWords words = LedgerWords.of(client, network);
-        ForeignPayments others = new ForeignPayments(client, network, words, dispatch.printer());
+        ForeignPayments others = new ForeignPayments(
+                client, network, words, dispatch.printer(), actor.wallet().key());
         List<Payload> foreign = new ArrayList<>();
         List<String> local = new ArrayList<>();
         for (String text : content.payments()) {
@@ -373,7 +381,31 @@ public final class WalletSendCommand implements Runnable, IgnoredOption.Source {
             requireFunds(plan, Club.ifAny(dispatch.peer()).orElseThrow());
             dispatch.printer().message(each + " gets a transaction of its own");
         }
-        return plan;
+        if (network.branch() == JournalPage.RULES_ID && !id.isGiven()) {
+            // Once it is signed, no refusal is certain there.
+            Club.ifAny(dispatch.peer()).ifPresent(club -> requireFunds(plan, club));
+        }
+        return withOwnerships(plan, others);
+    }
+
+    private List<Payload> withOwnerships(List<Payload> plan, ForeignPayments others) throws IOException {
+        Address payer = payer().address();
+        if (others.ownerships(payer).isEmpty()) {
+            return plan;
+        }
+        if (nonce != null || sender(UnaryOperator.identity()).needsOthers()) {
+            throw new CommandFailed(
+                    ExitCode.REFUSED,
+                    "the first deposit in a checked child needs an account with one signer, and no --nonce; nothing was"
+                            + " signed; pay an address there instead");
+        }
+        Club club = Club.ifAny(dispatch.peer()).orElseThrow();
+        requireFunds(plan, club);
+        // That of an earlier command may still wait.
+        club.firstKey(payer.text(club.words().prefix())).ifPresent(club::awaitBlock);
+        List<Payload> ownerships = others.ownerships(payer);
+        ownerships.forEach(each -> ForeignPayments.requireUnowned(each, club));
+        return Stream.concat(ownerships.stream(), plan.stream()).toList();
     }
 
     private void check(Payload.Booking booking, Club club) {

@@ -1,6 +1,7 @@
 package org.kindling.cli.transaction.journal;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
@@ -24,11 +25,13 @@ import org.kindling.protocol.ledger.LedgerReader;
 import org.shredzone.acme4j.toolbox.JSON;
 
 /** A gateway on loopback that breaks at chosen submissions, and then answers nothing until the next command. */
-final class BreakingGateway implements AutoCloseable {
-    enum Fate {
+public final class BreakingGateway implements AutoCloseable {
+    public enum Fate {
         PASSES,
         REQUEST_LOST,
-        ANSWER_LOST
+        ANSWER_LOST,
+        /** It passes, and the answer says that it has not. */
+        DENIED
     }
 
     private static final ObjectMapper JSON = new ObjectMapper();
@@ -38,34 +41,52 @@ final class BreakingGateway implements AutoCloseable {
     private final Map<Hash, Integer> submissions = new ConcurrentHashMap<>();
     private final Set<Hash> forwarded = ConcurrentHashMap.newKeySet();
     private final TestNetwork network;
+    private final String data;
     private volatile List<Fate> fates = List.of();
     private volatile boolean isBroken;
+    private volatile int spared;
 
     BreakingGateway(TestNetwork network) throws IOException {
+        this(network, "me");
+    }
+
+    public BreakingGateway(TestNetwork network, String data) throws IOException {
+        this.data = data;
         this.network = network;
         server.createContext("/", this::handle);
         server.start();
     }
 
     /** Sets what happens to the first submissions of each transaction, and forgets those so far. */
-    BreakingGateway with(Fate... first) {
+    public BreakingGateway with(Fate... first) {
         fates = List.of(first);
+        spared = 0;
         submissions.clear();
         forwarded.clear();
         isBroken = false;
         return this;
     }
 
-    String options() {
-        return " --api http://127.0.0.1:" + server.getAddress().getPort() + " --token-file ~/me/api.token --json";
+    public BreakingGateway losingSecondTransaction() {
+        with(Fate.REQUEST_LOST);
+        spared = 1;
+        return this;
     }
 
-    CommandOutput run(String line, Object... values) {
+    public String url() {
+        return "http://127.0.0.1:" + server.getAddress().getPort();
+    }
+
+    String options() {
+        return " --api " + url() + " --token-file ~/" + data + "/api.token --json";
+    }
+
+    public CommandOutput run(String line, Object... values) {
         isBroken = false;
         return network.run(line + options(), values);
     }
 
-    Set<Hash> submitted() {
+    public Set<Hash> submitted() {
         return Set.copyOf(submissions.keySet());
     }
 
@@ -85,10 +106,10 @@ final class BreakingGateway implements AutoCloseable {
                         .id());
             }
             Fate fate = id.map(each -> submissions.merge(each, 1, Integer::sum) - 1)
-                    .filter(count -> count < fates.size())
+                    .filter(count -> count < fates.size() && submissions.size() > spared)
                     .map(fates::get)
                     .orElse(isBroken ? Fate.REQUEST_LOST : Fate.PASSES);
-            isBroken = fate != Fate.PASSES;
+            isBroken = fate != Fate.PASSES && fate != Fate.DENIED;
             if (fate != Fate.REQUEST_LOST) {
                 HttpURLConnection peer = forward(exchange, body);
                 int status = peer.getResponseCode();
@@ -97,7 +118,16 @@ final class BreakingGateway implements AutoCloseable {
                     answer = in == null ? new byte[0] : in.readAllBytes();
                 }
                 id.ifPresent(forwarded::add);
-                if (fate == Fate.PASSES) {
+                if (fate == Fate.DENIED) {
+                    answer = JSON.writeValueAsBytes(List.of(JSON.createObjectNode()
+                            .put("type", "about:blank")
+                            .put("status", 409)
+                            .put("reason", "not-next")
+                            .put("title", "Not submitted")
+                            .put("detail", "not the next nonce")
+                            .<ObjectNode>set("attempt", JSON.readTree(body).findValue("attempt"))));
+                }
+                if (fate != Fate.ANSWER_LOST) {
                     Optional.ofNullable(peer.getContentType())
                             .ifPresent(type -> exchange.getResponseHeaders().set("Content-Type", type));
                     exchange.getResponseHeaders().set("Connection", "close");
@@ -112,8 +142,8 @@ final class BreakingGateway implements AutoCloseable {
     }
 
     private HttpURLConnection forward(HttpExchange exchange, byte[] body) throws IOException {
-        String url =
-                Files.readString(network.me().directory().resolve("api.url")).strip();
+        String url = Files.readString(network.peer(data).directory().resolve("api.url"))
+                .strip();
         HttpURLConnection peer = (HttpURLConnection)
                 URI.create(url + exchange.getRequestURI()).toURL().openConnection(Proxy.NO_PROXY);
         peer.setRequestMethod(exchange.getRequestMethod());

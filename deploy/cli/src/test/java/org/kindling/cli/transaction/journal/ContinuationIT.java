@@ -33,10 +33,16 @@ import org.kindling.cli.TestNetwork;
 import org.kindling.cli.books.Clubs;
 import org.kindling.cli.transaction.journal.BreakingGateway.Fate;
 import org.kindling.client.KindlingClient;
+import org.kindling.client.PeerClient;
+import org.kindling.client.Receipt;
+import org.kindling.client.SigningTerms;
 import org.kindling.client.payment.Paid;
 import org.kindling.client.wallet.Wallet;
 import org.kindling.files.PrivateFiles;
+import org.kindling.protocol.ledger.Amount;
+import org.kindling.protocol.ledger.Payload;
 import org.kindling.protocol.ledger.PaymentId;
+import org.kindling.protocol.ledger.Transaction;
 import org.kindling.tracker.Patience;
 
 /** What a payment that is typed again does, whatever has become of the first one. */
@@ -126,6 +132,20 @@ final class ContinuationIT {
         }
         assertThat(pay("")).isEqualTo(first);
         assertPaid(1);
+    }
+
+    @Test
+    void interruptedDuesEndFirstAndAreStillReplaced() throws IOException {
+        String dues =
+                "dues set ~/club/founder.wallet %s --category boat --every month --first 2900-01-01 --last 2900-12-31";
+        int payers = Clubs.requests(club, dues, "10").size();
+
+        gateway.with(Fate.ANSWER_LOST).run(dues.replace("%s", "12 --replace")).failure();
+        String said =
+                club.me().run(dues + " --replace --wait available:1", "12").ok().err();
+
+        assertThat(said.lines().filter(line -> line.contains(" asks "))).hasSize(payers);
+        assertThat(said.lines().filter(line -> line.contains("this ends"))).hasSize(payers - 1);
     }
 
     @Test
@@ -227,6 +247,7 @@ final class ContinuationIT {
                     out: 4.00 EUR
                     me$ wallet send ~/ben.wallet --to Anna=1 --id before
                     me$ network fork next --out ~/next
+                    out: the balances of
                     """);
             other.me().stop();
             other.peer("fork").serve("--network ~/next --validator ~/next/validator-1.wallet");
@@ -380,6 +401,68 @@ final class ContinuationIT {
                     me$ wallet balance Cleo
                     out: 3.00 EUR
                     """);
+        }
+    }
+
+    /** After its restart the peer has forgotten the attempt, so the client asks the ledger. */
+    @Test
+    void aCallThatIsCancelledBeforeItsAnswerIsNotSignedAgain(@TempDir Path directory) throws IOException {
+        try (TestNetwork other = Clubs.found(directory, "");
+                BreakingGateway broken = new BreakingGateway(other)) {
+            Clubs.admit(other);
+            other.play("me$ treasury deposit ~/club/founder.wallet --to Anna=50 --wait final");
+            String token = Files.readString(directory.resolve("me/api.token")).strip();
+            KindlingClient client =
+                    KindlingClient.connect(PeerClient.of(broken.url(), token)).withRetryTimeout(Duration.ofMinutes(2));
+            Wallet anna = Wallet.open(directory.resolve("anna.wallet"));
+            Payload payment = Payload.Transfer.to(
+                    Wallet.open(directory.resolve("ben.wallet")).address(), Amount.of(1));
+            client.send(anna, payment);
+            broken.with(Fate.REQUEST_LOST);
+            CompletableFuture<Receipt> call = client.sendAsync(anna, payment);
+            Patience.until("it is sent", () -> !broken.submitted().isEmpty());
+
+            PeerClient peer = PeerClient.of(other.me().directory());
+            Transaction cancellation = SigningTerms.STANDARD.sign(
+                    SigningTerms.STANDARD.next(peer, peer.network(), anna),
+                    new Payload.Notarisation(broken.submitted().iterator().next()));
+            peer.submit(cancellation);
+            other.play("me$ tx %s --wait final", cancellation.id().hex());
+            other.me().stop();
+            other.me().start(other.asFounder());
+            broken.with();
+
+            assertThatThrownBy(call::join).hasMessageContaining("it was cancelled by");
+            Clubs.awaitBalance(other, "Ben", "0.01 EUR");
+        }
+    }
+
+    @Test
+    void aFileOfSeveralSignersReplacesAnotherOnlyOnPurpose(@TempDir Path directory) throws IOException {
+        try (TestNetwork other = Clubs.found(directory, "")) {
+            Clubs.admit(other);
+            other.play("""
+                    me$ treasury signers ~/club/founder.wallet Anna Ben --needed 2 --wait final
+                    me$ wallet send ~/anna.wallet --account treasury --to Cleo=1 --save ~/first
+                    me$ wallet send ~/anna.wallet --account treasury --to Cleo=2 --save ~/second
+                    """);
+            other.join("lost");
+            other.me().stop();
+
+            other.play("""
+                    lost$ wallet cosign ~/ben.wallet ~/second
+                    lost$ wallet cosign ~/ben.wallet ~/second
+                    lost$ wallet cosign ~/ben.wallet ~/first
+                    exit: 4
+                    err: waits with the same nonce … --force
+                    """);
+            String forced = other.peer("lost")
+                    .run("wallet cosign ~/ben.wallet ~/first --force")
+                    .text();
+            other.play("""
+                    lost$ wallet cancel ~/anna.wallet %s --account treasury --save ~/third
+                    lost$ wallet cosign ~/ben.wallet ~/third
+                    """, forced);
         }
     }
 

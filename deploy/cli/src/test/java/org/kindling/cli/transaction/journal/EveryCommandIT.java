@@ -129,6 +129,12 @@ final class EveryCommandIT {
             1 child end camp $FOUNDER
             - child create trip $FOUNDER --out ~/trip --notice 1s $ME
             1 child exit trip $FOUNDER --copy ~/trip/data
+            2 child create hut $FOUNDER --out ~/hut --checked --notice 1s
+            1 child wallet hut ~/anna.wallet --save ~/anna-hut.wallet
+            hut=- wallet address ~/ben.wallet
+            - wallet send ~/anna.wallet --to $hut@hut=1 $FINAL
+            - child end hut $FOUNDER $FINAL
+            1 child leave hut ~/ben.wallet
             """;
 
     private static final String STAKE = """
@@ -156,7 +162,8 @@ final class EveryCommandIT {
 
     /** They sign no transaction for a running peer. A name with a star stands for its subcommands too. */
     private static final String OTHERS = """
-            backup, bench*, block, capsule, child list, compare, completion, confirm*, credit list, demo, doctor,
+            backup, bench*, block, capsule, child list, compare, completion, confirm*, credit list,
+            demo, doctor,
             dues list, dues remind, file check, file get, file list, help, host, import members, init, invite*, join,
             lab*, man-pages, member list, network conflict, network create, network export, network fork,
             network import, network rejoin, network upgrade, network verify, options, order list, partner carry,

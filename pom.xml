@@ -6,7 +6,7 @@
 
   <groupId>org.kindling</groupId>
   <artifactId>kindling</artifactId>
-  <version>0.1.0-SNAPSHOT</version>
+  <version>1.0.0</version>
   <packaging>pom</packaging>
   <name>Kindling</name>
   <description>A ledger network that a tracker starts and does not need afterwards.</description>
@@ -57,6 +57,7 @@
     <jspecify.version>1.0.0</jspecify.version>
     <kotlin.version>2.0.21</kotlin.version>
     <logback.version>1.6.6</logback.version>
+    <lz4.version>1.17.1</lz4.version>
     <mapdb.version>3.1.0</mapdb.version>
     <micrometer.version>1.18.1</micrometer.version>
     <micronaut.version>4.10.26</micronaut.version>
@@ -279,6 +280,18 @@
         <groupId>org.mapdb</groupId>
         <artifactId>mapdb</artifactId>
         <version>${mapdb.version}</version>
+        <exclusions>
+          <exclusion>
+            <groupId>net.jpountz.lz4</groupId>
+            <artifactId>lz4</artifactId>
+          </exclusion>
+        </exclusions>
+      </dependency>
+      <!-- The maintained successor of the excluded library, with the same classes. MapDB needs its hash function. -->
+      <dependency>
+        <groupId>at.yawk.lz4</groupId>
+        <artifactId>lz4-java</artifactId>
+        <version>${lz4.version}</version>
       </dependency>
       <!-- MapDB declares version ranges for these; fixed versions keep the build reproducible. -->
       <dependency>
@@ -514,6 +527,11 @@
           <version>3.5.2</version>
         </plugin>
         <plugin>
+          <groupId>org.cyclonedx</groupId>
+          <artifactId>cyclonedx-maven-plugin</artifactId>
+          <version>2.9.3</version>
+        </plugin>
+        <plugin>
           <groupId>org.vafer</groupId>
           <artifactId>jdeb</artifactId>
           <version>1.15</version>
@@ -585,6 +603,18 @@
   </build>
 
   <profiles>
+    <!-- Huge pages save the tests up to a tenth of their CPU time. -->
+    <profile>
+      <id>huge-pages</id>
+      <activation>
+        <file>
+          <exists>/sys/kernel/mm/transparent_hugepage/enabled</exists>
+        </file>
+      </activation>
+      <properties>
+        <kindling.linux.jvm>-XX:+UseTransparentHugePages</kindling.linux.jvm>
+      </properties>
+    </profile>
     <!-- mvn -Dquick: compiles and tests without the static checks. -->
     <profile>
       <id>quick</id>

@@ -6,7 +6,7 @@
   <parent>
     <groupId>org.kindling</groupId>
     <artifactId>kindling</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>1.0.0</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
 
@@ -17,6 +17,8 @@
   <properties>
     <kindling.forks>2</kindling.forks>
     <kindling.it.forks>5</kindling.it.forks>
+    <!-- The time of the entries in repacked jars. ZIP stores local times, so only this form is equal in all zones. -->
+    <kindling.repacked.time>01/01/2025 12:00 PM</kindling.repacked.time>
   </properties>
 
   <dependencies>
@@ -186,7 +188,6 @@
             <configuration>
               <includeScope>runtime</includeScope>
               <outputDirectory>${project.build.directory}/lib</outputDirectory>
-              <overWriteSnapshots>true</overWriteSnapshots>
             </configuration>
           </execution>
         </executions>
@@ -214,7 +215,7 @@
                   <attribute name="as"/>
                   <attribute name="without" default=""/>
                   <sequential>
-                    <jar destfile="${project.build.directory}/lib/@{as}.jar" modificationtime="${project.build.outputTimestamp}">
+                    <jar destfile="${project.build.directory}/lib/@{as}.jar" modificationtime="${kindling.repacked.time}">
                       <manifest>
                         <attribute name="Multi-Release" value="true"/>
                       </manifest>
@@ -228,6 +229,42 @@
                 <unsigned jar="${org.eclipse.collections:eclipse-collections:jar}" as="eclipse-collections-${eclipse-collections.version}"/>
                 <unsigned jar="${org.eclipse.collections:eclipse-collections-api:jar}" as="eclipse-collections-api-${eclipse-collections.version}"/>
                 <unsigned jar="${software.amazon.cryptools:AmazonCorrettoCryptoProvider:jar:linux-x86_64}" as="AmazonCorrettoCryptoProvider-${accp.version}-linux-x86_64"/>
+              </target>
+            </configuration>
+          </execution>
+          <!-- Hazelcast bundles these parts of Jackson and never calls them; docs/SECURITY.md names their advisories. -->
+          <execution>
+            <id>hazelcast</id>
+            <phase>package</phase>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <configuration>
+              <target>
+                <property name="hazelcast.jar" value="${project.build.directory}/lib/hazelcast-${hazelcast.version}.jar"/>
+                <delete file="${hazelcast.jar}"/>
+                <zip destfile="${hazelcast.jar}" level="1" modificationtime="${kindling.repacked.time}">
+                  <zipfileset src="${com.hazelcast:hazelcast:jar}">
+                    <exclude name="**/jackson/databind/**"/>
+                    <exclude name="**/fasterxml/jackson/core/**"/>
+                    <exclude name="META-INF/maven/*/jackson-databind/**"/>
+                    <exclude name="META-INF/*/*fasterxml.jackson.core*/**"/>
+                    <exclude name="META-INF/services/*.jackson.databind.*"/>
+                  </zipfileset>
+                </zip>
+              </target>
+            </configuration>
+          </execution>
+          <!-- No jar of an earlier build may get into a package. -->
+          <execution>
+            <id>empty-lib</id>
+            <phase>prepare-package</phase>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <configuration>
+              <target>
+                <delete dir="${project.build.directory}/lib"/>
               </target>
             </configuration>
           </execution>
@@ -317,9 +354,40 @@
         </plugins>
       </build>
     </profile>
+    <!-- The libraries and their licences, from which deploy/package makes the SBOM. -->
+    <profile>
+      <id>release</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.cyclonedx</groupId>
+            <artifactId>cyclonedx-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>sbom</id>
+                <phase>package</phase>
+                <goals>
+                  <goal>makeBom</goal>
+                </goals>
+                <configuration>
+                  <projectType>application</projectType>
+                  <outputFormat>json</outputFormat>
+                  <includeProvidedScope>false</includeProvidedScope>
+                  <skipAttach>true</skipAttach>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
     <!-- mvn -Pui: the tests tagged ui, which drive Debian's chromium. -->
     <profile>
       <id>ui</id>
+      <!-- Running peers and browsers use CPU time while they wait, so a longer queue makes every test dearer. -->
+      <properties>
+        <kindling.it.forks>3</kindling.it.forks>
+      </properties>
       <dependencies>
         <dependency>
           <groupId>com.microsoft.playwright</groupId>

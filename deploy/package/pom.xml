@@ -6,7 +6,7 @@
   <parent>
     <groupId>org.kindling</groupId>
     <artifactId>kindling</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>1.0.0</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
 
@@ -68,11 +68,20 @@
         <configuration>
           <systemPropertyVariables>
             <kindling.packages>${project.build.directory}</kindling.packages>
+            <kindling.packages.version>${project.version}</kindling.packages.version>
           </systemPropertyVariables>
         </configuration>
       </plugin>
       <plugin>
         <artifactId>maven-antrun-plugin</artifactId>
+        <dependencies>
+          <!-- For Contents.java: the standard texts of licences, and Jackson. -->
+          <dependency>
+            <groupId>org.cyclonedx</groupId>
+            <artifactId>cyclonedx-core-java</artifactId>
+            <version>9.0.5</version>
+          </dependency>
+        </dependencies>
         <executions>
           <execution>
             <id>home</id>
@@ -83,6 +92,7 @@
             <configuration>
               <target>
                 <delete dir="${kindling.home}"/>
+                <delete dir="${project.build.directory}" includes="kindling*" quiet="true"/>
                 <!-- Empty, for the container image. -->
                 <mkdir dir="${project.build.directory}/image/data"/>
                 <mkdir dir="${project.build.outputDirectory}"/>
@@ -90,6 +100,13 @@
                   <fileset dir="${kindling.cli}" includes="kindling.jar,lib/*.jar,lib/*.args"/>
                   <fileset dir="${kindling.root}" includes="LICENSE"/>
                 </copy>
+                <copy file="NOTICE" todir="${kindling.home}/licenses"/>
+                <java sourcefile="${project.basedir}/src/build/java/Contents.java" classpathref="maven.plugin.classpath"
+                      fork="true" failonerror="true">
+                  <jvmarg value="-XX:TieredStopAtLevel=1"/>
+                  <arg file="${kindling.cli}/bom.json"/>
+                  <arg file="${kindling.home}"/>
+                </java>
                 <copy todir="${kindling.home}/share/kindling">
                   <fileset dir="${project.basedir}" includes="monitoring/*"/>
                 </copy>
@@ -154,7 +171,7 @@
                 <data>
                   <type>directory</type>
                   <src>${kindling.home}</src>
-                  <includes>kindling.jar,lib/*</includes>
+                  <includes>kindling.jar,lib/*,licenses/**,sbom.cdx.json</includes>
                   <mapper>
                     <type>perm</type>
                     <prefix>/usr/share/kindling</prefix>

@@ -6,7 +6,7 @@
   <parent>
     <groupId>org.kindling</groupId>
     <artifactId>kindling</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>1.0.0</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
 
@@ -43,23 +43,18 @@
   </dependencies>
 
   <profiles>
-    <!-- Huge pages save the stories a tenth of their CPU time. -->
-    <profile>
-      <id>huge-pages</id>
-      <activation>
-        <file>
-          <exists>/sys/kernel/mm/transparent_hugepage/enabled</exists>
-        </file>
-      </activation>
-      <properties>
-        <kindling.linux.jvm>-XX:+UseTransparentHugePages</kindling.linux.jvm>
-      </properties>
-    </profile>
-    <!-- With all seeds the optimising compiler pays off. -->
+    <!-- With all seeds the optimising compiler pays off. Its budgets are those of decision 19. -->
     <profile>
       <id>processes</id>
       <properties>
-        <kindling.test.jit/>
+        <kindling.test.jit>-XX:MaxInlineLevel=6 -XX:FreqInlineSize=80 -XX:InlineSmallCode=800 -XX:LoopOptsCount=5</kindling.test.jit>
+      </properties>
+    </profile>
+    <!-- For .ci/run, which runs these tests in a second build beside the first. -->
+    <profile>
+      <id>lab-apart</id>
+      <properties>
+        <skipTests>true</skipTests>
       </properties>
     </profile>
   </profiles>

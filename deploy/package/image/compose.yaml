@@ -5,7 +5,7 @@
 #   docker compose --file deploy/package/image/compose.yaml up --detach
 services:
   tracker:
-    image: kindling:0.1.0-SNAPSHOT
+    image: kindling:1.0.0
     command: [tracker, --data, /data, --listen, "0.0.0.0:7070"]
     ports: ["7070:7070", "7070:7070/udp"]
     volumes: ["tracker:/data"]
@@ -15,7 +15,7 @@ services:
     security_opt: ["no-new-privileges:true"]
     restart: unless-stopped
   peer:
-    image: kindling:0.1.0-SNAPSHOT
+    image: kindling:1.0.0
     command: [peer, --data, /data/peer, --listen, "0.0.0.0:7000", --tracker, "http://tracker:7070"]
     environment:
       KINDLING_JOIN: ${KINDLING_JOIN:?is the capsule of the network to join}

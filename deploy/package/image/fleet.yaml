@@ -12,7 +12,7 @@ x-restricted: &restricted
 
 x-image: &image
   <<: *restricted
-  image: kindling:0.1.0-SNAPSHOT
+  image: kindling:1.0.0
 
 x-service: &service
   <<: *image

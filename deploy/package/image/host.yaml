@@ -5,7 +5,7 @@
 #   docker compose --file deploy/package/image/host.yaml up --detach
 services:
   host:
-    image: kindling:0.1.0-SNAPSHOT
+    image: kindling:1.0.0
     command: [host, --data, /data/host]
     environment:
       KINDLING_JOIN:

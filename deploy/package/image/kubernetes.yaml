@@ -28,7 +28,7 @@ spec:
       containers:
         - name: peer
           # Loaded into the nodes, or pushed to a registry, whose name then goes before this one.
-          image: kindling:0.1.0-SNAPSHOT
+          image: kindling:1.0.0
           imagePullPolicy: IfNotPresent
           args: [peer, --data, /data/peer, --listen, "0.0.0.0:7000", --metrics-listen, "0.0.0.0:9100"]
           env:

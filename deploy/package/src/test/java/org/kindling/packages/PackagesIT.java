@@ -257,11 +257,11 @@ final class PackagesIT {
     }
 
     /** JSON is YAML too. */
-    private static Object yaml(Path file) throws IOException {
+    static Object yaml(Path file) throws IOException {
         return new Yaml().load(Files.readString(file));
     }
 
-    private static Object at(Object document, String... keys) {
+    static Object at(Object document, String... keys) {
         Object value = document;
         for (String key : keys) {
             value = ((Map<?, ?>) value).get(key);
@@ -276,11 +276,14 @@ final class PackagesIT {
     private static List<String> commands() throws IOException {
         List<String> commands = new ArrayList<>();
         boolean isCode = false;
-        for (String line : Files.readAllLines(Path.of("../../docs/operate.md"))) {
+        for (String indented : Files.readAllLines(Path.of("../../docs/operate.md"))) {
+            String line = indented.strip();
             if (line.startsWith("```")) {
                 isCode = line.equals("```sh");
             } else if (isCode) {
                 commands.add(line);
+            } else if (line.startsWith("$ ")) {
+                commands.add(line.substring(2));
             }
         }
         assertThat(commands).isNotEmpty();
@@ -313,7 +316,7 @@ final class PackagesIT {
     }
 
     /** Returns the output of a command that must succeed. */
-    private static String run(String... command) throws Exception {
+    static String run(String... command) throws Exception {
         ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
         builder.environment().keySet().removeIf(name -> name.startsWith("KINDLING_") || name.equals("JAVA_HOME"));
         Process process = builder.start();

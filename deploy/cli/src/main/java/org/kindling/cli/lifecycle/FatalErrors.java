@@ -57,8 +57,9 @@ public final class FatalErrors extends TurboFilter {
         FatalErrors errors = new FatalErrors(loggers.getLogger(FatalErrors.class));
         loggers.addTurboFilter(errors);
         Thread.setDefaultUncaughtExceptionHandler(errors::uncaught);
-        // Resolves the classes of this check while there is memory.
+        // Resolves the classes of the check and of the last line while there is memory.
         errors.endIfOutOfMemory(new IllegalStateException());
+        errors.stderr.write(errors.lastLine, 0, 0);
         MemoryWatch.start();
     }
 
@@ -125,8 +126,11 @@ public final class FatalErrors extends TurboFilter {
     }
 
     private synchronized void end(Throwable failure) {
+        boolean isOutOfMemory = failure instanceof OutOfMemoryError;
         try {
-            if (failure instanceof OutOfMemoryError) {
+            if (isOutOfMemory) {
+                // With a full heap, the log can fail in any way, or lose its line in silence.
+                stderr.write(lastLine, 0, lastLine.length);
                 log.error("out of memory ({}); {}", failure.getMessage(), MEMORY_REMEDY);
             } else {
                 log.error(
@@ -135,7 +139,9 @@ public final class FatalErrors extends TurboFilter {
                         failure);
             }
         } catch (OutOfMemoryError again) {
-            stderr.write(lastLine, 0, lastLine.length);
+            if (!isOutOfMemory) {
+                stderr.write(lastLine, 0, lastLine.length);
+            }
         } finally {
             jvm.halt(exitCode);
         }

@@ -271,9 +271,10 @@ final class Correspondence {
         boolean runs = standing.stage().isBefore(Partnership.Stage.ENDING);
         StateView state = PledgeClaims.state(around.view(), around.now());
         Predicate<TheirHistory> isAhead = theirs -> theirs.isAhead(state.partner(partner.pledge()));
-        hasDiverged = runs && theirHistory.stream().anyMatch(theirs -> theirs.differs(state, partner));
-        // A peer can catch up with the missing payments and the end in one step.
-        boolean keeps = runs ? hasDiverged : hasKept && ahead.stream().allMatch(isAhead);
+        Predicate<TheirHistory> differs = theirs -> theirs.differs(state, partner);
+        hasDiverged = runs && theirHistory.stream().anyMatch(differs);
+        // A peer can catch up with the end in one step, and reach their total by the missing payments or by others.
+        boolean keeps = runs ? hasDiverged : hasKept && ahead.stream().allMatch(differs);
         ahead = runs ? theirHistory.filter(isAhead) : ahead;
         if (hasKept != keeps) {
             hasKept = keeps;

@@ -43,6 +43,25 @@ final class PostTest {
         chess.locate();
     }
 
+    @ParameterizedTest
+    @CsvSource({"true, 20", "false, 5", "false, 20", "false, 30"})
+    void aPeerThatLagsThroughTheEndWarnsOnlyIfItsLedgerHasOtherPayments(boolean isSame, long units) {
+        PostFixture lagging = new PostFixture(LinkedClub.partners().get(0));
+        assertThat(chess.side.pay(BEN, BEN, 20)).isEmpty();
+        chess.runWith(rowing, 6);
+        lagging.grow(20);
+        lagging.take(rowing.letter(), true);
+        assertThat(lagging.contact().problem().orElseThrow()).contains("disagree about past payments");
+
+        assertThat(lagging.side.pay(isSame ? BEN : ANNA, BEN, units)).isEmpty();
+        assertThat(lagging.side.end(ClubFixture.EVE)).isEmpty();
+        lagging.grow(6);
+
+        assertThat(lagging.contact().problem().orElse("").contains("disagreed"))
+                .as("it warns")
+                .isEqualTo(!isSame);
+    }
+
     /** A request that knows the present answer of rowing. */
     private Function<Post, Pending<byte[]>> listening() throws MalformedException {
         byte[] letter = chess.letter();

@@ -179,6 +179,11 @@ public final class TransactionSigner {
         return new TransactionSigner(Rules.of(spec), Sender.of(key), nonce, new Expiries(expiryByTime(validFor)), 0);
     }
 
+    /** The nonce of the transaction that it signs. */
+    public long nonce() {
+        return nonce;
+    }
+
     /** With another nonce, which may replace a waiting transaction or leave a gap. */
     public TransactionSigner withNonce(long other) {
         return new TransactionSigner(rules, sender, other, expiry, 0);

@@ -53,6 +53,7 @@ final class ProvenRoute implements SendRoute, IdAccount {
     private final PublicPeers peers;
     private final Wallet wallet;
     private final Map<PeerClient, NetworkAnswer> networks = Collections.synchronizedMap(new WeakHashMap<>());
+    private final RecentTransactions recent = new RecentTransactions(System::currentTimeMillis);
 
     /** Payments with ids in the next request; a refusal wastes those behind it. */
     private volatile int window = Integer.MAX_VALUE;
@@ -92,7 +93,23 @@ final class ProvenRoute implements SendRoute, IdAccount {
         return sent.acknowledgement().orElseThrow(sent::failure).id();
     }
 
+    /** Notes that a peer has acknowledged this in a request that began then. */
+    void remember(Transaction transaction, long offeredMillis) {
+        if (transaction.sender().equals(wallet.address())) {
+            recent.add(transaction, offeredMillis);
+        }
+    }
+
     private TransactionSigner next(PeerClient peer) throws IOException, ProofRefused {
+        TransactionSigner next = nextByWord(peer);
+        DirectRoute direct = through(peer);
+        boolean hasLagged = recent.handOver(
+                next.nonce(),
+                lacking -> direct.submit(List.of(InFlight.inDoubt(lacking))).get(0));
+        return hasLagged ? nextByWord(peer) : next;
+    }
+
+    private TransactionSigner nextByWord(PeerClient peer) throws IOException, ProofRefused {
         NetworkAnswer network = peer.network();
         Charter charter = client.charter();
         if (!network.id().equals(charter.network())
@@ -123,7 +140,12 @@ final class ProvenRoute implements SendRoute, IdAccount {
         List<PeerReply> replies = new ArrayList<>();
         try {
             return peers.any(Duration.ZERO, peer -> {
+                long offeredMillis = System.currentTimeMillis();
                 List<PeerReply> these = through(peer).submit(transactions);
+                // Payments with ids that share a request are signed again if they are lost.
+                if (these.size() == 1 && these.get(0) instanceof PeerReply.Acknowledged) {
+                    remember(transactions.get(0).transaction(), offeredMillis);
+                }
                 if (these.get(0) instanceof PeerReply.Failed failed
                         && failed.reason() != PeerReply.Reason.OUT_OF_TURN) {
                     if (failed.reason() != PeerReply.Reason.UNKNOWN) {

@@ -306,7 +306,9 @@ public final class VerifiedClient {
      */
     public void submit(Transaction transaction) throws IOException {
         if (!Doubts.include(transaction)) {
+            long offeredMillis = System.currentTimeMillis();
             TransactionSender.send(transaction, attempt -> peers.any(TIMEOUT, attempt::at));
+            route.remember(transaction, offeredMillis);
             return;
         }
         try {

@@ -15,12 +15,14 @@ import org.kindling.cli.support.Printer;
 import org.kindling.cli.support.ShellWord;
 import org.kindling.cli.transaction.Club;
 import org.kindling.club.BankMatching;
+import org.kindling.protocol.Printable;
 import org.kindling.protocol.ledger.Address;
 
 /** Finds the member of each transfer: by {@code --assign}, or else by its name. */
 final class Assignments {
     private static final String LINE = "[1-9]\\d{0,5}";
     private static final int NAMED_MAX = 4;
+    private static final int KIND_CHARACTERS_MAX = 200;
 
     private final Map<String, Address> assigned = new LinkedHashMap<>();
     private final Payers payers;
@@ -89,6 +91,11 @@ final class Assignments {
         if (chosen.isEmpty() || (row.mayNameHolder() && !hasLine(row.line()))) {
             return byName(row, row.transfer().orElseThrow());
         }
+        // Words tell whose money it is, and not that it is new.
+        Optional<String> doubt = doubt(row, "MEMBER").filter(any -> !hasLine(row.line()));
+        if (doubt.isPresent()) {
+            return Assignment.asking(doubt.get());
+        }
         return chosen.size() == 1
                 ? new Assignment(Optional.of(chosen.get(0)), "")
                 : Assignment.asking("--assign gives it to several members");
@@ -149,17 +156,39 @@ final class Assignments {
         if (!member.isPresent() && (transfer.units() > 0 || !found.isSure())) {
             return Assignment.asking(member.name() + " is no longer a member; its address: " + member.address());
         }
-        boolean hasComeBack = transfer.isReturn() && transfer.units() > 0;
+        Optional<String> doubt = doubt(row, member.name());
+        if (doubt.isPresent()) {
+            return Assignment.asking(doubt.get());
+        }
         boolean mayBeHolder = row.mayNameHolder();
-        if (!found.isSure() || hasComeBack || mayBeHolder) {
-            boolean hasWords = !hasComeBack
-                    && !mayBeHolder
-                    && !party.contains("=")
-                    && party.codePoints().anyMatch(Character::isLetter);
-            return Assignment.asking((hasComeBack ? "a payment has come back; is it a deposit of " : "") + member.name()
+        if (!found.isSure() || mayBeHolder) {
+            boolean hasWords =
+                    !mayBeHolder && !party.contains("=") && party.codePoints().anyMatch(Character::isLetter);
+            return Assignment.asking(member.name()
                     + "? If so, add --assign "
                     + ShellWord.of((hasWords ? party : Integer.toString(row.line())) + "=" + member.name()));
         }
         return new Assignment(Optional.of(LedgerArguments.parse(prefix, member.address())), "");
+    }
+
+    /** The question about a credit that may bring no new money. */
+    private static Optional<String> doubt(BankRow row, String member) {
+        BankRow.Transfer transfer = row.transfer().orElseThrow();
+        if (transfer.units() <= 0) {
+            return Optional.empty();
+        }
+        String assign = "--assign " + ShellWord.of(row.line() + "=" + member);
+        if (transfer.isReturn()) {
+            return Optional.of("a payment has come back; is it a deposit of " + member + "? If so, add " + assign);
+        }
+        return row.texts()
+                .unknownKind()
+                .map(kind ->
+                        "a provider also credits money that it has held back; if this is a new payment, add " + assign
+                                + ", or for all rows of its kind --payment-kind "
+                                + (kind.isEmpty()
+                                        ? "with the text of the cell that names it"
+                                        : ShellWord.of(Printable.of(kind, KIND_CHARACTERS_MAX)))
+                                + "; if not, --ignore " + row.line());
     }
 }

@@ -88,6 +88,12 @@ final class ImportDepositsCommand implements Runnable {
     private List<String> outgoing = new ArrayList<>();
 
     @Option(
+            names = "--payment-kind",
+            paramLabel = "WORDS",
+            description = "What a payment provider calls a credit that brings new money; repeatable.")
+    private List<String> paymentKinds = new ArrayList<>();
+
+    @Option(
             names = "--journal",
             paramLabel = "FILE",
             description = "Write the rows that concern no member as a journal for hledger, which completes that of"
@@ -147,7 +153,7 @@ final class ImportDepositsCommand implements Runnable {
         boolean isAttended = Terminal.isAttached()
                 || list.file().toString().matches("(?i).*\\.(xml|xlsx)")
                 || wallet.toString().equals("-")
-                || hasAny("--journal", "--overwrite", "--incoming", "--outgoing");
+                || hasAny("--journal", "--overwrite", "--incoming", "--outgoing", "--payment-kind");
         Reconciliation ledger = new Reconciliation(dispatch, club, actor, turn, answers.wish(isAttended));
         ledger.add(entries, members, answers);
         book(entries, ledger, new BookingImport(list, dispatch, club, actor, turn::send))
@@ -199,7 +205,7 @@ final class ImportDepositsCommand implements Runnable {
         Map<String, Boolean> directions = new HashMap<>();
         incoming.forEach(word -> directions.put(word, true));
         outgoing.forEach(word -> directions.put(word, false));
-        return new BankFile.Terms(unit, code, dates.order(), directions);
+        return new BankFile.Terms(unit, code, dates.order(), directions, Set.copyOf(paymentKinds));
     }
 
     private Actor treasurer(Club club) {

@@ -95,6 +95,7 @@ public final class Settings implements IDefaultValueProvider {
             "--not-here",
             "--incoming",
             "--outgoing",
+            "--payment-kind",
             "--journal",
             "--bank-account",
             "--offset",

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -210,6 +211,26 @@ final class BankFilesTest {
         assertThat(members.of(rows.get(1)).question()).contains("Ben Ott, Ida Kern", "--same 3=ID+ID");
         assertThat(members.of(rows.get(5)).question()).contains("has come back");
         assertThat(members.of(rows.get(6)).question()).contains("Ben Ott, Ida Kern");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        Type;Amount;Fee              | Feloldas;3;0         | Feloldas
+        Description;Gross;Fee;Net    | Feloldas;3;0;3       | Feloldas
+        Tipus;Amount;Dij;Tiszta      | Feloldas;3;0;3       | ''
+        Type;Amount;Balance Impact   | Feloldas;3;Credit    | Feloldas
+        Type;Gross;Fee;Subject       | Feloldas;3;1;Payment | Feloldas
+        Type;Gross;Fee               | Mobile Payment;3;0   |
+        Type;Amount                  | Feloldas;3           |
+        Type;Amount;Before;Balance   | Feloldas;3;10;13     |
+        """)
+    void aProvidersCreditIsAPaymentOnlyByItsKind(String headings, String cells, String unknown) {
+        var file = BankFile.open(utf8("Date;Name;" + headings + "\n2021-01-16;Ida Kern;" + cells), Map.of());
+        var plain = new BankFile.Terms(Lists.EUROS, "EUR", Optional.empty(), Map.of());
+        var told = new BankFile.Terms(Lists.EUROS, "EUR", Optional.empty(), Map.of(), Set.of("Feloldas"));
+
+        assertThat(file.apply(plain).rows().get(0).texts().unknownKind()).isEqualTo(Optional.ofNullable(unknown));
+        assertThat(file.apply(told).rows().get(0).texts().unknownKind()).isEmpty();
     }
 
     @Test

@@ -775,6 +775,32 @@ final class BankIT {
     }
 
     @Test
+    void aProvidersCreditOfAnUnknownKindWaitsAlsoIfItsPayerIsAssigned() throws IOException {
+        try (TestNetwork club = Clubs.found(directory, "")) {
+            Clubs.admit(club);
+            Files.writeString(directory.resolve("bank.csv"), """
+                    Date,Name,Type,Gross,Fee
+                    %1$s,Anna,Fizetes,5,0
+                    %1$s,Anna,Feloldas,48,0
+                    %1$s,Eva,Feloldas,30,0
+                    %1$s,Eva,Payment Release,20,0
+                    %1$s,Hall,Fizetes,-3,0
+                    """.formatted(day));
+
+            club.play("""
+                    %1$s --assign Eva=Anna
+                    out: --payment-kind Fizetes … --ignore 3 … --ignore 4 … has come back
+                    exit: 1
+                    %1$s --assign Eva=Anna --payment-kind Fizetes --ignore 3,4,5
+                    err: 1 booked
+                    %1$s --reconcile
+                    """.formatted(IMPORT));
+
+            Clubs.awaitBalance(club, "Anna", "5.00 EUR");
+        }
+    }
+
+    @Test
     void aRowWaitsForItsDayAndAnEqualOneForAnotherText() throws IOException {
         try (TestNetwork club = Clubs.found(directory, "")) {
             Clubs.admit(club);

@@ -3,6 +3,7 @@ package org.kindling.cli.list.bank;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.kindling.cli.list.csv.AmountColumn;
@@ -39,9 +40,18 @@ public record BankFile(List<BankRow> rows, Optional<Long> opening, String idSour
     /**
      * @param currency of the rows that are booked
      * @param directions further words of the column of directions; true for incoming money
+     * @param paymentKinds further kinds of a provider's credits that are payments
      */
     public record Terms(
-            Unit unit, String currency, Optional<DateColumn.Order> order, Map<String, Boolean> directions) {}
+            Unit unit,
+            String currency,
+            Optional<DateColumn.Order> order,
+            Map<String, Boolean> directions,
+            Set<String> paymentKinds) {
+        public Terms(Unit unit, String currency, Optional<DateColumn.Order> order, Map<String, Boolean> directions) {
+            this(unit, currency, order, directions, Set.of());
+        }
+    }
 
     /** Reads as much as it can before the terms of the network are known. */
     public static Function<Terms, BankFile> open(byte[] content, Map<Column, String> chosen) {

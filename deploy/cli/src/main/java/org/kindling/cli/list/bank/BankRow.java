@@ -26,6 +26,7 @@ public record BankRow(int line, Texts texts, Optional<Transfer> transfer, String
      * @param others cells of unknown meaning, by the number of their column
      * @param details the rows below it that have no date, such as the parts of a batch
      * @param holder the name on the side of the club's account; may be empty
+     * @param unknownKind of a provider's row that may be no payment; empty text if its column is unknown, too
      */
     public record Texts(
             String party,
@@ -33,6 +34,7 @@ public record BankRow(int line, Texts texts, Optional<Transfer> transfer, String
             Map<Integer, String> others,
             List<String> details,
             String holder,
+            Optional<String> unknownKind,
             Readings readings) {
         public String text() {
             return references.stream().filter(part -> !part.isEmpty()).collect(Collectors.joining(" "));
@@ -174,6 +176,7 @@ public record BankRow(int line, Texts texts, Optional<Transfer> transfer, String
                         texts.others(),
                         texts.details(),
                         others.size() == 1 ? "" : party,
+                        texts.unknownKind(),
                         texts.readings()),
                 transfer.orElseThrow());
     }

@@ -47,6 +47,7 @@ final class BankTable {
     private final boolean marksCredits;
     private final List<Integer> impacts;
     private final List<Integer> refunds;
+    private final ProviderKinds kinds;
     private boolean isComplete = true;
 
     private BankTable(Table headed, Map<Column, String> chosen, BankFile.Terms terms) {
@@ -91,6 +92,7 @@ final class BankTable {
                 .filter(at -> !chosen.containsKey(Column.DIRECTION) && isImpact(at, dated))
                 .boxed()
                 .toList();
+        this.kinds = new ProviderKinds(table, dated, this::balance, terms.paymentKinds(), !impacts.isEmpty());
         this.refunds = IntStream.range(0, table.width())
                 .filter(at -> BankWords.REFUNDED.isIn(table.heading(at)))
                 .filter(at -> MONEY.stream()
@@ -165,7 +167,7 @@ final class BankTable {
                         : Words.stable(table.heading(column)))
                 .collect(Collectors.joining(" "));
         List<BankRow> all = BankRow.withPartiesOfReturns(read, List.of());
-        boolean isOfProvider = table.has(Column.FEE) || !impacts.isEmpty();
+        boolean isOfProvider = table.has(Column.FEE) || kinds.isOfProvider();
         return new BankFile(isOfProvider ? BankRow.withReleases(all) : all, opening, source, notes);
     }
 
@@ -459,6 +461,7 @@ final class BankTable {
                 others,
                 details(index),
                 row.cell(party == Column.PAYER ? Column.PAYEE : Column.PAYER),
+                kinds.unknown(row),
                 earlier.of(row));
     }
 

@@ -32,6 +32,20 @@ enum BankWords {
             (payment|hold|reserve) release, cancellation of hold, reversal of [a-z ]*hold, zahlungsfreigabe,
             (freigabe|aufhebung) [a-z ]*einbehalt[a-z]*, deblocage, annulation de [a-z ]*suspension, liberacion de,
             cancelacion de [a-z ]*retencion, vrijgave, sblocco"""),
+    /** Kinds of a provider's credits that bring new money. */
+    PAYMENT("""
+            ((general|mobile|website|donation|subscription|express checkout|qr code|card|direct credit card) )?payment,
+            (payment|donation|money) received, preapproved payment bill user payment, charge, donation, top ?up,
+            deposit, (incoming )?(bank )?transfer, (allgemeine |handy|website ?|spenden|abonnement ?)?zahlung,
+            (paypal )?express zahlung, zahlung erhalten, (eingehende )?(bank)?uberweisung, einzahlung,
+            paiement( (standard|general|mobile|recu|de don|d abonnement|sur site marchand|express checkout))?,
+            pago( (general|estandar|recibido|por movil|de donativo|de suscripcion|en sitio web))?"""),
+    /** Headings of the kind of a provider's row. */
+    KIND("(transaction )?type, typ, tipo, transaktionstyp, art der transaktion, reporting category"),
+    /** Headings under which a provider without such a column has the kind. */
+    DESCRIPTION("description, beschreibung, descripcion, descrizione, omschrijving"),
+    /** Headings of an amount before a provider's fee. */
+    GROSS("gross, brutto, bruto?, lordo"),
     /** Headings of a column that tells whether a row moves money at all. */
     IMPACT("balance impact, auswirkung auf guthaben, impact sur le solde, repercusiones en el saldo, effect op saldo"),
     /** In such a column: it moves none. */

@@ -235,6 +235,7 @@ final class Camt {
                 Map.of(),
                 List.of(),
                 names(part, side.equals("Dbtr") ? "Cdtr" : "Dbtr"),
+                Optional.empty(),
                 new BankRow.Readings(
                         List.of(),
                         EarlierReadings.days(

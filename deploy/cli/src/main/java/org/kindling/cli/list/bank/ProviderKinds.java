@@ -1,0 +1,81 @@
+package org.kindling.cli.list.bank;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
+import org.kindling.cli.list.csv.Column;
+import org.kindling.cli.list.csv.Table;
+
+/**
+ * Tells payments from the other credits in the table of a payment provider.
+ *
+ * <p>Rationale: a provider also credits released holds, authorisations, invoices and exchanges under the payer's name,
+ * in many languages. So only the kinds that are known to be payments count.
+ */
+final class ProviderKinds {
+    /** Bounds the search for the columns of fee and net amount, which follow the amount closely. */
+    private static final int NEIGHBOURS_MAX = 4;
+
+    private final Table table;
+    private final Set<String> named;
+    private final Optional<Integer> column;
+    private final boolean isOfProvider;
+
+    /**
+     * @param named the kinds that the user calls payments
+     * @param hasImpacts whether a column tells which rows move money
+     */
+    ProviderKinds(
+            Table table,
+            List<Table.Row> dated,
+            Function<String, Optional<Long>> number,
+            Set<String> named,
+            boolean hasImpacts) {
+        this.table = table;
+        this.named = named;
+        Optional<Integer> kind = headed(BankWords.KIND);
+        this.column = kind.or(() -> headed(BankWords.DESCRIPTION));
+        this.isOfProvider = hasImpacts
+                || table.has(Column.FEE) && kind.isPresent()
+                || BankWords.GROSS.is(table.heading(Column.AMOUNT))
+                || table.positionsOf(Column.AMOUNT).stream().anyMatch(at -> hasFeeAndNet(at, dated, number));
+    }
+
+    boolean isOfProvider() {
+        return isOfProvider;
+    }
+
+    /** The kind of a credit that may be no payment; empty text if no known column names it. */
+    Optional<String> unknown(Table.Row row) {
+        boolean isPayment = column.map(row::at)
+                .map(kind -> BankWords.PAYMENT.is(kind) || named.contains(kind))
+                .orElseGet(() -> row.all().stream().anyMatch(cell -> !cell.isEmpty() && named.contains(cell)));
+        return Optional.of(column.map(row::at).orElse("")).filter(any -> isOfProvider && !isPayment);
+    }
+
+    private Optional<Integer> headed(BankWords words) {
+        return IntStream.range(0, table.width())
+                .filter(at -> words.is(table.heading(at)))
+                .boxed()
+                .findFirst();
+    }
+
+    /** By the values, under any headings. The balances before and after a row also differ by its amount. */
+    private boolean hasFeeAndNet(int gross, List<Table.Row> dated, Function<String, Optional<Long>> number) {
+        IntPredicate isFee = at -> !table.positionsOf(Column.BALANCE).contains(at + 1)
+                && !table.positionsOf(Column.DEBIT).contains(at)
+                && !table.positionsOf(Column.CREDIT).contains(at)
+                && dated.stream().allMatch(row -> {
+                    List<Long> three = IntStream.of(gross, at, at + 1)
+                            .boxed()
+                            .flatMap(each -> number.apply(row.at(each)).stream())
+                            .toList();
+                    return three.size() == 3 && Math.abs(three.get(0) - three.get(2)) == Math.abs(three.get(1));
+                });
+        return IntStream.range(gross + 1, Math.min(table.width() - 1, gross + NEIGHBOURS_MAX))
+                .anyMatch(isFee);
+    }
+}

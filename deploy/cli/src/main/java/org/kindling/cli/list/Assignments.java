@@ -70,6 +70,12 @@ final class Assignments {
         return assigned.keySet().stream().anyMatch(rows -> isMeant(rows, row));
     }
 
+    /** For a row without a transfer. */
+    boolean concernsMember(BankRow row) {
+        return has(row)
+                || !payers.meant(row.texts().party(), row.texts().text()).isEmpty();
+    }
+
     BankMatching.Party party(BankRow row, Assignment chosen) {
         Assignment named =
                 assigned.isEmpty() ? chosen : byName(row, row.transfer().orElseThrow());
@@ -118,7 +124,7 @@ final class Assignments {
                     return Assignment.asking("column " + other.getKey() + " names " + member.name()
                             + "; if that is the payer, add --column "
                             + (Payers.isGuess(member, other.getValue(), "") ? "reference=" : "payer=")
-                            + other.getKey());
+                            + other.getKey() + "; or decide with --assign " + row.line() + "=MEMBER");
                 }
             }
         }

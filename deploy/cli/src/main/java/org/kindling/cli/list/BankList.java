@@ -29,7 +29,7 @@ final class BankList {
     /**
      * @param row {@link RowState#UNMATCHED} if it is incoming money
      * @param marks of a transfer: all under which it may have been booked, the preferred one first
-     * @param misread of a row that brings no money: those under which a34d8bc may have booked it as a deposit
+     * @param misread of a row that brings no money: those under which an earlier import may have booked it as a deposit
      */
     record Entry(BookingRow row, BankRow bank, List<Hash> marks, List<Hash> misread) {
         BankMatching.Traces traces() {
@@ -62,6 +62,9 @@ final class BankList {
 
     private Entry withMisread(Entry entry) {
         BankRow row = entry.bank();
+        if (row.failed().isPresent()) {
+            return new Entry(entry.row(), row, entry.marks(), marks(row.failed().get(), row.texts()));
+        }
         return entry.row().state() != RowState.SKIPPED || row.isUnsettled()
                 ? entry
                 : new Entry(

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -42,6 +43,7 @@ import org.kindling.club.ChargePlan;
 import org.kindling.club.ImportPlan;
 import org.kindling.club.Plan;
 import org.kindling.peer.core.chain.entry.Mandates;
+import org.kindling.protocol.Printable;
 import org.kindling.protocol.Slug;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.internal.Feature;
@@ -65,6 +67,9 @@ final class Reconciliation {
     private final Map<Integer, Address> byWords = new HashMap<>();
     private final Map<Hash, Integer> misreadLines = new HashMap<>();
     private final Map<Integer, BankEntry> misread = new HashMap<>();
+    private final Map<Integer, LocalDate> failed = new HashMap<>();
+    private final Map<Integer, String> debitKinds = new HashMap<>();
+    private final Set<Integer> foreign = new HashSet<>();
     private final TreasuryTurn turn;
     private final BankMatching.Wish wish;
     private List<BankEntry> entries = List.of();
@@ -107,7 +112,19 @@ final class Reconciliation {
             if (!assignment.question().isEmpty()) {
                 questions.put(line, assignment.question());
             }
+            entry.bank()
+                    .texts()
+                    .unknownKind()
+                    .filter(any -> money.units() < 0)
+                    .ifPresent(kind -> debitKinds.put(line, kind));
         });
+        for (BankList.Entry entry : all) {
+            BankRow row = entry.bank();
+            row.failed().ifPresent(credit -> failed.put(row.line(), credit.date()));
+            if (wish.isStrict() && row.standing() == BankRow.Standing.FOREIGN && members.concernsMember(row)) {
+                foreign.add(row.line());
+            }
+        }
         all.forEach(entry -> entry.misread()
                 .forEach(mark -> misreadLines.put(mark, entry.row().line())));
         all.forEach(entry -> entry.marks().forEach(misreadLines::remove));
@@ -119,8 +136,9 @@ final class Reconciliation {
         List<BankAnswer> stored = BankAnswer.in(notes(/* isOnlyAlive= */ false));
         // A reconciled row, a return or an answer may concern a deposit of any age.
         boolean readsAll = wish.isStrict() || !stored.isEmpty();
-        entries = transfers.values().stream()
-                .map(row -> readsAll || row.units() < 0 && row.member().isPresent() ? LocalDate.EPOCH : row.date())
+        Stream<LocalDate> days = transfers.values().stream()
+                .map(row -> readsAll || row.units() < 0 && row.member().isPresent() ? LocalDate.EPOCH : row.date());
+        entries = Stream.concat(days, failed.values().stream().map(day -> readsAll ? LocalDate.EPOCH : day))
                 .min(Comparator.naturalOrder())
                 .map(first -> TreasuryEntries.since(first, club, dispatch.peer()))
                 .orElse(List.of());
@@ -289,13 +307,21 @@ final class Reconciliation {
             BankEntry entry = Objects.requireNonNull(misread.get(row.line()));
             return reopened(
                     row,
-                    "release 0.4 has booked this row, which brought no money, as "
+                    (failed.containsKey(row.line()) ? "an earlier import" : "release 0.4")
+                            + " has booked this row, which brought no money, as "
                             + words(new Share(entry, entry.units(), /* isInBank= */ true)) + "; "
                             + payBack(entry) + "; if it was taken back in another way, also "
                             + (transfers.containsKey(row.line()) ? "--ignore " : "--skip ") + row.line());
         }
         Match match = result.matches().get(row.line());
         Transfer transfer = transfers.get(row.line());
+        if (foreign.contains(row.line())) {
+            return reopened(
+                    row,
+                    row.note()
+                            + "; if it is a member's money, --assign the row of its exchange, or book its worth by hand; then --skip "
+                            + row.line());
+        }
         if (match == null || transfer == null) {
             return row;
         }
@@ -321,7 +347,20 @@ final class Reconciliation {
         }
         return match.isInherited() && !match.names().isEmpty()
                 ? reopened(row, "booked before the fork, and perhaps taken back by " + String.join(",", match.names()))
-                : explained(row, transfer, match);
+                : withKind(explained(row, transfer, match), match);
+    }
+
+    /** A provider's debit that is no payment is a refund, also of a part, or a hold. */
+    private BookingRow withKind(BookingRow row, Match match) {
+        String kind = debitKinds.get(row.line());
+        if (kind == null || match.finding() != Finding.REFUND && row.state() != RowState.UNMATCHED) {
+            return row;
+        }
+        return row.as(
+                RowState.UNMATCHED,
+                (kind.isEmpty() ? "" : Printable.of(kind, 60) + ": ")
+                        + "if it is a hold, or leaves the member's balance as it is, --ignore " + row.line()
+                        + "; otherwise: " + row.note());
     }
 
     private BookingRow explained(BookingRow row, Transfer transfer, Match match) {
@@ -378,7 +417,14 @@ final class Reconciliation {
             case RETURN_WITHOUT_DEPOSIT ->
                 row.as(
                         RowState.UNMATCHED,
-                        "it fits no booked deposit of " + name + "; import that, or --assign the line to its member");
+                        "it fits no booked deposit of " + name
+                                + "; import that, or --assign the line to the member that got it; if it gives back a part of one, "
+                                + payment(
+                                        transfer.member().orElseThrow(),
+                                        -transfer.units(),
+                                        "correction",
+                                        new BankDate(transfer.date()).returnReference())
+                                + "; then add --same " + row.line() + "=ID");
             case UNCLEAR_RETURN -> unclear(row, transfer, match, name);
             case REFUND -> refund(row, transfer, match, name);
         };
@@ -555,7 +601,7 @@ final class Reconciliation {
     private BookingRow refund(BookingRow row, Transfer transfer, Match match, String name) {
         return row.as(
                 RowState.SKIPPED,
-                "outgoing to " + name + "; if it pays out a balance, "
+                "outgoing to " + name + "; if it pays out a balance or a part of a deposit, "
                         + payment(
                                 transfer.member().orElseThrow(),
                                 match.units(),

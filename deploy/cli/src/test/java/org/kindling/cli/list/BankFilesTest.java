@@ -234,6 +234,39 @@ final class BankFilesTest {
     }
 
     @Test
+    void acceptingUnknownStatesBooksNothingThatHasFailedOrWasGivenBack() {
+        byte[] file = utf8("""
+            Date;Name;Amount;Status;Disputed Amount
+            2021-01-13;Anna;1;Failed;
+            2021-01-13;Anna;2;Kesz;
+            2021-01-14;Ben;3;Refunded;
+            2021-01-14;Ben;4;Paid;4
+            """);
+
+        BankFile read = Lists.bank(file, Map.of(Column.STATUS, "none", Column.DIRECTION, "none"));
+
+        assertThat(read.transfers().map(BankRow.Transfer::units)).containsExactly(200L);
+        assertThat(read.rows()).extracting(BankRow::isBad).containsExactly(false, false, true, true);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"Dij;Tiszta, -1;12, 1200", "Dij;Tiszta, 1;12, 1200", "Eredeti;Ado, 13;0, 1300", "Dij;Tiszta, 1;13, 1300"
+    })
+    void aFeeIsFoundByItsValues(String headings, String cells, long change) {
+        BankFile file = Lists.bank(utf8("Date;Name;Amount;" + headings + "\n2021-01-13;Ben;13;" + cells), Map.of());
+
+        assertThat(file.transfers().map(BankRow.Transfer::change)).containsExactly(change);
+    }
+
+    @Test
+    void theBalancesAroundATableMustAddUp() {
+        String file = "Letzter Kontostand;;10,00\nBuchungstag;Name;Betrag\n13.01.2021;Ben;5,00\nKontostand;;";
+
+        assertThat(Lists.bank(utf8(file + "15,00"), Map.of()).opening()).contains(1_000L);
+        assertThat(told(utf8(file + "16,00"), Map.of())).contains("closing balance is 16.00");
+    }
+
+    @Test
     void aRefundedFeeCountsWithoutBalances() {
         BankFile file =
                 Lists.bank(utf8("Date;Name;Gross;Fee\n2021-01-13;Udo;100;-3,20\n2021-01-14;Udo;-100;2,90"), Map.of());

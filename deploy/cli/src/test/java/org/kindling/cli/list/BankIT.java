@@ -801,6 +801,39 @@ final class BankIT {
     }
 
     @Test
+    void aLateFailureAPartialRefundAndForeignMoneyStayOpenUntilTheirRemedies() throws IOException {
+        try (TestNetwork club = Clubs.found(directory, "")) {
+            Clubs.admit(club);
+            Path file = directory.resolve("bank.csv");
+            String anna = "Date,Name,Type,Gross,Currency,Status\n" + day + ",Anna,Payment,5,EUR,";
+            Files.writeString(file, anna + "Paid");
+            String lost = booked(club, "");
+            Files.writeString(file, anna + "Failed");
+            club.play("%s\nout: an earlier import … pay-back WALLET %s\nexit: 1".formatted(IMPORT, lost));
+            String back = club.me()
+                    .run("wallet pay-back ~/anna.wallet " + lost + " --wait final")
+                    .text();
+            club.play("%s --not-bank %s,%s".formatted(IMPORT, lost, back));
+
+            Files.writeString(file, anna + """
+                    Failed
+                    %1$s,Ben,Payment,22,EUR,Paid
+                    %1$s,Ben,Payment Refund,-10,EUR,Paid
+                    %1$s,Ben,Payment,7,USD,Paid
+                    """.formatted(day));
+            club.play(IMPORT
+                    + " --new 3\nout: Payment Refund: … --kind withdrawal … in USD … --skip 5\nerr: 1 booked\nexit: 1");
+            String part = club.me()
+                    .run("wallet send ~/ben.wallet --to ~/club/founder.wallet=10 --kind withdrawal --wait final")
+                    .text();
+            club.play(IMPORT + " --skip 5 --same 4=" + part);
+
+            Clubs.awaitBalance(club, "Anna", "0.00 EUR");
+            Clubs.awaitBalance(club, "Ben", "12.00 EUR");
+        }
+    }
+
+    @Test
     void aRowWaitsForItsDayAndAnEqualOneForAnotherText() throws IOException {
         try (TestNetwork club = Clubs.found(directory, "")) {
             Clubs.admit(club);

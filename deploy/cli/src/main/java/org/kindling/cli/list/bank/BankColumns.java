@@ -85,6 +85,11 @@ final class BankColumns {
         return new Judged(headed.with(found), isSigned, currencies, others);
     }
 
+    /** The columns that have a known state, and no other meaning. */
+    List<Integer> states() {
+        return such(at -> isFree(at) && any(at, cell -> isState(cell) || BankWords.REFUNDED.is(cell)));
+    }
+
     private void requireOne(Column column) {
         List<Integer> filled =
                 of(column).stream().filter(at -> any(at, cell -> true)).toList();

@@ -16,10 +16,32 @@ import java.util.stream.Stream;
  *
  * @param line of a table; in CAMT, the number of the transaction
  * @param cause why it has no transfer, or one that only moves the balance; otherwise empty text
- * @param isBad whether it is not understood
+ * @param failed the credit that an earlier export may have shown as completed
  */
-public record BankRow(int line, Texts texts, Optional<Transfer> transfer, String cause, boolean isBad) {
+public record BankRow(
+        int line,
+        Texts texts,
+        Optional<Transfer> transfer,
+        String cause,
+        Standing standing,
+        Optional<Transfer> failed) {
     private static final String UNSETTLED = "pending or cancelled";
+
+    /** Why a row may concern a member, although it has no transfer. */
+    public enum Standing {
+        UNDERSTOOD,
+        FOREIGN,
+        BAD
+    }
+
+    private BankRow(int line, Texts texts, Optional<Transfer> transfer, String cause, Standing standing) {
+        this(line, texts, transfer, cause, standing, Optional.empty());
+    }
+
+    /** Whether it is not understood. */
+    public boolean isBad() {
+        return standing == Standing.BAD;
+    }
 
     /**
      * @param party the payer of incoming money, and the payee of outgoing money; may be empty
@@ -75,15 +97,19 @@ public record BankRow(int line, Texts texts, Optional<Transfer> transfer, String
     static BankRow of(int line, Texts texts, Transfer transfer) {
         return transfer.units() == 0 && transfer.fee() == 0
                 ? ignored(line, texts, "the amount is 0")
-                : new BankRow(line, texts, Optional.of(transfer), "", false);
+                : new BankRow(line, texts, Optional.of(transfer), "", Standing.UNDERSTOOD);
     }
 
     static BankRow ignored(int line, Texts texts, String cause) {
-        return new BankRow(line, texts, Optional.empty(), cause, false);
+        return new BankRow(line, texts, Optional.empty(), cause, Standing.UNDERSTOOD);
     }
 
     static BankRow unsettled(int line, Texts texts) {
         return ignored(line, texts, UNSETTLED);
+    }
+
+    static BankRow failed(int line, Texts texts, Transfer credit) {
+        return new BankRow(line, texts, Optional.empty(), UNSETTLED, Standing.UNDERSTOOD, Optional.of(credit));
     }
 
     public boolean isUnsettled() {
@@ -92,21 +118,23 @@ public record BankRow(int line, Texts texts, Optional<Transfer> transfer, String
 
     /** A pending row that moves the balance, and is no deposit or return. */
     BankRow held(LocalDate date, long change) {
-        return new BankRow(line, texts, Optional.of(new Transfer(date, 0, -change, "", false)), cause, false);
+        return new BankRow(line, texts, Optional.of(new Transfer(date, 0, -change, "", false)), cause, standing);
     }
 
     static BankRow foreign(int line, Texts texts, String currency, BankFile.Terms terms) {
-        return ignored(
+        return new BankRow(
                 line,
                 texts,
+                Optional.empty(),
                 "in " + currency
                         + (BankFile.isCurrency(terms.unit().symbol())
                                 ? ", which is not the currency of the network"
-                                : "; if the network counts in that, add --currency " + currency));
+                                : "; if the network counts in that, add --currency " + currency),
+                Standing.FOREIGN);
     }
 
     static BankRow bad(int line, Texts texts, IllegalArgumentException cause) {
-        return new BankRow(line, texts, Optional.empty(), String.valueOf(cause.getMessage()), true);
+        return new BankRow(line, texts, Optional.empty(), String.valueOf(cause.getMessage()), Standing.BAD);
     }
 
     /**
@@ -127,13 +155,18 @@ public record BankRow(int line, Texts texts, Optional<Transfer> transfer, String
                 .toList();
     }
 
-    /** A provider releases what it has held back, in any language, as a later credit of that party and amount. */
-    static List<BankRow> withReleases(List<BankRow> rows) {
+    /**
+     * A provider releases what it has held back, in any language, as a later credit of that party and amount.
+     *
+     * @param hasKinds whether payments are known by their kinds
+     */
+    static List<BankRow> withReleases(List<BankRow> rows, boolean hasKinds) {
         Map<List<?>, Integer> held = new HashMap<>();
         Set<Integer> released = new HashSet<>();
         rows.stream()
                 .filter(row -> row.transfer.isPresent()
                         && !row.isReturn()
+                        && (!hasKinds || row.texts.unknownKind().isPresent())
                         && !row.texts.party().isEmpty())
                 .sorted(Comparator.comparing((BankRow row) -> row.money().date())
                         .thenComparingLong(row -> row.money().change()))

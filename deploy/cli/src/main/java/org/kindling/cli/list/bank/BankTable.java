@@ -28,7 +28,9 @@ import org.kindling.protocol.Printable;
 final class BankTable {
     private static final List<Column> MONEY = List.of(Column.AMOUNT, Column.CREDIT, Column.DEBIT);
     private static final String UNCHECKED =
-            "; export all rows of one account, or add --column balance=none if some are left out on purpose";
+            "; export all rows of one account, name a column of fees with --column fee=NUMBER, or add --column balance=none if some are left out on purpose";
+    private static final String GIVEN_BACK =
+            " says that money was given back; export refunds as rows of their own, or --skip the row, and then book the rest by hand, or reverse that part if the row was imported before";
     private static final Pattern NUMBER = Pattern.compile("[^\\d]{0,6}\\d[\\d.,' ’]*[^\\d]{0,6}");
     private static final Pattern STATED_CURRENCY =
             Pattern.compile("(?:^|\\d ?|: ?|\\()([A-Z]{3}|\\p{Sc})(?:\\)|$| ?-?\\d+[.,'])");
@@ -48,6 +50,8 @@ final class BankTable {
     private final List<Integer> impacts;
     private final List<Integer> refunds;
     private final ProviderKinds kinds;
+    private final Optional<Integer> fee;
+    private final List<Integer> states;
     private boolean isComplete = true;
 
     private BankTable(Table headed, Map<Column, String> chosen, BankFile.Terms terms) {
@@ -93,6 +97,12 @@ final class BankTable {
                 .boxed()
                 .toList();
         this.kinds = new ProviderKinds(table, dated, this::balance, terms.paymentKinds(), !impacts.isEmpty());
+        this.fee = table.positionsOf(Column.FEE).stream()
+                .findFirst()
+                .or(() -> kinds.fee().filter(any -> !chosen.containsKey(Column.FEE)));
+        // That choice accepts unknown states, and not those that are known to bring no money.
+        this.states =
+                Table.NONE.equals(chosen.get(Column.STATUS)) ? columns.states() : table.positionsOf(Column.STATUS);
         this.refunds = IntStream.range(0, table.width())
                 .filter(at -> BankWords.REFUNDED.isIn(table.heading(at)))
                 .filter(at -> MONEY.stream()
@@ -148,7 +158,7 @@ final class BankTable {
         if (checksBalances && isComplete) {
             // A fee has either sign, or is a part of the amount already.
             read = Stream.<LongUnaryOperator>of(likeliest, Math::abs, fee -> -fee, fee -> fee, fee -> 0)
-                    .limit(table.has(Column.FEE) ? Long.MAX_VALUE : 1)
+                    .limit(fee.isPresent() ? Long.MAX_VALUE : 1)
                     .map(taken -> withFees(written, taken))
                     .flatMap(each -> Stream.of(each, withHolds(each, -1), withHolds(each, 1)))
                     .filter(each ->
@@ -168,7 +178,8 @@ final class BankTable {
                 .collect(Collectors.joining(" "));
         List<BankRow> all = BankRow.withPartiesOfReturns(read, List.of());
         boolean isOfProvider = table.has(Column.FEE) || kinds.isOfProvider();
-        return new BankFile(isOfProvider ? BankRow.withReleases(all) : all, opening, source, notes);
+        return new BankFile(
+                isOfProvider ? BankRow.withReleases(all, kinds.isOfProvider()) : all, opening, source, notes);
     }
 
     /**
@@ -286,9 +297,8 @@ final class BankTable {
         BankRow.Texts texts = texts(index, Column.PAYER);
         String date = row.cell(Column.DATE);
         boolean isDated = DateColumn.mayBeDate(date);
-        if (row.cells(Column.STATUS).stream().anyMatch(BankWords.UNSETTLED::isIn)
-                || (!isDated && BankWords.UNSETTLED.isIn(date))) {
-            return BankRow.unsettled(row.line(), texts);
+        if (hasState(row, BankWords.UNSETTLED) || (!isDated && BankWords.UNSETTLED.isIn(date))) {
+            return unsettled(row, texts);
         }
         if (balanceLines.contains(row.line())
                 || (!isDated && (!hasAmount(row) || row.isSumOrComment() || BankWords.BALANCE.isIn(date)))) {
@@ -308,6 +318,29 @@ final class BankTable {
         }
     }
 
+    private boolean hasState(Table.Row row, BankWords words) {
+        return states.stream().map(row::at).anyMatch(words::isIn);
+    }
+
+    private BankRow unsettled(Table.Row row, BankRow.Texts texts) {
+        try {
+            long units = hasState(row, BankWords.FAILED) ? signed(row.cell(money(row))) : 0;
+            return units > 0
+                    ? BankRow.failed(
+                            row.line(),
+                            texts,
+                            new BankRow.Transfer(
+                                    dates.date(row.cell(Column.DATE)),
+                                    units,
+                                    0,
+                                    BankWords.id(row.cell(Column.ID)),
+                                    /* isReturn= */ false))
+                    : BankRow.unsettled(row.line(), texts);
+        } catch (IllegalArgumentException unreadable) {
+            return BankRow.unsettled(row.line(), texts);
+        }
+    }
+
     private BankRow transfer(int index, BankRow.Texts texts) {
         Table.Row row = rows.get(index);
         row.requireAligned();
@@ -320,10 +353,17 @@ final class BankTable {
         if (movesNoMoney(row)) {
             return BankRow.ignored(row.line(), texts, "it does not change the balance");
         }
+        // With balances, what was given back has a row of its own.
+        Check.argument(
+                table.has(Column.BALANCE)
+                        || !hasState(row, BankWords.REFUNDED)
+                        || BankColumns.isNegative(row.cell(Column.AMOUNT)),
+                "its state%s",
+                GIVEN_BACK);
         for (int at : table.positionsOf(Column.STATUS)) {
             Check.argument(
                     row.at(at).isEmpty() || BankWords.SETTLED.is(row.at(at)),
-                    "the state '%s' in %s is unknown; if the bank has booked all rows, add --column status=none",
+                    "the state '%s' in %s is unknown; --skip each such row that has moved no money; if the others are booked, add --column status=none",
                     Printable.of(row.at(at), 40),
                     columns.name(at));
         }
@@ -357,7 +397,7 @@ final class BankTable {
                 new BankRow.Transfer(
                         dates.date(row.cell(Column.DATE)),
                         isIncoming ? units : -units,
-                        balance(row.cell(Column.FEE)).orElse(0L),
+                        fee.map(row::at).flatMap(this::balance).orElse(0L),
                         BankWords.id(row.cell(Column.ID)),
                         isReturn));
     }
@@ -380,10 +420,7 @@ final class BankTable {
 
     private void requireNoRefund(Table.Row row) {
         for (int at : refunds) {
-            Check.argument(
-                    balance(row.at(at)).orElse(0L) == 0,
-                    "%s says that money was given back; export refunds as rows of their own, or --skip the row, and then book the rest by hand, or reverse that part if the row was imported before",
-                    columns.name(at));
+            Check.argument(balance(row.at(at)).orElse(0L) == 0, "%s%s", columns.name(at), GIVEN_BACK);
         }
     }
 

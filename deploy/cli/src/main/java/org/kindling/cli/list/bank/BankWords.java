@@ -17,11 +17,14 @@ enum BankWords {
             bezahlt, terminee?, effectuee?, executee?, acceptee?, comptabilisee?, completad[oa], realizad[oa],
             contabilizad[oa], voltooid, geaccepteerd, completat[oa], contabilizzat[oa], eseguit[oa], utford,
             udfort"""),
-    UNSETTLED("""
-            pending, pdng, processing, reverted, reversed, declined, denied, failed, rejected, scheduled,
-            cancell?ed, (umsatz )?vorgemerkt, offen, ausstehend, storniert, abgelehnt, en attente, a venir,
-            en cours, annulee?, refusee?, pendiente, retenid[oa], anulad[oa], rechazad[oa], in behandeling,
-            geweigerd, in sospeso, reserverat, venter"""),
+    /** States of a row that will bring no money. */
+    FAILED("""
+            reverted, reversed, declined, denied, failed, rejected, cancell?ed, expired, voided, storniert, abgelehnt,
+            fehlgeschlagen, annulee?, refusee?, anulad[oa], rechazad[oa], geweigerd, geannuleerd, mislukt, verlopen"""),
+    /** Also those of a row that has brought none yet. */
+    UNSETTLED(FAILED, """
+            pending, pdng, processing, scheduled, incomplete, uncaptured, (umsatz )?vorgemerkt, offen, ausstehend,
+            en attente, a venir, en cours, pendiente, retenid[oa], in behandeling, in sospeso, reserverat, venter"""),
     RETURN("""
             rue?ck(lastschr|belastung|buchung)[a-z]*, (ls|lastschrift) ?rue?ckgabe, rue?ckgabe lastschrift,
             retoure, storno, stornering, terugboeking, chargeback, reversal,
@@ -45,21 +48,24 @@ enum BankWords {
     /** Headings under which a provider without such a column has the kind. */
     DESCRIPTION("description, beschreibung, descripcion, descrizione, omschrijving"),
     /** Headings of an amount before a provider's fee. */
-    GROSS("gross, brutto, bruto?, lordo"),
+    GROSS("gross, brutto, bruto?, lordo, avant commission"),
     /** Headings of a column that tells whether a row moves money at all. */
     IMPACT("balance impact, auswirkung auf guthaben, impact sur le solde, repercusiones en el saldo, effect op saldo"),
     /** In such a column: it moves none. */
     MEMO("memo, vermerk, nota"),
-    /** In the heading of the part of a payment that was given back. */
-    REFUNDED("refunded, refund amount, [a-z]*erstattet[a-z]*, terugbetaald, teruggestort, rembourse, reembolsado"),
+    /** In the heading of the part of a payment that was given back, or in its state. */
+    REFUNDED("""
+            refunded, (refund|dispute|chargeback) amount, disputed, charged ?back, [a-z]*erstattet[a-z]*, terugbetaald,
+            teruggestort, rembourse, reembolsado"""),
     /** Kinds of rows that repeat a payment's amount. */
     ITEM("shopping cart item, invoice (item|sent), warenkorbartikel"),
     OPENING("""
             (anfangssaldo|alter (kontostand|saldo)|saldovortrag|beginsaldo|saldo (iniziale|inicial|anterior))( [
-            0-9 ]+)?, (opening|beginning) balance( as of)?[0-9 ]*, solde initial, ancien solde, likutis pradziai"""),
+            0-9 ]+)?, (opening|beginning) balance( as of)?[0-9 ]*, solde initial, ancien solde, likutis pradziai,
+            letzter kontostand"""),
     CLOSING("""
             (endsaldo|schlusssaldo|neuer (kontostand|saldo)|eindsaldo|saldo finale?)( [0-9 ]+)?,
-            (closing|ending) balance( as of)?[0-9 ]*, solde final, nouveau solde, likutis pabaigai"""),
+            (closing|ending) balance( as of)?[0-9 ]*, solde final, nouveau solde, likutis pabaigai, kontostand"""),
     TURNOVER("turnover, umsatztotal, apyvarta"),
     BALANCE("[a-z]*(kontostand|saldo), solde, balance, keine umsatze, no transactions"),
     /** In the heading of what was paid before an exchange. */
@@ -80,6 +86,10 @@ enum BankWords {
 
     BankWords(String words) {
         this.pattern = Pattern.compile("\\b(" + words.replaceAll(",\\s+", "|") + ")\\b");
+    }
+
+    BankWords(BankWords some, String more) {
+        this(some.pattern.pattern() + ", " + more);
     }
 
     /** Whether a cell has one of them, and nothing else. */

@@ -22,6 +22,7 @@ final class ProviderKinds {
     private final Table table;
     private final Set<String> named;
     private final Optional<Integer> column;
+    private final Optional<Integer> fee;
     private final boolean isOfProvider;
 
     /**
@@ -38,17 +39,23 @@ final class ProviderKinds {
         this.named = named;
         Optional<Integer> kind = headed(BankWords.KIND);
         this.column = kind.or(() -> headed(BankWords.DESCRIPTION));
+        this.fee = table.positionsOf(Column.AMOUNT).stream().findFirst().flatMap(at -> feeAfter(at, dated, number));
         this.isOfProvider = hasImpacts
                 || table.has(Column.FEE) && kind.isPresent()
                 || BankWords.GROSS.is(table.heading(Column.AMOUNT))
-                || table.positionsOf(Column.AMOUNT).stream().anyMatch(at -> hasFeeAndNet(at, dated, number));
+                || fee.isPresent();
     }
 
     boolean isOfProvider() {
         return isOfProvider;
     }
 
-    /** The kind of a credit that may be no payment; empty text if no known column names it. */
+    /** The column that lies between the amount and the net amount, and has their difference. */
+    Optional<Integer> fee() {
+        return fee;
+    }
+
+    /** The kind of a row that may be no payment; empty text if no known column names it. */
     Optional<String> unknown(Table.Row row) {
         boolean isPayment = column.map(row::at)
                 .map(kind -> BankWords.PAYMENT.is(kind) || named.contains(kind))
@@ -64,11 +71,12 @@ final class ProviderKinds {
     }
 
     /** By the values, under any headings. The balances before and after a row also differ by its amount. */
-    private boolean hasFeeAndNet(int gross, List<Table.Row> dated, Function<String, Optional<Long>> number) {
+    private Optional<Integer> feeAfter(int gross, List<Table.Row> dated, Function<String, Optional<Long>> number) {
         IntPredicate isFee = at -> !table.positionsOf(Column.BALANCE).contains(at + 1)
                 && !table.positionsOf(Column.DEBIT).contains(at)
                 && !table.positionsOf(Column.CREDIT).contains(at)
-                && dated.stream().allMatch(row -> {
+                && dated.stream().anyMatch(row -> size(number, row.at(at)) < size(number, row.at(gross)))
+                && dated.stream().filter(row -> !row.at(at).isEmpty()).allMatch(row -> {
                     List<Long> three = IntStream.of(gross, at, at + 1)
                             .boxed()
                             .flatMap(each -> number.apply(row.at(each)).stream())
@@ -76,6 +84,12 @@ final class ProviderKinds {
                     return three.size() == 3 && Math.abs(three.get(0) - three.get(2)) == Math.abs(three.get(1));
                 });
         return IntStream.range(gross + 1, Math.min(table.width() - 1, gross + NEIGHBOURS_MAX))
-                .anyMatch(isFee);
+                .filter(isFee)
+                .boxed()
+                .findFirst();
+    }
+
+    private static long size(Function<String, Optional<Long>> number, String cell) {
+        return number.apply(cell).map(Math::abs).orElse(Long.MAX_VALUE);
     }
 }

@@ -28,10 +28,11 @@ final class BankHeadings {
             boekingsdatum, transactiedatum, datum der transaktion, date de transaction, date de reglement,
             data contabile, data registrazione, data operazione, data lancamento, data mov, data movimento,
             bokforingsdag, bokforingsdatum, bokfort, bogfort, kirjauspaiva, data ksiegowania, data operacji,
-            datum zauctovani, data, dato, created, abschlussdatum, trans date""");
+            datum zauctovani, data, dato, created, abschlussdatum, trans date, created date, created utc""");
         add(Column.AMOUNT, """
             target amount, buchungsbetrag, bedrag, transactiebedrag, importo, valor, montante, belopp, belob,
-            belop, maara, summa, suma, kwota, castka, zauctovana castka, objem, brut, bruto""");
+            belop, maara, summa, suma, kwota, castka, zauctovana castka, objem, brut, bruto, lordo,
+            avant commission""");
         add(Column.CREDIT, """
             deposit amount, amount credit, inflow, in, gutschriften, gutschriftsbetrag, rechnungsbetrag eingehend,
             bij, accrediti, accredito, entrate, avere, inn pa konto""");

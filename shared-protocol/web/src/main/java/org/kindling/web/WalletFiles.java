@@ -27,6 +27,7 @@ public final class WalletFiles {
             messages movements once outbox outbox-ids outcomes partners payloads peers pledges proofs requests
             schedules schema sending state stores submissions tabs text till validators waiting watching wordlist
             words""";
+    private static final String FOR_PROGRAMS = "posts topics topic-reader topic-writer";
     private static final String WALLET = """
             charging children takeover
             asking attachments booking books camera chart cheques contents cosign creation database debts decisions
@@ -73,6 +74,12 @@ public final class WalletFiles {
                 .map(path -> new Entry(path, content(path)))
                 .toList();
         return Stream.concat(files.stream(), Stream.of(worker(files))).toList();
+    }
+
+    /** Also the modules of the package that the page never loads, and that phones therefore do not store. */
+    public static List<Entry> withWholePackage() {
+        Stream<Entry> others = modules("kindling", FOR_PROGRAMS).map(path -> new Entry(path, content(path)));
+        return Stream.concat(others, all().stream()).toList();
     }
 
     /** Our scripts go without comments and indentation, which saves a sixth of the bytes. Line numbers stay. */

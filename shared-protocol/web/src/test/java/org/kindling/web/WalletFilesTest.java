@@ -6,6 +6,8 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -43,6 +45,17 @@ class WalletFilesTest {
         assertThat(loaded)
                 .contains("lib/nacl.js", "wallet/main.js", "wallet/till.js")
                 .isSubsetOf(paths);
+    }
+
+    @Test
+    void aProgramWithoutABundlerFindsEveryModuleOfThePackage() throws IOException {
+        try (Stream<Path> sources = Files.list(Path.of("src/main/resources/org/kindling/web/kindling"))) {
+            assertThat(sources.map(source -> "kindling/" + source.getFileName()))
+                    .contains("kindling/topics.js")
+                    .isSubsetOf(WalletFiles.withWholePackage().stream()
+                            .map(WalletFiles.Entry::path)
+                            .toList());
+        }
     }
 
     @Test

@@ -38,7 +38,7 @@ final class WalletPageCommand implements Runnable {
 
     @Override
     public void run() {
-        List<WalletFiles.Entry> files = WalletFiles.all();
+        List<WalletFiles.Entry> files = WalletFiles.withWholePackage();
         files.forEach(file -> NewFile.requireAbsent(out.resolve(file.path())));
         try {
             for (WalletFiles.Entry file : files) {

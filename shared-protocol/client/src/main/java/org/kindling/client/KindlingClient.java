@@ -329,7 +329,10 @@ public final class KindlingClient {
         return terms.begin(read(() -> queues.ask(wallet, terms)), payload);
     }
 
-    /** Submits a signed transaction. However often that is done, it is executed at most once. */
+    /**
+     * Submits a signed transaction. However often that is done, it is executed at most once. It can replace a waiting
+     * one with its nonce, which {@link #repeat} never does.
+     */
     public Receipt submit(Transaction transaction) throws IOException {
         return new TransactionSender(peer, retryTimeout).send(new SignedPayload(transaction, Optional.empty()));
     }

@@ -300,7 +300,8 @@ public final class VerifiedClient {
     }
 
     /**
-     * Hands a signed transaction to a peer; repeating that is safe.
+     * Hands a signed transaction to a peer. It is executed at most once, but can replace a waiting one with its nonce,
+     * which {@link #repeat} never does.
      *
      * @throws OutcomeUnknownException also if the peers refuse it, which they cannot prove; the cause says why
      */

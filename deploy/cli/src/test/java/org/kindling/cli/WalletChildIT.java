@@ -68,8 +68,15 @@ final class WalletChildIT {
         ben.hasBalance("105.00 EUR");
         ben.isFinal("The last balance there");
         ben.inspect("child-repaid");
-        assertThat(tutorial).isEmpty();
+        Patience.until(
+                "the wallet knows of the end", () -> ben.page.evaluate("""
+                import('/wallet/storage.js').then(all => all.read(all.networks()[0]).partners[0].state)
+                    .then(state => state === 'decided' || state === 'ended')
+                """).equals(true));
         assertThat(browser.complaints()).isEmpty();
+        ben.tap("More", "Switch to camp");
+        ben.sees("No payments are confirmed here any more");
+        assertThat(tutorial).isEmpty();
     }
 
     private void found() throws Exception {

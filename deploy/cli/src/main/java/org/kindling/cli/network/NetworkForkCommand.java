@@ -64,6 +64,11 @@ final class NetworkForkCommand implements Runnable {
     @Option(names = "--out", required = true, paramLabel = "DIR", description = "Directory to write the files to.")
     private Path out;
 
+    @Option(
+            names = "--even-if-running",
+            description = "Fork although a checked child has not ended; then stop the old network.")
+    private boolean isEvenIfRunning;
+
     @Mixin
     private DirectoryOption directory;
 
@@ -96,6 +101,13 @@ final class NetworkForkCommand implements Runnable {
     public void run() {
         NewFile.requireAbsent(out.resolve(NetworkFiles.SPEC_FILE));
         ForkSource source = read();
+        if (!source.runningChildren().isEmpty() && !isEvenIfRunning) {
+            throw new CommandFailed(
+                    ExitCode.REFUSED,
+                    "nothing was written, because a checked child has not ended: "
+                            + String.join(", ", source.runningChildren())
+                            + ". After one more deposit or 'child leave' in the old network, the fork may undo all later payments of that child. First run 'kindling child end NAME WALLET --wait final'; if the old network is stalled, stop its peers for good, and add --even-if-running");
+        }
         NetworkSpec old = source.fork().old();
         Bytes secret =
                 Bytes.random(new SecureRandom(), old.membership().secret().size());

@@ -1,6 +1,8 @@
 package org.kindling.cli.option;
 
 import java.io.IOException;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -236,5 +238,12 @@ public final class LedgerWords {
 
     private String address(MemberAnswer member) {
         return Address.of(member.key()).text(prefix);
+    }
+
+    /** What a checked child risks, and does about it. */
+    public static String letterDue(PartnerAnswer parent, Instant due) {
+        return "without a letter, '" + parent.name() + "' may end this ledger from "
+                + due.truncatedTo(ChronoUnit.SECONDS)
+                + " on, which undoes the unreported payments; connect the two, or use 'kindling partner carry'";
     }
 }

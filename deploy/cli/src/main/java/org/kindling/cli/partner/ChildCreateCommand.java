@@ -192,6 +192,9 @@ final class ChildCreateCommand implements Runnable {
         if (isChecked) {
             Sending.require(Feature.CHECKED_CHILDREN, club.network(), "a checked child");
         }
+        if (club.totals().privateDebts()) {
+            given.printer().message("warning: debts are private here, but the members of a child see all its payments");
+        }
         if (hasMembers) {
             given.printer()
                     .message(

@@ -217,7 +217,7 @@ final class ChildLeaveCommand implements Runnable {
                                 ? "repeat this command"
                                 : "notice is given; unless '" + child.name() + "' pays by "
                                         + LedgerLists.time(Instant.ofEpochMilli(due))
-                                        + ", this ledger ends it and pays; repeat this command for what the account receives meanwhile");
+                                        + ", this ledger ends it and pays; time in which this ledger is down postpones that; repeat this command for what the account receives meanwhile");
     }
 
     private static String name(Address owner, Club club) {

@@ -94,7 +94,8 @@ final class Ending {
                                             : ", which then needs 'kindling network upgrade'."));
         }
         if (other.isChecked()) {
-            return "the end freezes the child. The parent pays each balance to its owner: as soon as it has accepted the last report, and at the latest "
+            return (other.hasEnded() ? "" : "the end freezes the child. ")
+                    + "The parent pays each balance to its owner: as soon as it has accepted the last report, and at the latest "
                     + notice + " after an end there. Payments that are not reported by then are undone.";
         }
         if (other.divergence().isPresent()) {

@@ -90,7 +90,8 @@ final class LedgerLists {
                         + "; then the peers need a connection, or 'kindling partner carry'");
             case OPEN ->
                 other.endsByAnyone()
-                        .map(time -> "if it stays silent, any member can end it from " + time(time) + " on");
+                        .map(time -> "if it stays silent, any member can end it from " + time(time) + " on")
+                        .or(() -> other.letterDue().map(due -> LedgerWords.letterDue(other, due)));
             case ENDING ->
                 Optional.of(
                         isPartner
@@ -99,6 +100,9 @@ final class LedgerLists {
                                 : isChild
                                         ? notice.orElse("no last state of it is known")
                                                 + "; without a connection, show the newest copy: " + exit
+                                                + (notice.isEmpty()
+                                                        ? "; after a fork, first run 'kindling child end' there"
+                                                        : "")
                                         : "this ledger is frozen; its balances are paid in '" + other.name() + "'");
             case DECIDED ->
                 Optional.of(

@@ -28,6 +28,7 @@ import org.kindling.api.status.RepairLog;
 import org.kindling.api.status.RulesAnswer;
 import org.kindling.api.status.StatusAnswer;
 import org.kindling.api.wallet.WalletsAnswer;
+import org.kindling.cli.option.LedgerWords;
 import org.kindling.cli.option.file.FileHealth;
 import org.kindling.cli.peer.DoctorReport.Complaint;
 import org.kindling.cli.peer.DoctorReport.Reason;
@@ -286,6 +287,12 @@ final class PeerCheck {
                                                 "ask that club whether its peers run; without a connection, use 'kindling partner carry'")));
             }
             silence(other, now).ifPresent(complaints::add);
+            other.letterDue()
+                    .filter(now::isAfter)
+                    .ifPresent(due -> complaints.add(new Complaint(
+                            Reason.CHILD_SILENT,
+                            "payments here may not count in '" + other.name() + "'",
+                            LedgerWords.letterDue(other, due))));
         }
         return complaints;
     }

@@ -2,14 +2,17 @@ package org.kindling.cli.transaction;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.kindling.api.PeerRoutes;
 import org.kindling.api.chain.NetworkAnswer;
 import org.kindling.api.pledge.PartnerAnswer;
+import org.kindling.cli.option.LedgerWords;
 import org.kindling.cli.option.PeerOption;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.ExitCode;
@@ -147,10 +150,15 @@ public final class Sender {
     }
 
     /** In a checked child. A peer that cannot read its whole history knows of no difference. */
-    public static void requireSameHistoryAsParent(PeerClient client) throws IOException {
+    public static void checkParent(PeerClient client, Consumer<String> warning) throws IOException {
         try {
             client.find(PeerRoutes.PARTNERS.at())
-                    .ifPresent(answer -> answer.partners().forEach(Sender::requireSameHistory));
+                    .ifPresent(answer -> answer.partners().forEach(parent -> {
+                        requireSameHistory(parent);
+                        parent.letterDue()
+                                .filter(Instant.now()::isAfter)
+                                .ifPresent(due -> warning.accept(LedgerWords.letterDue(parent, due)));
+                    }));
         } catch (ProblemException e) {
             if (!List.of("history-missing", "indexing", "block-damaged").contains(e.code())) {
                 throw e;
@@ -161,7 +169,7 @@ public final class Sender {
     private TransactionSigner next(PeerClient client, Payload payload) throws IOException {
         NetworkAnswer network = client.network();
         if (network.branch() == JournalPage.RULES_ID && !payload.units().isZero()) {
-            requireSameHistoryAsParent(client);
+            checkParent(client, text -> LoggerFactory.getLogger(Sender.class).warn("{}", text));
         }
         if (network.blockIntervalMillis().isEmpty()) {
             LoggerFactory.getLogger(Sender.class)

@@ -74,8 +74,8 @@ public final class Succession {
             WriteOffPlan.abroad(club, Address.of(account)).stream()
                     .filter(abroad -> abroad.underWay().isEmpty())
                     .forEach(child -> lines.add("warning: an account in '" + child.ledger()
-                            + "' keeps its keys; change them there too, or after its end run 'kindling child exit';"
-                            + " if it is checked, run 'kindling child leave'"));
+                            + "' keeps its keys; if that child is checked, run 'kindling child leave';"
+                            + " otherwise change them there too, or after its end run 'kindling child exit'"));
         }
         return lines;
     }

@@ -6,10 +6,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.FutureTask;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.kindling.cli.CommandOutput;
 import org.kindling.cli.TestNetwork;
+import org.kindling.cli.TestPeer;
 import org.kindling.cli.key.PassphraseOption;
 import org.kindling.cli.transaction.journal.BreakingGateway;
 import org.kindling.cli.transaction.journal.BreakingGateway.Fate;
@@ -51,6 +53,36 @@ class CheckedChildIT {
             repeatsOnlyTheDeniedStep(club);
             paysNoOtherOwnerUnasked(club);
             depositsForNoKeyThatHasNotEntered(club);
+        }
+    }
+
+    @Test
+    @Tag("processes")
+    void aSilentCampWarnsAndAForkWaitsForItsEnd() throws Exception {
+        try (TestNetwork club = Ledgers.club(directory, "club", "", "Anna")) {
+            club.play("""
+                    me$ child create camp ~/club/founder.wallet --out ~/camp --checked --silence 10s
+                    me$ child wallet camp ~/anna.wallet --save ~/anna-camp.wallet
+                    me$ wallet send ~/anna.wallet --to @camp=50 --wait final
+                    """);
+            TestPeer camp = club.peer("camp/data").start("--validator ~/camp/validator-1.wallet");
+            camp.run("member promote ~/anna-camp.wallet --role member --admin-key ~/camp/founder.wallet")
+                    .ok();
+            ChildrenIT.carry(club);
+
+            Patience.until(
+                    "the letter is overdue", () -> camp.run("doctor").out().contains("may not count in 'club'"));
+
+            club.play("""
+                    $ wallet send ~/anna-camp.wallet --to ~/camp/founder.wallet=3 --id tea --data ~/camp/data
+                    err: without a letter, 'club' may end this ledger
+                    me$ network fork next --out ~/next
+                    exit: 4
+                    err: has not ended: camp … child end … --even-if-running
+                    me$ network fork other --out ~/other --even-if-running
+                    me$ child end camp ~/club/founder.wallet --wait final
+                    me$ network fork next --out ~/next
+                    """);
         }
     }
 

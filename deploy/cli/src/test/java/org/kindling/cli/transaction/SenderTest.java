@@ -30,7 +30,7 @@ final class SenderTest {
             PeerClient client =
                     PeerClient.of("http://127.0.0.1:" + peer.getAddress().getPort());
 
-            Throwable refusal = catchThrowable(() -> Sender.requireSameHistoryAsParent(client));
+            Throwable refusal = catchThrowable(() -> Sender.checkParent(client, warning -> {}));
 
             assertThat(refusal == null).as("%s", refusal).isEqualTo(pays);
         } finally {

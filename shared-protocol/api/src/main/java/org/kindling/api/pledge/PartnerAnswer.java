@@ -28,6 +28,7 @@ import org.kindling.protocol.crypto.Hash;
  * @param payments of a checked child: how many it has made; in its parent, how many are reported
  * @param diverged true while the two ledgers disagree about past payments, for partners also after the end;
  *     {@code problem} has the remedy
+ * @param letterDue in a checked child that runs: from when on its silence may let its parent end it
  */
 public record PartnerAnswer(
         Hash id,
@@ -58,7 +59,8 @@ public record PartnerAnswer(
         String termsHex,
         Optional<Boolean> checked,
         Optional<Long> payments,
-        Optional<Boolean> diverged) {
+        Optional<Boolean> diverged,
+        Optional<Instant> letterDue) {
     /** Of a ledger that is not checked. */
     public PartnerAnswer(
             Hash id,
@@ -114,6 +116,7 @@ public record PartnerAnswer(
                 problem,
                 made,
                 termsHex,
+                Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty());

@@ -31,6 +31,7 @@ import {checkedReference, printable, shownName, storedName} from './text.js';
  * @property {string} addressPrefix
  * @property {string} treasury
  * @property {number} [endsByAnyoneMillis] of a child: from when on its silence lets any member end it
+ * @property {number} [letterDueMillis] of the parent of a checked child: from when on silence may let it end the child
  * @property {string} [problem] why the latest exchange of that peer has failed
  * @property {boolean} [hasDiverged] whether the two ledgers disagree about past payments, as after a restored backup
  */
@@ -108,6 +109,7 @@ async function proved(client, listed) {
       addressPrefix: listed.addressPrefix,
       treasury: listed.treasury,
       ...(listed.endsByAnyone && {endsByAnyoneMillis: Date.parse(listed.endsByAnyone)}),
+      ...(listed.letterDue && {letterDueMillis: Date.parse(listed.letterDue)}),
       ...(listed.diverged && {hasDiverged: true}),
       ...(listed.problem && {problem: printable(listed.problem)})
     }

@@ -150,6 +150,7 @@ function pledgeLines(wallet) {
   const toClaim = async () => open(await (await partnersModule()).claimScreen(wallet));
   /** @type {(text: string, action: HTMLElement) => HTMLElement} */
   const notice = (text, action) => h('section', {class: 'card stack'}, p(text), action);
+  const {obstacle, isLetterDue} = wallet.pledges;
   const isOver = tabs.length > 0 && tabs.every(tab => tab.untilMillis <= Date.now());
   return [
     tabs.length > 0 && button(t(isOver ? 'tabs' : 'payFromTab'), toTabs),
@@ -160,8 +161,8 @@ function pledgeLines(wallet) {
     }),
     unsettled > 0 && p(t('unsettled', {amount: wallet.amount(unsettled)}), 'quiet'),
     ...losses.map(loss => p(t('settledTooLate', loss), 'bad')),
-    wallet.pledges.hasDiverged && p(t('partnerDiverged'), 'bad'),
-    hasStopped && proven?.units !== 0 && notice(t('childStopped'), button(t('claim'), toClaim, 'main')),
+    obstacle ? p(t(obstacle), 'bad') : isLetterDue && p(t('letterDue'), 'bad'),
+    hasStopped && !obstacle && proven?.units !== 0 && notice(t('childStopped'), button(t('claim'), toClaim, 'main')),
     ...silent.map(({network}) => notice(`${network}: ${t('childSilent')}`, button(t('otherClubs'), toClubs)))
   ];
 }
@@ -225,7 +226,7 @@ export function homeScreen(wallet, onSwitch) {
     const ends = tabs.map(tab => [tab.id, tab.untilMillis <= Date.now()]);
     const children = wallet.pledges.children.map(each => [each.id, wallet.pledges.balanceIn(each)]);
     const ledgers = [hasStopped, proven?.units === 0, silent.map(each => each.id), children];
-    showPledges([ends, tillAccount, unsettled, losses, ledgers, wallet.pledges.hasDiverged]);
+    showPledges([ends, tillAccount, unsettled, losses, ledgers, wallet.pledges.obstacle, wallet.pledges.isLetterDue]);
     if (state.textContent !== text) fill(state, text);
     fill(balance, amount);
     balance.classList.toggle('bad', (proven?.units ?? 0) < 0);

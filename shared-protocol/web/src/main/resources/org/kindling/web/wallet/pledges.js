@@ -2,6 +2,7 @@
 import {hex} from '../kindling/index.js';
 import {onDemand} from './modules.js';
 import {hasCode} from './refusals.js';
+import * as storage from './storage.js';
 
 /** @typedef {import('./wallet.js').Wallet} Wallet */
 
@@ -95,9 +96,17 @@ export class Pledges {
     return this.partners.filter(each => each.state === 'open' && nowMillis >= (each.endsByAnyoneMillis ?? Infinity));
   }
 
-  /** Whether this is a checked child whose history differs from its parent's, so that no payment here would count. */
-  get hasDiverged() {
-    return this.partners.some(each => each.hasDiverged && each.isChecked && each.relation === 'parent');
+  /** In a checked child: why no payment here would count. The parent's wallet knows of an end without the child. */
+  get obstacle() {
+    const parent = this.partners.find(each => each.isChecked && each.relation === 'parent');
+    const there = parent && storage.read(parent.fingerprint)?.partners?.find(each => each.id === parent.id);
+    if (there?.state === 'ended' || there?.state === 'decided') return 'childStopped';
+    return parent?.hasDiverged && 'partnerDiverged';
+  }
+
+  /** Whether this is a checked child that its parent may have ended for its silence. */
+  get isLetterDue() {
+    return this.partners.some(each => this.#wallet.nowMillis >= (each.letterDueMillis ?? Infinity));
   }
 
   /** Whether a payment to another ledger is about to arrive; no event tells of that. */

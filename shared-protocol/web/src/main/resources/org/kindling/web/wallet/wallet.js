@@ -308,7 +308,8 @@ export class Wallet {
    *     entry in one transaction; if it gives nothing, nothing is sent
    */
   async send(payload, sender = this.account, along = () => ({})) {
-    demand(!this.pledges.hasDiverged || !(payload.booking || payload.transfer), t('partnerDiverged'));
+    const {obstacle} = this.pledges;
+    if (obstacle) demand(!(payload.booking || payload.transfer), t(obstacle));
     const ticket = hex(random(8));
     const outbox = this.#outboxWith(stored => along(stored, ticket));
     await outbox.add(payload, sender, ticket, this.#finalNonce(this.stored, hex(sender)));

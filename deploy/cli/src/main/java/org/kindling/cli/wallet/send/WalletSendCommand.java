@@ -202,7 +202,7 @@ public final class WalletSendCommand implements Runnable, IgnoredOption.Source {
             if (first.isEmpty()) {
                 if (club.network().branch() == JournalPage.RULES_ID) {
                     dispatch.peer().query(client -> {
-                        Sender.requireSameHistoryAsParent(client);
+                        Sender.checkParent(client, text -> dispatch.printer().message("warning: " + text));
                         return client;
                     });
                 }

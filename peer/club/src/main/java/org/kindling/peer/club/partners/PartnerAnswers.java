@@ -65,7 +65,19 @@ public final class PartnerAnswers {
                 Optional.of(stored.journal())
                         .filter(any -> stored.isChecked())
                         .map(journal -> stored.keepsBalances() ? journal.taken() : journal.length()),
-                Optional.of(true).filter(any -> contact.hasDiverged()));
+                Optional.of(true).filter(any -> contact.hasDiverged()),
+                letterDue(stored, partner, contact));
+    }
+
+    /** After a restart only the last letter with news is known, so this can be too early. */
+    private static Optional<Instant> letterDue(
+            StoredPartner stored, PledgeRegister.Partner partner, Post.Contact contact) {
+        if (!stored.isChecked() || stored.keepsBalances() || stored.stage() != Partnership.Stage.OPEN) {
+            return Optional.empty();
+        }
+        long newsMillis = partner.trusted().charter().orElseThrow().rules().beginOf(stored.seen());
+        long heardMillis = contact.last().map(Instant::toEpochMilli).orElse(Math.max(newsMillis, partner.timeMillis()));
+        return ifSet(heardMillis + stored.silenceMillis());
     }
 
     static ChildAccountsAnswer.Owned account(StoredPartner child, String prefix, PledgeAct.Choice choice) {

@@ -195,6 +195,11 @@ public final class ForkState {
         return replay.state().accounts().isChild();
     }
 
+    /** The names of the checked children that have not ended. */
+    public List<String> runningChildren() {
+        return pledges.runningChildren(replay.state().accounts());
+    }
+
     /**
      * The fork of a network that {@link #hasInherited}.
      *

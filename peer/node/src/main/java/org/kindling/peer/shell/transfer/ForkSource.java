@@ -3,6 +3,7 @@ package org.kindling.peer.shell.transfer;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.function.IntConsumer;
 import org.kindling.files.Draft;
@@ -19,8 +20,9 @@ import org.kindling.protocol.ledger.Height;
  * What a fork takes from the last final block of a peer's ledger, or from its head in a network without validators.
  *
  * @param losses how many things of each service stay behind
+ * @param runningChildren the names of the checked ones
  */
-public record ForkSource(Fork fork, GivenNames names, Map<Class<?>, Long> losses) {
+public record ForkSource(Fork fork, GivenNames names, Map<Class<?>, Long> losses, List<String> runningChildren) {
     /**
      * @param data data directory of the peer, which may be running
      * @param beside a temporary copy of the ledger is made beside this path
@@ -65,6 +67,6 @@ public record ForkSource(Fork fork, GivenNames names, Map<Class<?>, Long> losses
         }
         Map<Class<?>, Long> counts = new HashMap<>();
         losses.forEach((service, loss) -> counts.put(service, loss.count().getAsLong()));
-        return new ForkSource(state.at(System.currentTimeMillis()), state.names(), counts);
+        return new ForkSource(state.at(System.currentTimeMillis()), state.names(), counts, state.runningChildren());
     }
 }

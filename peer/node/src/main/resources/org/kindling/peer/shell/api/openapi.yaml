@@ -2181,6 +2181,7 @@ components:
         checked: {type: boolean, description: "true for a checked child, and for its parent"}
         payments: {type: integer, minimum: 0, description: "of a checked child: how many it has made; in its parent, how many are reported"}
         diverged: {type: boolean, description: "true while the two ledgers disagree about past payments, for partners also after the end; do not pay"}
+        letterDue: {type: string, format: date-time, description: "in a checked child that runs: from when on its silence may let its parent end it"}
       additionalProperties: false
     ForeignMember:
       type: object

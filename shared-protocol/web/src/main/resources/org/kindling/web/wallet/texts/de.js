@@ -872,7 +872,8 @@ export default {
   leaveHow:
     'Was du bei {name} noch hast, kommt sofort zurück. Bleibt die Antwort zu lange aus, endet es für alle ' +
     'Mitglieder, und der Verein zahlt die gemeldeten Guthaben.',
-  leavesBy: 'Kommt bis {time} zurück.',
+  leavesBy: 'Kommt bis {time} zurück, später, wenn der Computer des Vereins aus ist.',
+  letterDue: 'Lange keine Verbindung zum Hauptverein. Zahlungen hier zählen vielleicht nicht.',
   childMayRun: 'Es läuft vielleicht noch. Das Guthaben kommt zurück, sobald der Admin dort es beendet.',
   checkedExitHow:
     'Das beendet jenes Kassenbuch endgültig, für alle Mitglieder. Nach einer Frist werden ihre Guthaben hier ' +

@@ -832,7 +832,8 @@ export default {
   leaveHow:
     'What you have left in {name} comes back at once. If it does not answer in time, it ends for all its members, ' +
     'and this club pays the reported balances.',
-  leavesBy: 'Comes back by {time}.',
+  leavesBy: 'Comes back by {time}, later if the club’s computer is off.',
+  letterDue: 'No connection to the main club for a long time. Payments here may not count.',
   childMayRun: 'It may still run. The balance comes back once its administrator has ended it.',
   checkedExitHow: 'This ends that ledger for good, for all its members. After a notice, their balances are paid here.',
   leaveAtParent: 'Bring it back in your wallet of {name}. A guest asks the treasurer there.',

@@ -844,7 +844,8 @@ export default {
   leaveHow:
     'Lo que te queda en {name} vuelve enseguida. Si no responde a tiempo, se cierra para todos sus miembros, y este ' +
     'club paga los saldos comunicados.',
-  leavesBy: 'Vuelve a más tardar el {time}.',
+  leavesBy: 'Vuelve el {time}, o más tarde si el ordenador del club está apagado.',
+  letterDue: 'Hace mucho que no hay conexión con el club principal. Puede que los pagos no cuenten.',
   childMayRun: 'Puede que siga funcionando. El saldo vuelve cuando su admin lo cierre.',
   checkedExitHow:
     'Esto cierra ese libro para siempre, para todos sus miembros. Tras un plazo, sus saldos se pagan aquí.',

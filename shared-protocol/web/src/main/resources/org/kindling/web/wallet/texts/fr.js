@@ -866,7 +866,8 @@ export default {
   leaveHow:
     'Ce qui vous reste à {name} revient aussitôt. Sans réponse à temps, ce registre prend fin pour tous ses ' +
     'membres, et ce club paie les soldes déclarés.',
-  leavesBy: 'Revient au plus tard le {time}.',
+  leavesBy: 'Revient le {time}, ou plus tard si l’ordinateur du club est éteint.',
+  letterDue: 'Pas de connexion au club principal depuis longtemps. Les paiements peuvent ne pas compter.',
   childMayRun: 'Il fonctionne peut-être encore. Le solde revient dès que son admin y met fin.',
   checkedExitHow: 'Cela met fin à ce registre pour tous ses membres. Après un préavis, leurs soldes sont payés ici.',
   leaveAtParent: 'Récupérez-le dans votre portefeuille de {name}. Un invité s’adresse à son trésorier.',

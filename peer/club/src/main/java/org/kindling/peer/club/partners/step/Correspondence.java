@@ -160,7 +160,7 @@ final class Correspondence {
         String name = partner.open().name();
         return Refusal.is(failure.cause(), PostFailure.Reason.UNKNOWN_PARTNERSHIP)
                 ? "the peer at " + failure.url() + " does not know this partnership; the treasurer of '" + name
-                        + "' has to accept this club's introduction"
+                        + "' has to accept this club's introduction, or to wait for the first blocks of a fork"
                 : "the peer of '" + name + "' at " + failure.url() + " cannot be reached: "
                         + inWords.apply(failure.cause()) + "; ask that club to start it, or for its new address";
     }

@@ -72,6 +72,15 @@ public final class ForkPledges {
         }
     }
 
+    /** The names of the checked children that have not ended. */
+    public List<String> runningChildren(StateView state) {
+        return register.partners().stream()
+                .filter(child -> state.partner(child.pledge()).keepsBalances()
+                        && !state.partner(child.pledge()).status().hasEnded())
+                .map(child -> child.open().name())
+                .toList();
+    }
+
     /** The journals of checked children, and these entries of their accounts. */
     public Stream<Address> checked(StateView state, Function<CheckedAccount, Stream<Address>> entries) {
         List<Address> all = new ArrayList<>(reportedMarks);

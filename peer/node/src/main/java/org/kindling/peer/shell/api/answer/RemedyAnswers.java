@@ -8,6 +8,7 @@ import java.util.stream.Collectors;
 import org.kindling.api.chain.FinalitySummary;
 import org.kindling.peer.boundary.PeerView;
 import org.kindling.peer.boundary.Remedy;
+import org.kindling.peer.core.pledge.PledgeClaims;
 import org.kindling.protocol.Slug;
 
 /** Puts the remedies that the core has chosen into words. */
@@ -62,8 +63,10 @@ final class RemedyAnswers {
             case FORK ->
                 view.head().height().isGenesis() && view.pausedUntilMillis() > 0
                         ? "if the network was created or forked with a wrong clock, do that again with the right one"
-                        : "if none of this is possible, continue in a new network with all final balances, names and"
-                                + " keys: kindling network fork NAME --out NAME";
+                        : PledgeClaims.state(view, view.head().timeMillis()).isChild()
+                                ? "if none of this is possible, an administrator of the parent repays this child: kindling child end NAME WALLET"
+                                : "if none of this is possible, continue in a new network with all final balances, names and"
+                                        + " keys: kindling network fork NAME --out NAME";
             case REJOIN ->
                 "make no payments; list what differs with 'kindling network conflict OTHER', where OTHER is a data"
                         + " directory or an export of the other side; agree which side goes on; run 'kindling network rejoin"

@@ -128,6 +128,11 @@ final class Assignments {
                 }
             }
         }
+        if (found.members().isEmpty() && !isPayment) {
+            // The parts of a name may have a column each.
+            found = new Payers.Found(
+                    payers.meant("", String.join(" ", row.texts().others().values())), false);
+        }
         List<Payers.Member> below = row.texts().details().stream()
                 .filter(any -> !isPayment)
                 .flatMap(detail -> payers.find("", detail).members().stream())

@@ -33,10 +33,13 @@ final class BankList {
      */
     record Entry(BookingRow row, BankRow bank, List<Hash> marks, List<Hash> misread) {
         BankMatching.Traces traces() {
-            BankRow.Transfer transfer = bank.transfer().orElseThrow();
+            return traces(bank.transfer().orElseThrow(), marks);
+        }
+
+        BankMatching.Traces traces(BankRow.Transfer transfer, List<Hash> own) {
             BankRow.Readings others = bank.texts().readings();
             return new BankMatching.Traces(
-                    marks,
+                    own,
                     Stream.concat(Stream.of(transfer.date()), others.days().stream())
                             .toList(),
                     Stream.concat(Stream.of(Math.abs(transfer.units())), others.amounts().stream())

@@ -7,7 +7,6 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -67,9 +66,11 @@ final class Reconciliation {
     private final Map<Integer, Address> byWords = new HashMap<>();
     private final Map<Hash, Integer> misreadLines = new HashMap<>();
     private final Map<Integer, BankEntry> misread = new HashMap<>();
-    private final Map<Integer, LocalDate> failed = new HashMap<>();
+    private final Map<Integer, Transfer> failed = new HashMap<>();
     private final Map<Integer, String> debitKinds = new HashMap<>();
-    private final Set<Integer> foreign = new HashSet<>();
+    /** What to do about each row that concerns a member, and that no answer settles. */
+    private final Map<Integer, String> byHand = new HashMap<>();
+
     private final TreasuryTurn turn;
     private final BankMatching.Wish wish;
     private List<BankEntry> entries = List.of();
@@ -120,14 +121,57 @@ final class Reconciliation {
         });
         for (BankList.Entry entry : all) {
             BankRow row = entry.bank();
-            row.failed().ifPresent(credit -> failed.put(row.line(), credit.date()));
             if (wish.isStrict() && row.standing() == BankRow.Standing.FOREIGN && members.concernsMember(row)) {
-                foreign.add(row.line());
+                byHand.put(
+                        row.line(),
+                        "if it is a member's money, --assign the row of its exchange, or book its worth by hand; then");
             }
         }
         all.forEach(entry -> entry.misread()
                 .forEach(mark -> misreadLines.put(mark, entry.row().line())));
         all.forEach(entry -> entry.marks().forEach(misreadLines::remove));
+        all.forEach(entry -> entry.bank().failed().ifPresent(credit -> addFailed(entry, credit)));
+    }
+
+    private void addFailed(BankList.Entry entry, BankRow.Transfer credit) {
+        int line = entry.row().line();
+        List<Hash> marks =
+                entry.misread().stream().filter(misreadLines::containsKey).toList();
+        BankMatching.Party none = new BankMatching.Party(Optional.empty(), Optional.empty(), /* isAssigned= */ false);
+        Reply ignored = new Reply(BankAnswer.Choice.IGNORED, List.of());
+        failed.put(
+                line,
+                new Transfer(
+                        line,
+                        credit.date(),
+                        credit.units(),
+                        /* isReturn= */ false,
+                        entry.traces(credit, marks),
+                        none,
+                        ignored));
+    }
+
+    /** A failed row whose deposit was taken back counts as an ignored one, so that the journal offsets that. */
+    private void matchFailed(boolean lacksMarks) {
+        Set<Hash> known = entries.stream()
+                .filter(each -> each.begun().isEmpty())
+                .flatMap(each -> each.mark().stream())
+                .collect(Collectors.toSet());
+        failed.forEach((line, row) -> {
+            List<Hash> marks = row.traces().marks();
+            if (marks.stream().anyMatch(known::contains)) {
+                if (!misread.containsKey(line)) {
+                    transfers.put(line, row);
+                }
+            } else if (lacksMarks && marks.stream().anyMatch(mark -> club.isBooked(treasury.account(), mark))) {
+                byHand.put(
+                        line,
+                        "an earlier import has booked it; "
+                                + (isFork()
+                                        ? "take that back by hand; then"
+                                        : "update the peer, and repeat the command, or"));
+            }
+        });
     }
 
     /** Compares the rows with the ledger as it is now. */
@@ -138,7 +182,7 @@ final class Reconciliation {
         boolean readsAll = wish.isStrict() || !stored.isEmpty();
         Stream<LocalDate> days = transfers.values().stream()
                 .map(row -> readsAll || row.units() < 0 && row.member().isPresent() ? LocalDate.EPOCH : row.date());
-        entries = Stream.concat(days, failed.values().stream().map(day -> readsAll ? LocalDate.EPOCH : day))
+        entries = Stream.concat(days, failed.values().stream().map(row -> readsAll ? LocalDate.EPOCH : row.date()))
                 .min(Comparator.naturalOrder())
                 .map(first -> TreasuryEntries.since(first, club, dispatch.peer()))
                 .orElse(List.of());
@@ -151,6 +195,7 @@ final class Reconciliation {
                 .forEach(each -> each.mark().map(misreadLines::get).ifPresent(line -> misread.put(line, each)));
         boolean lacksMarks =
                 isFork() || entries.stream().anyMatch(each -> each.mark().equals(Optional.of(each.id())));
+        matchFailed(lacksMarks);
         BankMatching.Ledger ledger = new BankMatching.Ledger(
                 entries, stored, mark -> lacksMarks && club.isBooked(treasury.account(), mark), forkDay());
         try {
@@ -315,14 +360,10 @@ final class Reconciliation {
         }
         Match match = result.matches().get(row.line());
         Transfer transfer = transfers.get(row.line());
-        if (foreign.contains(row.line())) {
-            return reopened(
-                    row,
-                    row.note()
-                            + "; if it is a member's money, --assign the row of its exchange, or book its worth by hand; then --skip "
-                            + row.line());
+        if (byHand.containsKey(row.line())) {
+            return reopened(row, row.note() + "; " + byHand.get(row.line()) + " --skip " + row.line());
         }
-        if (match == null || transfer == null) {
+        if (match == null || transfer == null || failed.containsKey(row.line()) && is(row.line(), Finding.IGNORED)) {
             return row;
         }
         Optional<BankEntry> cameBack = match.entry()

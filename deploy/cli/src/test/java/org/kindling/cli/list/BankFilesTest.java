@@ -266,6 +266,41 @@ final class BankFilesTest {
         assertThat(told(utf8(file + "16,00"), Map.of())).contains("closing balance is 16.00");
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        Payer;Description;Type;Fee;MCC | Ida Kern;From Savings;TRANSFER;0; | names Ida Kern
+        Description;Given;Family       | Dues;Ida;Kern                     | Ida Kern? If so
+        Description;Brand;Processed as | Ida Kern;VISA;DEBIT               | --payment-kind
+        """)
+    void aCreditWithAnUnclearPayerOrKindIsAQuestion(String headings, String cells, String question) {
+        Assignments members = new Assignments(new Payers(List.of(new Payers.Member("Ida Kern", "kd1i", true))), "kd");
+
+        BankFile file = Lists.bank(utf8("Date;Amount;" + headings + "\n2021-01-13;5;" + cells), Map.of());
+
+        assertThat(file.transfers().map(BankRow.Transfer::units)).containsExactly(500L);
+        assertThat(members.of(file.rows().get(0)).question()).contains(question);
+    }
+
+    @Test
+    void aFailedRowWithoutItsDayOfCompletionKeepsItsMark() {
+        String head =
+                "Started Date;Completed Date;Name;Amount;State\n2021-01-12;2021-01-12;Udo;1;Completed\n2021-01-13;";
+
+        BankFile before = Lists.bank(utf8(head + "2021-01-13;Ben;5;Completed"), Map.of());
+        BankFile after = Lists.bank(utf8(head + ";Ben;5;Reverted"), Map.of());
+
+        assertThat(BankList.read(after, "").get(1).misread())
+                .contains(BankList.read(before, "").get(1).marks().get(0));
+    }
+
+    @Test
+    void onlyOutgoingRowsCostTheFeeOfTheirSource() {
+        byte[] file = utf8("Date;Name;Amount;Source fee amount\n2021-01-13;Ben;5;1\n2021-01-14;Hall;-3;1");
+
+        assertThat(Lists.bank(file, Map.of()).transfers().map(BankRow.Transfer::change))
+                .containsExactly(500L, -400L);
+    }
+
     @Test
     void aRefundedFeeCountsWithoutBalances() {
         BankFile file =

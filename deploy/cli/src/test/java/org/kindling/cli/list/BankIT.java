@@ -813,7 +813,8 @@ final class BankIT {
             String back = club.me()
                     .run("wallet pay-back ~/anna.wallet " + lost + " --wait final")
                     .text();
-            club.play("%s --not-bank %s,%s".formatted(IMPORT, lost, back));
+            club.play("%s --not-bank %s,%s --journal ~/failed.journal".formatted(IMPORT, lost, back));
+            assertThat(directory.resolve("failed.journal")).content().containsPattern("assets:bank +-5.00");
 
             Files.writeString(file, anna + """
                     Failed
@@ -821,8 +822,9 @@ final class BankIT {
                     %1$s,Ben,Payment Refund,-10,EUR,Paid
                     %1$s,Ben,Payment,7,USD,Paid
                     """.formatted(day));
-            club.play(IMPORT
-                    + " --new 3\nout: Payment Refund: … --kind withdrawal … in USD … --skip 5\nerr: 1 booked\nexit: 1");
+            club.play(
+                    IMPORT
+                            + " --reconcile\nout: Payment Refund: … --kind withdrawal … in USD … --skip 5\nerr: 1 booked\nexit: 1");
             String part = club.me()
                     .run("wallet send ~/ben.wallet --to ~/club/founder.wallet=10 --kind withdrawal --wait final")
                     .text();

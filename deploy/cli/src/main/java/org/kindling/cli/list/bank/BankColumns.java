@@ -128,6 +128,8 @@ final class BankColumns {
 
     /** Under "Counterparty" some banks have account numbers, and under "Name" the holder of the account. */
     private void payer() {
+        boolean isOfTeam = !such(at -> BankWords.TEAM.is(headed.heading(at))).isEmpty();
+        keep(Column.PAYER, at -> !isOfTeam || !headed.heading(at).equalsIgnoreCase("payer"));
         for (Column column : List.of(Column.PAYER, Column.PAYEE)) {
             keep(column, at -> !all(at, cell -> !isName(cell)));
             found.put(
@@ -160,13 +162,28 @@ final class BankColumns {
         add(
                 Column.DIRECTION,
                 at -> all(at, isKnown)
+                        && !isKindOfCard(at)
                         && (isFree(at) || (isFilled(at) && values(at).count() > 1))
                         && any(at, cell -> !cell.equals("-")));
         if (of(Column.DIRECTION).isEmpty()) {
             add(
                     Column.DIRECTION,
-                    at -> isFree(at) && !currencies.contains(at) && (any(at, isKnown) || mayBeDirection(at)));
+                    at -> isFree(at)
+                            && !currencies.contains(at)
+                            && !isKindOfCard(at)
+                            && !any(at, BankWords.CARD::is)
+                            && (any(at, isKnown) || mayBeDirection(at)));
         }
+    }
+
+    private boolean isKindOfCard(int at) {
+        return isOfCards() && any(at, cell -> cell.matches("(?i)credit|debit"));
+    }
+
+    /** Whether it lists payments that were taken by card: a column has their brands, and none has balances. */
+    boolean isOfCards() {
+        return of(Column.BALANCE).isEmpty()
+                && !such(at -> !isText(at) && all(at, BankWords.CARD::is)).isEmpty();
     }
 
     private boolean mayBeDirection(int at) {
@@ -194,6 +211,10 @@ final class BankColumns {
         return cell.length() <= AmountColumn.CHARACTERS_MAX
                 && AmountColumn.Written.of(cell).isNegative()
                 && !AmountColumn.Written.of(cell).isZero();
+    }
+
+    static boolean isDay(String cell) {
+        return DAY.matcher(cell).matches();
     }
 
     private static boolean isName(String cell) {

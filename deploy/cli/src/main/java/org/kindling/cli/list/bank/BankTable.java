@@ -30,7 +30,7 @@ final class BankTable {
     private static final String UNCHECKED =
             "; export all rows of one account, name a column of fees with --column fee=NUMBER, or add --column balance=none if some are left out on purpose";
     private static final String GIVEN_BACK =
-            " says that money was given back; export refunds as rows of their own, or --skip the row, and then book the rest by hand, or reverse that part if the row was imported before";
+            " says that money was given back; --skip the row and those of its refunds, and then book the rest by hand, or reverse that part if the row was imported before";
     private static final Pattern NUMBER = Pattern.compile("[^\\d]{0,6}\\d[\\d.,' ’]*[^\\d]{0,6}");
     private static final Pattern STATED_CURRENCY =
             Pattern.compile("(?:^|\\d ?|: ?|\\()([A-Z]{3}|\\p{Sc})(?:\\)|$| ?-?\\d+[.,'])");
@@ -51,6 +51,7 @@ final class BankTable {
     private final List<Integer> refunds;
     private final ProviderKinds kinds;
     private final Optional<Integer> fee;
+    private final Optional<Integer> sendingFee;
     private final List<Integer> states;
     private boolean isComplete = true;
 
@@ -96,10 +97,16 @@ final class BankTable {
                 .filter(at -> !chosen.containsKey(Column.DIRECTION) && isImpact(at, dated))
                 .boxed()
                 .toList();
-        this.kinds = new ProviderKinds(table, dated, this::balance, terms.paymentKinds(), !impacts.isEmpty());
+        this.kinds = new ProviderKinds(
+                table,
+                dated,
+                this::balance,
+                terms.paymentKinds(),
+                !impacts.isEmpty() || !judged.isSigned() && columns.isOfCards());
         this.fee = table.positionsOf(Column.FEE).stream()
                 .findFirst()
                 .or(() -> kinds.fee().filter(any -> !chosen.containsKey(Column.FEE)));
+        this.sendingFee = kinds.headed(BankWords.SENDING_FEE).filter(any -> !chosen.containsKey(Column.FEE));
         // That choice accepts unknown states, and not those that are known to bring no money.
         this.states =
                 Table.NONE.equals(chosen.get(Column.STATUS)) ? columns.states() : table.positionsOf(Column.STATUS);
@@ -146,6 +153,7 @@ final class BankTable {
         LongUnaryOperator likeliest = areFeesSigned ? fee -> -fee : Math::abs;
         List<BankRow> read = withFees(written, likeliest);
         List<String> notes = new ArrayList<>(table.description());
+        fee.filter(any -> !table.has(Column.FEE)).ifPresent(at -> notes.add("the fees are in " + columns.name(at)));
         Optional<Long> opening = Optional.empty();
         Check.argument(
                 rows.stream()
@@ -322,6 +330,14 @@ final class BankTable {
         return states.stream().map(row::at).anyMatch(words::isIn);
     }
 
+    /** A failed row may have lost the day of its completion, and kept that of its start. */
+    private static String dayOfFailure(Table.Row row) {
+        String own = row.cell(Column.DATE);
+        return own.isEmpty()
+                ? row.all().stream().filter(BankColumns::isDay).findFirst().orElse("")
+                : own;
+    }
+
     private BankRow unsettled(Table.Row row, BankRow.Texts texts) {
         try {
             long units = hasState(row, BankWords.FAILED) ? signed(row.cell(money(row))) : 0;
@@ -330,7 +346,7 @@ final class BankTable {
                             row.line(),
                             texts,
                             new BankRow.Transfer(
-                                    dates.date(row.cell(Column.DATE)),
+                                    dates.date(dayOfFailure(row)),
                                     units,
                                     0,
                                     BankWords.id(row.cell(Column.ID)),
@@ -397,7 +413,10 @@ final class BankTable {
                 new BankRow.Transfer(
                         dates.date(row.cell(Column.DATE)),
                         isIncoming ? units : -units,
-                        fee.map(row::at).flatMap(this::balance).orElse(0L),
+                        fee.or(() -> sendingFee.filter(any -> !isIncoming))
+                                .map(row::at)
+                                .flatMap(this::balance)
+                                .orElse(0L),
                         BankWords.id(row.cell(Column.ID)),
                         isReturn));
     }
@@ -499,7 +518,7 @@ final class BankTable {
                 details(index),
                 row.cell(party == Column.PAYER ? Column.PAYEE : Column.PAYER),
                 kinds.unknown(row),
-                earlier.of(row));
+                earlier.of(row, hasState(row, BankWords.FAILED) ? dayOfFailure(row) : ""));
     }
 
     /** The rows without dates below a row, if they have no amounts, or if those add up to its own. */

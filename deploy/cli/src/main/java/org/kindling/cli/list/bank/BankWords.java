@@ -16,14 +16,15 @@ enum BankWords {
             success(ful)?, succeeded, done, ok, approved, reconciled, abgeschlossen, ausgefuhrt, genehmigt,
             bezahlt, terminee?, effectuee?, executee?, acceptee?, comptabilisee?, completad[oa], realizad[oa],
             contabilizad[oa], voltooid, geaccepteerd, completat[oa], contabilizzat[oa], eseguit[oa], utford,
-            udfort"""),
+            udfort, paid ?out, erfolgreich, gezahlt, betaald"""),
     /** States of a row that will bring no money. */
     FAILED("""
             reverted, reversed, declined, denied, failed, rejected, cancell?ed, expired, voided, storniert, abgelehnt,
             fehlgeschlagen, annulee?, refusee?, anulad[oa], rechazad[oa], geweigerd, geannuleerd, mislukt, verlopen"""),
     /** Also those of a row that has brought none yet. */
     UNSETTLED(FAILED, """
-            pending, pdng, processing, scheduled, incomplete, uncaptured, (umsatz )?vorgemerkt, offen, ausstehend,
+            pending, pdng, processing, scheduled, submitted, incomplete, uncaptured,
+            (umsatz )?vorgemerkt, offen, ausstehend,
             en attente, a venir, en cours, pendiente, retenid[oa], in behandeling, in sospeso, reserverat, venter"""),
     RETURN("""
             rue?ck(lastschr|belastung|buchung)[a-z]*, (ls|lastschrift) ?rue?ckgabe, rue?ckgabe lastschrift,
@@ -39,14 +40,20 @@ enum BankWords {
     PAYMENT("""
             ((general|mobile|website|donation|subscription|express checkout|qr code|card|direct credit card) )?payment,
             (payment|donation|money) received, preapproved payment bill user payment, charge, donation, top ?up,
-            deposit, (incoming )?(bank )?transfer, (allgemeine |handy|website ?|spenden|abonnement ?)?zahlung,
-            (paypal )?express zahlung, zahlung erhalten, (eingehende )?(bank)?uberweisung, einzahlung,
+            deposit, incoming (bank )?transfer, (allgemeine |handy|website ?|spenden|abonnement ?)?zahlung,
+            (paypal )?express zahlung, zahlung erhalten, eingehende (bank)?uberweisung, einzahlung, ajout de fonds,
             paiement( (standard|general|mobile|recu|de don|d abonnement|sur site marchand|express checkout))?,
             pago( (general|estandar|recibido|por movil|de donativo|de suscripcion|en sitio web))?"""),
     /** Headings of the kind of a provider's row. */
-    KIND("(transaction )?type, typ, tipo, transaktionstyp, art der transaktion, reporting category"),
+    KIND("(transaction )?type, typ, tipo, transaktions(typ|art), art der transaktion, reporting category"),
     /** Headings under which a provider without such a column has the kind. */
     DESCRIPTION("description, beschreibung, descripcion, descrizione, omschrijving"),
+    /** Beside such a brand, "credit" and "debit" are kinds of cards. */
+    CARD("visa( electron| vpay)?, v ?pay, master ?card, maestro, amex, american express, girocard"),
+    /** Headings of an account for a team, whose "Payer" is the person in the club that has made the transaction. */
+    TEAM("mcc, date started( utc)?"),
+    /** Headings of a fee that only outgoing rows cost the club. */
+    SENDING_FEE("source fee amount"),
     /** Headings of an amount before a provider's fee. */
     GROSS("gross, brutto, bruto?, lordo, avant commission"),
     /** Headings of a column that tells whether a row moves money at all. */

@@ -56,10 +56,11 @@ final class EarlierReadings {
                 terms.order().map(order -> order == DateColumn.Order.YMD ? DateColumn.Order.DMY : order));
     }
 
-    BankRow.Readings of(Table.Row row) {
+    /** @param lostDay stands for an empty date; may be empty */
+    BankRow.Readings of(Table.Row row, String lostDay) {
         return new BankRow.Readings(
                 released.stream()
-                        .map(table -> ifReadable(() -> released(table, row)))
+                        .map(table -> ifReadable(() -> released(table, row, lostDay)))
                         .toList(),
                 days(row.all(), dates),
                 money.stream()
@@ -77,10 +78,11 @@ final class EarlierReadings {
                 .toList();
     }
 
-    private BankRow.Released released(Table table, Table.Row row) {
+    private BankRow.Released released(Table table, Table.Row row, String lostDay) {
+        String day = cell(table, row, Column.DATE);
         String credit = cell(table, row, Column.CREDIT);
         return new BankRow.Released(
-                dates.date(cell(table, row, Column.DATE)),
+                dates.date(day.isEmpty() ? lostDay : day),
                 units(credit.isEmpty() ? cell(table, row, Column.AMOUNT) : credit),
                 List.of(
                         Words.stable(cell(table, row, Column.PAYER)),

@@ -21,26 +21,27 @@ final class ProviderKinds {
 
     private final Table table;
     private final Set<String> named;
+    private final Optional<Integer> kind;
     private final Optional<Integer> column;
     private final Optional<Integer> fee;
     private final boolean isOfProvider;
 
     /**
      * @param named the kinds that the user calls payments
-     * @param hasImpacts whether a column tells which rows move money
+     * @param hasOtherSigns whether a column tells which rows move money, or the brands of cards
      */
     ProviderKinds(
             Table table,
             List<Table.Row> dated,
             Function<String, Optional<Long>> number,
             Set<String> named,
-            boolean hasImpacts) {
+            boolean hasOtherSigns) {
         this.table = table;
         this.named = named;
-        Optional<Integer> kind = headed(BankWords.KIND);
+        this.kind = headed(BankWords.KIND);
         this.column = kind.or(() -> headed(BankWords.DESCRIPTION));
         this.fee = table.positionsOf(Column.AMOUNT).stream().findFirst().flatMap(at -> feeAfter(at, dated, number));
-        this.isOfProvider = hasImpacts
+        this.isOfProvider = hasOtherSigns
                 || table.has(Column.FEE) && kind.isPresent()
                 || BankWords.GROSS.is(table.heading(Column.AMOUNT))
                 || fee.isPresent();
@@ -57,13 +58,14 @@ final class ProviderKinds {
 
     /** The kind of a row that may be no payment; empty text if no known column names it. */
     Optional<String> unknown(Table.Row row) {
-        boolean isPayment = column.map(row::at)
-                .map(kind -> BankWords.PAYMENT.is(kind) || named.contains(kind))
-                .orElseGet(() -> row.all().stream().anyMatch(cell -> !cell.isEmpty() && named.contains(cell)));
+        boolean isPayment = column.map(row::at).filter(BankWords.PAYMENT::is).isPresent()
+                || kind.map(at -> List.of(row.at(at))).orElseGet(row::all).stream()
+                        .anyMatch(cell -> !cell.isEmpty() && named.contains(cell));
         return Optional.of(column.map(row::at).orElse("")).filter(any -> isOfProvider && !isPayment);
     }
 
-    private Optional<Integer> headed(BankWords words) {
+    /** The first column with such a heading. */
+    Optional<Integer> headed(BankWords words) {
         return IntStream.range(0, table.width())
                 .filter(at -> words.is(table.heading(at)))
                 .boxed()

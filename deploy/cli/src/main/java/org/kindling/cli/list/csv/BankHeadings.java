@@ -56,6 +56,7 @@ final class BankHeadings {
         add(Column.CURRENCY, """
             target currency, ccy, currency code, whg, wahrung der karte, monn, monnaie, munt, moeda, waluta, mena,
             mena uctu""");
+        add(Column.FEE, "transaction fee");
         add(Column.STATUS, "stato, transaction status");
         add(Column.BALANCE, """
             runningbalance, running bal, account balance, accountbalance, saldo nach buchung, guthaben,

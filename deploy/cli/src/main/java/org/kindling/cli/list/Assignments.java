@@ -124,7 +124,8 @@ final class Assignments {
                     return Assignment.asking("column " + other.getKey() + " names " + member.name()
                             + "; if that is the payer, add --column "
                             + (Payers.isGuess(member, other.getValue(), "") ? "reference=" : "payer=")
-                            + other.getKey() + "; or decide with --assign " + row.line() + "=MEMBER");
+                            + other.getKey() + "; or decide with --assign " + row.line() + "=MEMBER or --ignore "
+                            + row.line());
                 }
             }
         }

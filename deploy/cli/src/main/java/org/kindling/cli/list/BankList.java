@@ -65,8 +65,12 @@ final class BankList {
 
     private Entry withMisread(Entry entry) {
         BankRow row = entry.bank();
-        if (row.failed().isPresent()) {
-            return new Entry(entry.row(), row, entry.marks(), marks(row.failed().get(), row.texts()));
+        if (!row.failed().isEmpty()) {
+            List<Hash> all = new ArrayList<>();
+            for (int days = 0; days < row.failed().size(); days++) {
+                all.addAll(marks(row.failed().get(days), row.texts(), days));
+            }
+            return new Entry(entry.row(), row, entry.marks(), all);
         }
         return entry.row().state() != RowState.SKIPPED || row.isUnsettled()
                 ? entry
@@ -74,7 +78,9 @@ final class BankList {
                         entry.row(),
                         row,
                         entry.marks(),
-                        released(row.texts()).stream().flatMap(Optional::stream).toList());
+                        released(row.texts(), 0).stream()
+                                .flatMap(Optional::stream)
+                                .toList());
     }
 
     private Entry entry(BankRow row) {
@@ -82,7 +88,7 @@ final class BankList {
             return without(row, row.isBad() ? RowState.BAD : RowState.SKIPPED, row.cause(), List.of());
         }
         BankRow.Transfer transfer = row.transfer().get();
-        List<Hash> all = marks(transfer, row.texts());
+        List<Hash> all = marks(transfer, row.texts(), 0);
         Integer first = firstLines.putIfAbsent(List.of(transfer, row.texts()), row.line());
         if (first != null && !transfer.id().isEmpty() && file.opening().isEmpty()) {
             return without(row, RowState.BAD, "it repeats line " + first + ", with the same id", List.of());
@@ -105,10 +111,10 @@ final class BankList {
     }
 
     /** By the bank's id, by the columns that are read, and by those that a34d8bc read. */
-    private List<Hash> marks(BankRow.Transfer transfer, BankRow.Texts texts) {
+    private List<Hash> marks(BankRow.Transfer transfer, BankRow.Texts texts, int daysLater) {
         String money = transfer.date() + "\n" + transfer.units();
         List<Hash> all = new ArrayList<>(List.of(marks.next("transfer", money, String.join("\n", stable(texts)))));
-        List<Optional<Hash>> readings = transfer.units() > 0 ? released(texts) : List.of();
+        List<Optional<Hash>> readings = transfer.units() > 0 ? released(texts, daysLater) : List.of();
         for (int at = 0; at < readings.size(); at++) {
             int rank = readsAsReleased && at == 0 ? 0 : all.size();
             readings.get(at).ifPresent(mark -> all.add(rank, mark));
@@ -125,12 +131,14 @@ final class BankList {
     }
 
     /** The mark of each reading. */
-    private List<Optional<Hash>> released(BankRow.Texts texts) {
+    private List<Optional<Hash>> released(BankRow.Texts texts, int daysLater) {
         List<Optional<Hash>> all = new ArrayList<>();
         for (Optional<BankRow.Released> reading : texts.readings().released()) {
             Marks counted = releasedMarks.computeIfAbsent(all.size(), any -> new Marks());
-            all.add(reading.map(read ->
-                    counted.next("deposit", read.date() + "\n" + read.units(), String.join("\n", read.texts()))));
+            all.add(reading.map(read -> counted.next(
+                    "deposit",
+                    read.date().plusDays(daysLater) + "\n" + read.units(),
+                    String.join("\n", read.texts()))));
         }
         return all;
     }

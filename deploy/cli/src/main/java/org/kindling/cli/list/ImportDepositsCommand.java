@@ -304,6 +304,18 @@ final class ImportDepositsCommand implements Runnable {
                                     + " --same LINE=ID if it is a row, --not-here ID (or 'all') if it belongs to another file or account, or --not-bank ID if it is cash, or a corrected mistake of this account and these days")
                     .because("journals-differ");
         }
+        Set<Integer> unread =
+                file.rows().stream().filter(BankRow::isBad).map(BankRow::line).collect(Collectors.toSet());
+        if (!unread.isEmpty()) {
+            throw new CommandFailed(
+                            ExitCode.FAILED,
+                            "wrote '" + target + "' without balances, and without what is not understood: "
+                                    + BookingRow.lines(rows.stream()
+                                            .filter(row -> unread.contains(row.line()))
+                                            .toList())
+                                    + "; enter there by hand what of that has moved money")
+                    .because("rows-left-out");
+        }
         dispatch.printer()
                 .message("wrote '" + target + (differences.isEmpty() ? "'; " : "'; but for the bookings above, ")
                         + BankJournal.closing(file, account, unit)

@@ -130,7 +130,7 @@ final class Reconciliation {
         all.forEach(entry -> entry.misread()
                 .forEach(mark -> misreadLines.put(mark, entry.row().line())));
         all.forEach(entry -> entry.marks().forEach(misreadLines::remove));
-        all.forEach(entry -> entry.bank().failed().ifPresent(credit -> addFailed(entry, credit)));
+        all.forEach(entry -> entry.bank().failed().stream().findFirst().ifPresent(credit -> addFailed(entry, credit)));
     }
 
     private void addFailed(BankList.Entry entry, BankRow.Transfer credit) {
@@ -203,6 +203,11 @@ final class Reconciliation {
         } catch (IllegalArgumentException e) {
             throw new CommandFailed(ExitCode.USAGE, e.getMessage() + "; nothing was changed", e);
         }
+        // The deposit of a failed row may stand for its retry.
+        result.matches().values().stream()
+                .filter(match -> match.finding() == Finding.SAME && !misread.isEmpty())
+                .flatMap(match -> match.shares().stream())
+                .forEach(share -> misread.values().remove(share.entry()));
     }
 
     /** The bank may be in any zone. */
@@ -239,6 +244,8 @@ final class Reconciliation {
         int number = BankAnswer.in(written).size();
         List<Payload.Ask> asks = new ArrayList<>();
         List<BankAnswer> answers = new ArrayList<>(result.answers());
+        // A successful retry would inherit the mark of a failed row, and with it the answer.
+        answers.removeIf(answer -> failed.containsKey(misreadLines.getOrDefault(answer.subject(), 0)));
         answers.addAll(writesJournal ? balance().claims() : List.of());
         for (BankAnswer answer : answers) {
             // An interrupted answer gets its serial again, and only its missing pieces are sent.
@@ -350,11 +357,17 @@ final class Reconciliation {
     BookingRow explained(BookingRow row) {
         if (isMisread(row.line())) {
             BankEntry entry = Objects.requireNonNull(misread.get(row.line()));
+            boolean hasFailed = failed.containsKey(row.line());
             return reopened(
                     row,
-                    (failed.containsKey(row.line()) ? "an earlier import" : "release 0.4")
+                    (hasFailed ? "an earlier import" : "release 0.4")
                             + " has booked this row, which brought no money, as "
                             + words(new Share(entry, entry.units(), /* isInBank= */ true)) + "; "
+                            + (hasFailed ? "if that is a successful retry, --skip " + row.line() + "; otherwise " : "")
+                            + (hasFailed && canReverse()
+                                    ? "run: kindling treasury reverse WALLET "
+                                            + entry.id().hex() + "; if that is refused, "
+                                    : "")
                             + payBack(entry) + "; if it was taken back in another way, also "
                             + (transfers.containsKey(row.line()) ? "--ignore " : "--skip ") + row.line());
         }

@@ -286,7 +286,7 @@ final class BankFilesTest {
         String head =
                 "Started Date;Completed Date;Name;Amount;State\n2021-01-12;2021-01-12;Udo;1;Completed\n2021-01-13;";
 
-        BankFile before = Lists.bank(utf8(head + "2021-01-13;Ben;5;Completed"), Map.of());
+        BankFile before = Lists.bank(utf8(head + "2021-01-15;Ben;5;Completed"), Map.of());
         BankFile after = Lists.bank(utf8(head + ";Ben;5;Reverted"), Map.of());
 
         assertThat(BankList.read(after, "").get(1).misread())
@@ -299,6 +299,27 @@ final class BankFilesTest {
 
         assertThat(Lists.bank(file, Map.of()).transfers().map(BankRow.Transfer::change))
                 .containsExactly(500L, -400L);
+    }
+
+    @Test
+    void aCreditThatQuotesAnEqualDebitHasComeBack() {
+        BankFile file = Lists.bank(utf8("""
+                Date;Text;Amount
+                2021-01-13;To Ben Ott;-5
+                2021-01-14;Vissza: To Ben Ott;5
+                2021-01-15;From Ben Ott;5
+                """), Map.of());
+
+        assertThat(file.transfers().map(BankRow.Transfer::isReturn)).containsExactly(false, true, false);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"Direction;Amount;Fee;Paid, in;9;1;8, out;9;1;8, -800", "Money In;Money Out;Fee, 8;;, ;;-1, -100"})
+    void aFeeCountsOnceAlsoInAPayoutOrAlone(String headings, String first, String second, long change) {
+        byte[] file = utf8("Date;Name;" + headings + "\n2021-01-13;Ben;" + first + "\n2021-01-14;Bank;" + second);
+
+        assertThat(Lists.bank(file, Map.of()).transfers().map(BankRow.Transfer::change))
+                .containsExactly(800L, change);
     }
 
     @Test

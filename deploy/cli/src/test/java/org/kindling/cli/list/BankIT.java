@@ -816,6 +816,11 @@ final class BankIT {
             club.play("%s --not-bank %s,%s --journal ~/failed.journal".formatted(IMPORT, lost, back));
             assertThat(directory.resolve("failed.journal")).content().containsPattern("assets:bank +-5.00");
 
+            Files.writeString(file, anna + "Failed\n" + day + ",Anna,Payment,5,EUR,Paid");
+            club.play(IMPORT + " --reconcile\nout: money is missing\nexit: 1");
+            Files.writeString(file, anna + "Failed\n" + day + ",Udo,Payment,9,EUR,Refunded");
+            club.play(IMPORT + " --skip 3 --journal ~/part.journal\nerr: not understood: line 3\nexit: 1");
+
             Files.writeString(file, anna + """
                     Failed
                     %1$s,Ben,Payment,22,EUR,Paid

@@ -6,8 +6,10 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -16,15 +18,10 @@ import java.util.stream.Stream;
  *
  * @param line of a table; in CAMT, the number of the transaction
  * @param cause why it has no transfer, or one that only moves the balance; otherwise empty text
- * @param failed the credit that an earlier export may have shown as completed
+ * @param failed the credit that an earlier export may have shown as completed, for each day that it may have had
  */
 public record BankRow(
-        int line,
-        Texts texts,
-        Optional<Transfer> transfer,
-        String cause,
-        Standing standing,
-        Optional<Transfer> failed) {
+        int line, Texts texts, Optional<Transfer> transfer, String cause, Standing standing, List<Transfer> failed) {
     private static final String UNSETTLED = "pending or cancelled";
 
     /** Why a row may concern a member, although it has no transfer. */
@@ -35,7 +32,7 @@ public record BankRow(
     }
 
     private BankRow(int line, Texts texts, Optional<Transfer> transfer, String cause, Standing standing) {
-        this(line, texts, transfer, cause, standing, Optional.empty());
+        this(line, texts, transfer, cause, standing, List.of());
     }
 
     /** Whether it is not understood. */
@@ -108,8 +105,8 @@ public record BankRow(
         return ignored(line, texts, UNSETTLED);
     }
 
-    static BankRow failed(int line, Texts texts, Transfer credit) {
-        return new BankRow(line, texts, Optional.empty(), UNSETTLED, Standing.UNDERSTOOD, Optional.of(credit));
+    static BankRow failed(int line, Texts texts, List<Transfer> credits) {
+        return new BankRow(line, texts, Optional.empty(), UNSETTLED, Standing.UNDERSTOOD, credits);
     }
 
     public boolean isUnsettled() {
@@ -182,6 +179,29 @@ public record BankRow(
                 });
         return rows.stream()
                 .map(row -> released.contains(row.line) ? row.asReturn() : row)
+                .toList();
+    }
+
+    /** A bank gives a payment back, in any language, as a credit with its party and amount, and words before its text. */
+    static List<BankRow> withRebounds(List<BankRow> rows) {
+        Map<List<?>, NavigableMap<LocalDate, String>> debits = new HashMap<>();
+        for (BankRow row : rows) {
+            if (row.transfer.isPresent()
+                    && row.money().units() < 0
+                    && !row.isReturn()
+                    && !row.texts.text().isEmpty()) {
+                debits.computeIfAbsent(List.of(row.texts.party(), -row.money().units()), any -> new TreeMap<>())
+                        .put(row.money().date(), row.texts.text());
+            }
+        }
+        return rows.stream()
+                .map(row -> row.transfer
+                        .filter(money -> money.fee() == 0)
+                        .map(money -> debits.get(List.of(row.texts.party(), money.units())))
+                        .map(byDay -> byDay.floorEntry(row.money().date()))
+                        .filter(debit -> row.texts.text().indexOf(debit.getValue()) > 0)
+                        .map(debit -> row.asReturn())
+                        .orElse(row))
                 .toList();
     }
 

@@ -1,5 +1,6 @@
 package org.kindling.cli.list.bank;
 
+import java.time.LocalDate;
 import java.time.Year;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
@@ -27,6 +28,7 @@ import org.kindling.protocol.Printable;
 /** Reads a bank's table. A row is a transfer only if its date, state, currency and direction are established. */
 final class BankTable {
     private static final List<Column> MONEY = List.of(Column.AMOUNT, Column.CREDIT, Column.DEBIT);
+    private static final int COMPLETION_DAYS_MAX = 7;
     private static final String UNCHECKED =
             "; export all rows of one account, name a column of fees with --column fee=NUMBER, or add --column balance=none if some are left out on purpose";
     private static final String GIVEN_BACK =
@@ -184,7 +186,7 @@ final class BankTable {
                         ? table.positionsOf(column).toString()
                         : Words.stable(table.heading(column)))
                 .collect(Collectors.joining(" "));
-        List<BankRow> all = BankRow.withPartiesOfReturns(read, List.of());
+        List<BankRow> all = BankRow.withRebounds(BankRow.withPartiesOfReturns(read, List.of()));
         boolean isOfProvider = table.has(Column.FEE) || kinds.isOfProvider();
         return new BankFile(
                 isOfProvider ? BankRow.withReleases(all, kinds.isOfProvider()) : all, opening, source, notes);
@@ -341,17 +343,17 @@ final class BankTable {
     private BankRow unsettled(Table.Row row, BankRow.Texts texts) {
         try {
             long units = hasState(row, BankWords.FAILED) ? signed(row.cell(money(row))) : 0;
-            return units > 0
-                    ? BankRow.failed(
-                            row.line(),
-                            texts,
-                            new BankRow.Transfer(
-                                    dates.date(dayOfFailure(row)),
-                                    units,
-                                    0,
-                                    BankWords.id(row.cell(Column.ID)),
-                                    /* isReturn= */ false))
-                    : BankRow.unsettled(row.line(), texts);
+            if (units <= 0) {
+                return BankRow.unsettled(row.line(), texts);
+            }
+            LocalDate first = dates.date(dayOfFailure(row));
+            return BankRow.failed(
+                    row.line(),
+                    texts,
+                    first.datesUntil(first.plusDays(row.cell(Column.DATE).isEmpty() ? COMPLETION_DAYS_MAX : 1))
+                            .map(day -> new BankRow.Transfer(
+                                    day, units, 0, BankWords.id(row.cell(Column.ID)), /* isReturn= */ false))
+                            .toList());
         } catch (IllegalArgumentException unreadable) {
             return BankRow.unsettled(row.line(), texts);
         }
@@ -364,7 +366,7 @@ final class BankTable {
             return BankRow.ignored(row.line(), texts, "no transaction");
         }
         Check.argument(
-                hasAmount(row),
+                hasAmount(row) || number(row, fee) != 0,
                 "no amount; if another column has it, name that with --column debit=NUMBER or credit=NUMBER");
         if (movesNoMoney(row)) {
             return BankRow.ignored(row.line(), texts, "it does not change the balance");
@@ -403,6 +405,20 @@ final class BankTable {
             requireNoRefund(row);
         }
         long units = Math.abs(signed(row.cell(money)));
+        long charged = number(row, fee.or(() -> sendingFee.filter(any -> !isIncoming)));
+        // A payout without a sign repeats the amount and the fee of its sale, and takes only the net amount.
+        if (!isIncoming
+                && !judged.isSigned()
+                && charged > 0
+                && units - charged
+                        == number(
+                                row,
+                                fee.map(at -> at + 1)
+                                        .filter(at -> !table.positionsOf(Column.BALANCE)
+                                                .contains(at)))) {
+            units -= charged;
+            charged = 0;
+        }
         boolean isReturn = isAgainstColumn
                 || isIncoming && row.all().stream().anyMatch(BankWords.RELEASE::isIn)
                 || BankWords.RETURN.isIn(
@@ -413,12 +429,14 @@ final class BankTable {
                 new BankRow.Transfer(
                         dates.date(row.cell(Column.DATE)),
                         isIncoming ? units : -units,
-                        fee.or(() -> sendingFee.filter(any -> !isIncoming))
-                                .map(row::at)
-                                .flatMap(this::balance)
-                                .orElse(0L),
+                        charged,
                         BankWords.id(row.cell(Column.ID)),
                         isReturn));
+    }
+
+    /** 0 without one. */
+    private long number(Table.Row row, Optional<Integer> column) {
+        return column.map(row::at).flatMap(this::balance).orElse(0L);
     }
 
     private boolean movesNoMoney(Table.Row row) {

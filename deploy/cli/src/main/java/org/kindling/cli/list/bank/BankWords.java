@@ -23,19 +23,20 @@ enum BankWords {
             fehlgeschlagen, annulee?, refusee?, anulad[oa], rechazad[oa], geweigerd, geannuleerd, mislukt, verlopen"""),
     /** Also those of a row that has brought none yet. */
     UNSETTLED(FAILED, """
-            pending, pdng, processing, scheduled, submitted, incomplete, uncaptured,
+            pending, pdng, processing, scheduled, submitted, open, incomplete, uncaptured,
             (umsatz )?vorgemerkt, offen, ausstehend,
             en attente, a venir, en cours, pendiente, retenid[oa], in behandeling, in sospeso, reserverat, venter"""),
     RETURN("""
             rue?ck(lastschr|belastung|buchung)[a-z]*, (ls|lastschrift) ?rue?ckgabe, rue?ckgabe lastschrift,
             retoure, storno, stornering, terugboeking, chargeback, reversal,
             (returned|unpaid) (direct debit|debit|dd|payment|item|cheque|check),
-            (ach|debit|payment) return(ed)?, rejet, impaye, recibo devuelto, devolucion (de )?recibo, insoluto"""),
-    /** Money that a provider has held back, and that a member has paid before. */
+            (ach|debit|payment) return(ed)?, rejet, impaye, recibo devuelto, devolucion (de )?recibo, insoluto,
+            estorno"""),
+    /** In a credit: money that a provider has held back, or that has come back. */
     RELEASE("""
             (payment|hold|reserve) release, cancellation of hold, reversal of [a-z ]*hold, zahlungsfreigabe,
             (freigabe|aufhebung) [a-z ]*einbehalt[a-z]*, deblocage, annulation de [a-z ]*suspension, liberacion de,
-            cancelacion de [a-z ]*retencion, vrijgave, sblocco"""),
+            cancelacion de [a-z ]*retencion, vrijgave, sblocco, devolucao, zwrot, retour, retur, palautus"""),
     /** Kinds of a provider's credits that bring new money. */
     PAYMENT("""
             ((general|mobile|website|donation|subscription|express checkout|qr code|card|direct credit card) )?payment,

@@ -150,6 +150,9 @@ final class NetworkForkCommand implements Runnable {
                         taken.unexplained(),
                         source.losses().getOrDefault(FileService.class, 0L),
                         source.losses().getOrDefault(TopicService.class, 0L)));
+        if (!source.runningChildren().isEmpty()) {
+            printer.message("warning: stop all peers of the old network now, because its checked child still runs");
+        }
     }
 
     private static List<LeftBehind> leftBehind(ForkSource source) {

@@ -259,8 +259,8 @@ final class ChildExitCommand implements Runnable {
     private void requireAsked(String child, ExitPlan.StillRuns runs) {
         String risk = "'" + child + "' "
                 + (runs.until().isPresent()
-                        ? "still makes blocks as far as this peer knows"
-                        : "is silent, but can resume")
+                        ? "still makes blocks or has had no time to call this peer"
+                        : "may still run, or resume")
                 + ", and does not believe a fork that it has ended, so its accounts can spend there what they get here";
         if (isEvenIfRunning) {
             dispatch.printer().message("warning: " + risk);

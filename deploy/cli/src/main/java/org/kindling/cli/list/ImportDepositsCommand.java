@@ -148,6 +148,7 @@ final class ImportDepositsCommand implements Runnable {
         Assignments members = new Assignments(
                 Payers.of(club, Roster.of(dispatch.peer(), dispatch.printer()).invitedNames()),
                 club.words().prefix());
+        members.notePayouts(file);
         assignments.forEach(text -> members.add(text, file, club, dispatch.printer()));
         TreasuryTurn turn = new TreasuryTurn(dispatch, club, actor);
         boolean isAttended = Terminal.isAttached()

@@ -360,13 +360,14 @@ final class Reconciliation {
             boolean hasFailed = failed.containsKey(row.line());
             return reopened(
                     row,
-                    (hasFailed ? "an earlier import" : "release 0.4")
-                            + " has booked this row, which brought no money, as "
+                    (hasFailed ? "an earlier import may have" : "release 0.4 has")
+                            + " booked this row, which brought no money, as "
                             + words(new Share(entry, entry.units(), /* isInBank= */ true)) + "; "
                             + (hasFailed ? "if that is a successful retry, --skip " + row.line() + "; otherwise " : "")
                             + (hasFailed && canReverse()
                                     ? "run: kindling treasury reverse WALLET "
-                                            + entry.id().hex() + "; if that is refused, "
+                                            + entry.id().hex()
+                                            + ", and then add --not-bank with the id of that; if it is refused, "
                                     : "")
                             + payBack(entry) + "; if it was taken back in another way, also "
                             + (transfers.containsKey(row.line()) ? "--ignore " : "--skip ") + row.line());

@@ -27,6 +27,7 @@ import org.kindling.cli.list.bank.BankRow;
 import org.kindling.cli.list.csv.Column;
 import org.kindling.cli.list.csv.DateColumn;
 import org.kindling.protocol.crypto.Hash;
+import org.kindling.protocol.ledger.Address;
 
 /** What is refused of a bank's table, and the formats other than CSV. */
 final class BankFilesTest {
@@ -302,15 +303,43 @@ final class BankFilesTest {
     }
 
     @Test
-    void aCreditThatQuotesAnEqualDebitHasComeBack() {
+    void aCreditThatEqualsARecentPaymentToItsMemberIsAQuestion() {
+        String ben = new Address(Hash.ZERO.bytes().slice(0, Address.SIZE)).text("kd");
+        Assignments members = new Assignments(new Payers(List.of(new Payers.Member("Ben Ott", ben, true))), "kd");
         BankFile file = Lists.bank(utf8("""
-                Date;Text;Amount
-                2021-01-13;To Ben Ott;-5
-                2021-01-14;Vissza: To Ben Ott;5
-                2021-01-15;From Ben Ott;5
+                Date;Name;Amount
+                2021-01-13;Ben Ott;-5
+                2021-01-14;Ben Ott;5
+                2021-01-14;Ben Ott;6
+                2021-03-15;Ben Ott;5
                 """), Map.of());
 
-        assertThat(file.transfers().map(BankRow.Transfer::isReturn)).containsExactly(false, true, false);
+        members.notePayouts(file);
+
+        assertThat(file.rows())
+                .extracting(row -> members.of(row).member().isPresent())
+                .containsExactly(true, false, true, true);
+        assertThat(members.of(file.rows().get(1)).question()).contains("2021-01-13 may have come back");
+    }
+
+    @Test
+    void aColumnOfDebitsIsOutgoingAlsoBesideOneOfAmounts() {
+        byte[] file = utf8("Date;Name;Ki;Be\n2021-01-13;Ben;;5\n2021-01-14;Anna;7;");
+
+        assertThat(told(file, Map.of(Column.AMOUNT, "4", Column.DEBIT, "3"))).isEqualTo("500 -700");
+    }
+
+    @Test
+    void datedRowsOfBalancesAreNoTransfers() {
+        byte[] file = utf8("""
+                Date;Text;Amount
+                2021-01-12;Saldo Anterior;10
+                2021-01-13;Ben;5
+                2021-01-13;Saldo do dia;15
+                2021-01-14;S A L D O;15
+                """);
+
+        assertThat(Lists.bank(file, Map.of()).closing()).contains(1_500L);
     }
 
     @ParameterizedTest

@@ -74,6 +74,7 @@ final class BankColumns {
         boolean isSigned = of(Column.CREDIT).stream()
                         .anyMatch(at ->
                                 !of(Column.DEBIT).isEmpty() || of(Column.AMOUNT).isEmpty())
+                || of(Column.DEBIT).stream().anyMatch(at -> any(at, cell -> cell.matches(".*[1-9].*")))
                 || of(Column.AMOUNT).stream().anyMatch(at -> any(at, BankColumns::isNegative));
         directions(isSigned, currencies);
         List<Integer> others = such(at -> isFree(at)

@@ -6,10 +6,8 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -179,29 +177,6 @@ public record BankRow(
                 });
         return rows.stream()
                 .map(row -> released.contains(row.line) ? row.asReturn() : row)
-                .toList();
-    }
-
-    /** A bank gives a payment back, in any language, as a credit with its party and amount, and words before its text. */
-    static List<BankRow> withRebounds(List<BankRow> rows) {
-        Map<List<?>, NavigableMap<LocalDate, String>> debits = new HashMap<>();
-        for (BankRow row : rows) {
-            if (row.transfer.isPresent()
-                    && row.money().units() < 0
-                    && !row.isReturn()
-                    && !row.texts.text().isEmpty()) {
-                debits.computeIfAbsent(List.of(row.texts.party(), -row.money().units()), any -> new TreeMap<>())
-                        .put(row.money().date(), row.texts.text());
-            }
-        }
-        return rows.stream()
-                .map(row -> row.transfer
-                        .filter(money -> money.fee() == 0)
-                        .map(money -> debits.get(List.of(row.texts.party(), money.units())))
-                        .map(byDay -> byDay.floorEntry(row.money().date()))
-                        .filter(debit -> row.texts.text().indexOf(debit.getValue()) > 0)
-                        .map(debit -> row.asReturn())
-                        .orElse(row))
                 .toList();
     }
 

@@ -186,7 +186,7 @@ final class BankTable {
                         ? table.positionsOf(column).toString()
                         : Words.stable(table.heading(column)))
                 .collect(Collectors.joining(" "));
-        List<BankRow> all = BankRow.withRebounds(BankRow.withPartiesOfReturns(read, List.of()));
+        List<BankRow> all = BankRow.withPartiesOfReturns(read, List.of());
         boolean isOfProvider = table.has(Column.FEE) || kinds.isOfProvider();
         return new BankFile(
                 isOfProvider ? BankRow.withReleases(all, kinds.isOfProvider()) : all, opening, source, notes);

@@ -36,7 +36,8 @@ enum BankWords {
     RELEASE("""
             (payment|hold|reserve) release, cancellation of hold, reversal of [a-z ]*hold, zahlungsfreigabe,
             (freigabe|aufhebung) [a-z ]*einbehalt[a-z]*, deblocage, annulation de [a-z ]*suspension, liberacion de,
-            cancelacion de [a-z ]*retencion, vrijgave, sblocco, devolucao, zwrot, retour, retur, palautus"""),
+            cancelacion de [a-z ]*retencion, vrijgave, sblocco, devolucao, zwrot, retour, retur, palautus,
+            devolvid[oa], devuelt[oa], reembolso, return(ed)?, rue?ck(ue?berweisung|gabe)"""),
     /** Kinds of a provider's credits that bring new money. */
     PAYMENT("""
             ((general|mobile|website|donation|subscription|express checkout|qr code|card|direct credit card) )?payment,
@@ -73,8 +74,9 @@ enum BankWords {
             letzter kontostand"""),
     CLOSING("""
             (endsaldo|schlusssaldo|neuer (kontostand|saldo)|eindsaldo|saldo finale?)( [0-9 ]+)?,
-            (closing|ending) balance( as of)?[0-9 ]*, solde final, nouveau solde, likutis pabaigai, kontostand"""),
-    TURNOVER("turnover, umsatztotal, apyvarta"),
+            (closing|ending) balance( as of)?[0-9 ]*, solde final, nouveau solde, likutis pabaigai, kontostand,
+            s a l d o"""),
+    TURNOVER("turnover, umsatztotal, apyvarta, saldo do dia"),
     BALANCE("[a-z]*(kontostand|saldo), solde, balance, keine umsatze, no transactions"),
     /** In the heading of what was paid before an exchange. */
     FOREIGN("fremd[a-z]*, foreign, origin[a-z]*, ursprung[a-z]*, local, oorspr, etrangere, extranjera"),

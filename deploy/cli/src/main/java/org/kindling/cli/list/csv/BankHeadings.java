@@ -35,10 +35,10 @@ final class BankHeadings {
             avant commission""");
         add(Column.CREDIT, """
             deposit amount, amount credit, inflow, in, gutschriften, gutschriftsbetrag, rechnungsbetrag eingehend,
-            bij, accrediti, accredito, entrate, avere, inn pa konto""");
+            bij, accrediti, accredito, entrate, avere, inn pa konto, deposit amt""");
         add(Column.DEBIT, """
             withdrawal amount, amount debit, outflow, out, belastungen, belastungsbetrag,
-            rechnungsbetrag ausgehend, debet, af, addebiti, addebito, uscite, dare, ut fra konto""");
+            rechnungsbetrag ausgehend, debet, af, addebiti, addebito, uscite, dare, ut fra konto, withdrawal amt""");
         add(Column.DIRECTION, """
             direction, in out, af bij, debet credit, credit debet, richtung, d k, segno, balance impact,
             auswirkung auf guthaben, typ, tipo""");
@@ -52,7 +52,7 @@ final class BankHeadings {
             buchungsdetails, buchungs details, hinweis, texte, detail, omschrijving,
             mededeling, mededelingen, vrije mededeling, descrizione, causale, testo, dettagli, descricao,
             historico, rubrik, meddelande, beskrivning, referens, tekst, beskrivelse, forklaring, viesti, tytul,
-            opis, zprava, poznamka, paaiskinimai""");
+            opis, zprava, poznamka, paaiskinimai, narration""");
         add(Column.CURRENCY, """
             target currency, ccy, currency code, whg, wahrung der karte, monn, monnaie, munt, moeda, waluta, mena,
             mena uctu""");
@@ -60,7 +60,7 @@ final class BankHeadings {
         add(Column.STATUS, "stato, transaction status");
         add(Column.BALANCE, """
             runningbalance, running bal, account balance, accountbalance, saldo nach buchung, guthaben,
-            verfugbares guthaben, saldo na trn, saldo na mutatie, bokfort saldo""");
+            verfugbares guthaben, saldo na trn, saldo na mutatie, bokfort saldo, closing balance""");
         add(Column.ID, "transaction no, transaktions nr, transferwise id, bank reference, id transakce, id");
     }
 

@@ -242,8 +242,8 @@ public final class LedgerWords {
 
     /** What a checked child risks, and does about it. */
     public static String letterDue(PartnerAnswer parent, Instant due) {
-        return "without a letter, '" + parent.name() + "' may end this ledger from "
+        return "without a letter, '" + parent.name() + "' may end this ledger, at the earliest at "
                 + due.truncatedTo(ChronoUnit.SECONDS)
-                + " on, which undoes the unreported payments; connect the two, or use 'kindling partner carry'";
+                + ", which undoes the unreported payments; a connection or 'kindling partner carry' brings one";
     }
 }

@@ -1,14 +1,11 @@
 package org.kindling.cli.list;
 
 import java.time.LocalDate;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.kindling.cli.list.bank.BankFile;
@@ -27,13 +24,12 @@ import org.kindling.protocol.ledger.Address;
 final class Assignments {
     private static final String LINE = "[1-9]\\d{0,5}";
     private static final int NAMED_MAX = 4;
-    private static final int RETURN_DAYS_MAX = 31;
     private static final int KIND_CHARACTERS_MAX = 200;
 
     private final Map<String, Address> assigned = new LinkedHashMap<>();
-    private final Map<Payout, NavigableSet<LocalDate>> payouts = new HashMap<>();
     private final Payers payers;
     private final String prefix;
+    private Payouts payouts = new Payouts(List.of(), row -> Stream.empty());
 
     /** @param question why there is no member, if the row may have one; otherwise empty text */
     record Assignment(Optional<Address> member, String question) {
@@ -42,37 +38,25 @@ final class Assignments {
         }
     }
 
-    private record Payout(Payers.Member member, long units) {}
-
     /** @param prefix of addresses */
     Assignments(Payers payers, String prefix) {
         this.payers = payers;
         this.prefix = prefix;
     }
 
-    /** Notes what the club has paid to members. Rationale: a bank gives that back under their names, in any words. */
+    /** Call it after {@link #add}. */
     void notePayouts(BankFile file) {
-        for (BankRow row : file.rows()) {
-            row.transfer()
-                    .filter(money -> money.units() < 0 && !money.isReturn())
-                    .ifPresent(money -> named(row)
-                            .forEach(member -> payouts.computeIfAbsent(
-                                            new Payout(member, -money.units()), any -> new TreeSet<>())
-                                    .add(money.date())));
-        }
+        payouts = new Payouts(file.rows(), this::candidates);
     }
 
-    /** On the same day, the debit is the question. */
-    private Optional<LocalDate> equalPayout(BankRow row, BankRow.Transfer credit) {
-        return (payouts.isEmpty() ? List.<Payers.Member>of() : named(row))
-                .stream()
-                        .flatMap(member -> Stream.ofNullable(payouts.get(new Payout(member, credit.units()))))
-                        .flatMap(days -> days.subSet(credit.date().minusDays(RETURN_DAYS_MAX), credit.date()).stream())
-                        .findFirst();
-    }
-
-    private List<Payers.Member> named(BankRow row) {
-        return payers.meant(row.texts().party(), row.texts().text());
+    /** The addresses of all members that a row may concern. */
+    private Stream<String> candidates(BankRow row) {
+        return Stream.concat(
+                assigned.entrySet().stream()
+                        .filter(each -> isMeant(each.getKey(), row))
+                        .map(each -> each.getValue().text(prefix)),
+                payers.find(row.texts().party(), row.texts().text()).members().stream()
+                        .map(Payers.Member::address));
     }
 
     /** @param text a value of {@code --assign} */
@@ -106,7 +90,8 @@ final class Assignments {
 
     /** For a row without a transfer. */
     boolean concernsMember(BankRow row) {
-        return has(row) || !named(row).isEmpty();
+        return has(row)
+                || !payers.meant(row.texts().party(), row.texts().text()).isEmpty();
     }
 
     BankMatching.Party party(BankRow row, Assignment chosen) {
@@ -224,9 +209,10 @@ final class Assignments {
         }
         String assign = "--assign " + ShellWord.of(row.line() + "=" + member);
         if (transfer.isReturn()) {
-            return Optional.of("a payment has come back; is it a deposit of " + member + "? If so, add " + assign);
+            return Optional.of("a payment has come back; is it a deposit of " + member + "? If so, add " + assign
+                    + "; if not, --ignore " + row.line());
         }
-        Optional<LocalDate> paid = equalPayout(row, transfer);
+        Optional<LocalDate> paid = payouts.equalTo(row);
         if (paid.isPresent() && row.texts().unknownKind().isEmpty()) {
             return Optional.of("the club's payment of " + paid.get() + " may have come back; if so, --ignore "
                     + row.line() + "; if it is a deposit, add " + assign);

@@ -148,8 +148,8 @@ final class ImportDepositsCommand implements Runnable {
         Assignments members = new Assignments(
                 Payers.of(club, Roster.of(dispatch.peer(), dispatch.printer()).invitedNames()),
                 club.words().prefix());
-        members.notePayouts(file);
         assignments.forEach(text -> members.add(text, file, club, dispatch.printer()));
+        members.notePayouts(file);
         TreasuryTurn turn = new TreasuryTurn(dispatch, club, actor);
         boolean isAttended = Terminal.isAttached()
                 || list.file().toString().matches("(?i).*\\.(xml|xlsx)")

@@ -222,6 +222,7 @@ final class BankFilesTest {
         Type;Amount;Balance Impact   | Feloldas;3;Credit    | Feloldas
         Type;Gross;Fee;Subject       | Feloldas;3;1;Payment | Feloldas
         Type;Gross;Fee               | Mobile Payment;3;0   |
+        Time;Status;Gross            | 10:05;Completed;3    |
         Type;Amount                  | Feloldas;3           |
         Type;Amount;Before;Balance   | Feloldas;3;10;13     |
         """)
@@ -309,7 +310,7 @@ final class BankFilesTest {
         BankFile file = Lists.bank(utf8("""
                 Date;Name;Amount
                 2021-01-13;Ben Ott;-5
-                2021-01-14;Ben Ott;5
+                2021-01-13;Ben Ott;5
                 2021-01-14;Ben Ott;6
                 2021-03-15;Ben Ott;5
                 """), Map.of());
@@ -349,6 +350,17 @@ final class BankFilesTest {
 
         assertThat(Lists.bank(file, Map.of()).transfers().map(BankRow.Transfer::change))
                 .containsExactly(800L, change);
+    }
+
+    @Test
+    void aRowThatComesAgainWithItsBalanceIsRefusedUnlessThatAddsUp() {
+        String head = "Date;Name;Amount;Balance\n2021-01-13;Ben;5.00;1,12,005.00\n";
+        String again = "2021-01-13;Ben;5.00;1,12,005.00";
+
+        assertThat(told(utf8(head + again), Map.of(Column.BALANCE, "none"))).startsWith("500 it repeats line 2");
+        assertThat(Lists.bank(utf8(head + "2021-01-13;Udo;-5.00;1,12,000.00\n" + again), Map.of())
+                        .opening())
+                .contains(11_200_000L);
     }
 
     @Test

@@ -785,13 +785,15 @@ final class BankIT {
                     %1$s,Eva,Feloldas,30,0
                     %1$s,Eva,Payment Release,20,0
                     %1$s,Hall,Fizetes,-3,0
+                    %1$s,Eva,Payment,-9,0
+                    %1$s,Eva,Payment,9,0
                     """.formatted(day));
 
             club.play("""
                     %1$s --assign Eva=Anna
-                    out: --payment-kind Fizetes … --ignore 3 … --ignore 4 … has come back
+                    out: --payment-kind Fizetes … --ignore 3 … --ignore 4 … has come back … may have come back
                     exit: 1
-                    %1$s --assign Eva=Anna --payment-kind Fizetes --ignore 3,4,5
+                    %1$s --assign Eva=Anna --payment-kind Fizetes --ignore 3,4,5,7,8
                     err: 1 booked
                     %1$s --reconcile
                     """.formatted(IMPORT));

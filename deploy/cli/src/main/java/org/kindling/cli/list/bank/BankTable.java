@@ -4,6 +4,7 @@ import java.time.LocalDate;
 import java.time.Year;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -34,6 +35,9 @@ final class BankTable {
     private static final String GIVEN_BACK =
             " says that money was given back; --skip the row and those of its refunds, and then book the rest by hand, or reverse that part if the row was imported before";
     private static final Pattern NUMBER = Pattern.compile("[^\\d]{0,6}\\d[\\d.,' ’]*[^\\d]{0,6}");
+    /** The groups of digits in India. */
+    private static final Pattern LAKHS = Pattern.compile("\\d,\\d\\d,\\d{3}\\.\\d");
+
     private static final Pattern STATED_CURRENCY =
             Pattern.compile("(?:^|\\d ?|: ?|\\()([A-Z]{3}|\\p{Sc})(?:\\)|$| ?-?\\d+[.,'])");
 
@@ -175,6 +179,11 @@ final class BankTable {
                             steps(each).flatMap(RunningBalances::opening).isPresent())
                     .findFirst()
                     .orElse(read);
+        }
+        if (steps(read).flatMap(RunningBalances::opening).isEmpty()) {
+            read = withRepeats(read);
+        }
+        if (checksBalances && isComplete) {
             opening = opening(read);
         }
         if (!judged.isSigned() && !table.has(Column.DIRECTION)) {
@@ -216,6 +225,26 @@ final class BankTable {
                 } catch (IllegalArgumentException unreadable) {
                     return read;
                 }
+            }
+        }
+        return all;
+    }
+
+    /** Some banks list their latest rows twice. Their balances show that, even if the user has turned the check off. */
+    private List<BankRow> withRepeats(List<BankRow> read) {
+        List<Integer> balances =
+                (table.has(Column.BALANCE) ? table : table.as(BankFile.LAYOUT, Map.of())).positionsOf(Column.BALANCE);
+        Map<List<?>, Integer> firstLines = new HashMap<>();
+        List<BankRow> all = new ArrayList<>(read);
+        for (int at = 0; at < rows.size(); at++) {
+            BankRow row = read.get(at);
+            String balance = balances.isEmpty() ? "" : rows.get(at).at(balances.get(0));
+            Integer first = firstLines.putIfAbsent(List.of(row.transfer(), row.subject(), balance), row.line());
+            if (first != null && !balance.isEmpty() && row.transfer().isPresent()) {
+                isComplete = false;
+                String cause = "it repeats line " + first
+                        + ", with the same balance; if it is a second transfer, change its text";
+                all.set(at, BankRow.bad(row.line(), row.texts(), new IllegalArgumentException(cause)));
             }
         }
         return all;
@@ -569,7 +598,7 @@ final class BankTable {
     }
 
     private long signed(String cell) {
-        Written amount = Written.of(cell);
+        Written amount = Written.of(LAKHS.matcher(cell).find() ? cell.replace(",", "") : cell);
         return amount.isZero() ? 0 : (amount.isNegative() ? -1 : 1) * amounts.units(amount);
     }
 

@@ -41,10 +41,21 @@ final class ProviderKinds {
         this.kind = headed(BankWords.KIND);
         this.column = kind.or(() -> headed(BankWords.DESCRIPTION));
         this.fee = table.positionsOf(Column.AMOUNT).stream().findFirst().flatMap(at -> feeAfter(at, dated, number));
-        this.isOfProvider = hasOtherSigns
+        boolean hasSigns = hasOtherSigns
                 || table.has(Column.FEE) && kind.isPresent()
                 || BankWords.GROSS.is(table.heading(Column.AMOUNT))
                 || fee.isPresent();
+        this.isOfProvider = hasSigns && (column.isPresent() || hasOtherWords(dated));
+    }
+
+    /** Whether any column could have the kinds. A list without one has only payments. */
+    private boolean hasOtherWords(List<Table.Row> dated) {
+        return IntStream.range(0, table.width())
+                .filter(at -> BankFile.LAYOUT.all().stream()
+                        .noneMatch(known -> known != Column.REFERENCE
+                                && table.positionsOf(known).contains(at)))
+                .anyMatch(at ->
+                        dated.stream().anyMatch(row -> row.at(at).codePoints().anyMatch(Character::isLetter)));
     }
 
     boolean isOfProvider() {

@@ -60,7 +60,8 @@ final class BankHeadings {
         add(Column.STATUS, "stato, transaction status");
         add(Column.BALANCE, """
             runningbalance, running bal, account balance, accountbalance, saldo nach buchung, guthaben,
-            verfugbares guthaben, saldo na trn, saldo na mutatie, bokfort saldo, closing balance""");
+            verfugbares guthaben, saldo na trn, saldo na mutatie, bokfort saldo, closing balance,
+            saldo contabilistico, saldo po transakcji, saldos, bal""");
         add(Column.ID, "transaction no, transaktions nr, transferwise id, bank reference, id transakce, id");
     }
 

@@ -208,14 +208,14 @@ final class Assignments {
             return Optional.empty();
         }
         String assign = "--assign " + ShellWord.of(row.line() + "=" + member);
+        String remedy = "; if it is a deposit, or the member has booked that payment as a withdrawal, add " + assign
+                + "; otherwise --ignore " + row.line() + ", and book no withdrawal for it";
         if (transfer.isReturn()) {
-            return Optional.of("a payment has come back; is it a deposit of " + member + "? If so, add " + assign
-                    + "; if not, --ignore " + row.line());
+            return Optional.of("a payment has come back" + remedy);
         }
         Optional<LocalDate> paid = payouts.equalTo(row);
         if (paid.isPresent() && row.texts().unknownKind().isEmpty()) {
-            return Optional.of("the club's payment of " + paid.get() + " may have come back; if so, --ignore "
-                    + row.line() + "; if it is a deposit, add " + assign);
+            return Optional.of("the club's payment of " + paid.get() + " may have come back" + remedy);
         }
         return row.texts()
                 .unknownKind()

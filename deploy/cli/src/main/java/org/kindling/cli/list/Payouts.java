@@ -21,15 +21,15 @@ final class Payouts {
     private final Map<Long, Map<String, NavigableMap<LocalDate, Integer>>> lines = new HashMap<>();
 
     private final Function<BankRow, Stream<String>> members;
-    private final boolean isNewestFirst;
+    private final boolean isOldestFirst;
 
     /** @param members the addresses of those that a row may concern */
     Payouts(List<BankRow> rows, Function<BankRow, Stream<String>> members) {
         this.members = members;
         List<BankRow.Transfer> all =
                 rows.stream().flatMap(row -> row.transfer().stream()).toList();
-        this.isNewestFirst = !all.isEmpty()
-                && all.get(0).date().isAfter(all.get(all.size() - 1).date());
+        this.isOldestFirst = !all.isEmpty()
+                && all.get(0).date().isBefore(all.get(all.size() - 1).date());
         Set<Long> amounts = all.stream().map(BankRow.Transfer::units).collect(Collectors.toSet());
         for (BankRow row : rows) {
             row.transfer()
@@ -48,7 +48,7 @@ final class Payouts {
         return Stream.ofNullable(lines.get(credit.units()))
                 .flatMap(byMember -> members.apply(row).flatMap(member -> Stream.ofNullable(byMember.get(member))))
                 .flatMap(byDay -> byDay.subMap(day.minusDays(RETURN_DAYS_MAX), day.plusDays(1)).entrySet().stream())
-                .filter(paid -> paid.getKey().isBefore(day) || isNewestFirst || paid.getValue() < row.line())
+                .filter(paid -> paid.getKey().isBefore(day) || !isOldestFirst || paid.getValue() < row.line())
                 .map(Map.Entry::getKey)
                 .findFirst();
     }

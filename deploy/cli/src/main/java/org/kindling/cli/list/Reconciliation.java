@@ -354,23 +354,27 @@ final class Reconciliation {
                 .isPresent();
     }
 
+    private BookingRow misbooked(BookingRow row) {
+        BankEntry entry = Objects.requireNonNull(misread.get(row.line()));
+        boolean hasFailed = failed.containsKey(row.line());
+        return reopened(
+                row,
+                (hasFailed ? "an earlier import may have" : "release 0.4 has")
+                        + " booked this row, which brought no money, as "
+                        + words(new Share(entry, entry.units(), /* isInBank= */ true)) + "; "
+                        + (hasFailed ? "if that is a successful retry, --skip " + row.line() + "; otherwise " : "")
+                        + (hasFailed && canReverse()
+                                ? "run: kindling treasury reverse WALLET "
+                                        + entry.id().hex()
+                                        + ", and then add --not-bank with the id of that; if it is refused, "
+                                : "")
+                        + payBack(entry) + "; if it was taken back in another way, also "
+                        + (transfers.containsKey(row.line()) ? "--ignore " : "--skip ") + row.line());
+    }
+
     BookingRow explained(BookingRow row) {
         if (isMisread(row.line())) {
-            BankEntry entry = Objects.requireNonNull(misread.get(row.line()));
-            boolean hasFailed = failed.containsKey(row.line());
-            return reopened(
-                    row,
-                    (hasFailed ? "an earlier import may have" : "release 0.4 has")
-                            + " booked this row, which brought no money, as "
-                            + words(new Share(entry, entry.units(), /* isInBank= */ true)) + "; "
-                            + (hasFailed ? "if that is a successful retry, --skip " + row.line() + "; otherwise " : "")
-                            + (hasFailed && canReverse()
-                                    ? "run: kindling treasury reverse WALLET "
-                                            + entry.id().hex()
-                                            + ", and then add --not-bank with the id of that; if it is refused, "
-                                    : "")
-                            + payBack(entry) + "; if it was taken back in another way, also "
-                            + (transfers.containsKey(row.line()) ? "--ignore " : "--skip ") + row.line());
+            return misbooked(row);
         }
         Match match = result.matches().get(row.line());
         Transfer transfer = transfers.get(row.line());
@@ -469,17 +473,7 @@ final class Reconciliation {
                         RowState.UNMATCHED,
                         "does it return " + club.text(match.units()) + ", " + booking + "? If so, add " + assign
                                 + "; if another member got that debit, name that member there");
-            case RETURN_WITHOUT_DEPOSIT ->
-                row.as(
-                        RowState.UNMATCHED,
-                        "it fits no booked deposit of " + name
-                                + "; import that, or --assign the line to the member that got it; if it gives back a part of one, "
-                                + payment(
-                                        transfer.member().orElseThrow(),
-                                        -transfer.units(),
-                                        "correction",
-                                        new BankDate(transfer.date()).returnReference())
-                                + "; then add --same " + row.line() + "=ID");
+            case RETURN_WITHOUT_DEPOSIT -> withoutDeposit(row, transfer, name);
             case UNCLEAR_RETURN -> unclear(row, transfer, match, name);
             case REFUND -> refund(row, transfer, match, name);
         };
@@ -563,6 +557,19 @@ final class Reconciliation {
                 + (isByHand
                         ? "; if it is cash or a reversed mistake, --not-bank " + String.join(",", match.names())
                         : otherwise);
+    }
+
+    private BookingRow withoutDeposit(BookingRow row, Transfer transfer, String name) {
+        return row.as(
+                RowState.UNMATCHED,
+                "it fits no booked deposit of " + name
+                        + "; import that, or --assign the line to the member that got it; if it gives back a part of one, "
+                        + payment(
+                                transfer.member().orElseThrow(),
+                                -transfer.units(),
+                                "correction",
+                                new BankDate(transfer.date()).returnReference())
+                        + "; then add --same " + row.line() + "=ID");
     }
 
     private BookingRow unclear(BookingRow row, Transfer transfer, Match match, String name) {

@@ -364,6 +364,26 @@ final class BankFilesTest {
     }
 
     @Test
+    void joinedExportsThatOverlapBookNothingTwice() {
+        String plain = "Date;Name;Amount\n2021-01-13;Ben;5\n";
+        String balanced = "Date;Name;Amount;Balance\n2021-01-13;Ben;5;15\n";
+
+        assertThat(told(utf8(plain + plain), Map.of())).startsWith("500 it repeats line 2");
+        assertThat(told(utf8(balanced + balanced), Map.of())).startsWith("500 it repeats line 2");
+        assertThat(told(utf8((balanced + "2021-01-14;Udo;1;16\n").repeat(2)), Map.of()))
+                .isEqualTo("500 100");
+        assertThat(told(utf8(balanced + balanced + "2021-01-14;Udo;1;99"), Map.of()))
+                .contains("does not follow");
+    }
+
+    @Test
+    void aRowIsPendingAlsoByItsSecondDate() {
+        byte[] file = utf8("Buchung;Valuta;Name;Betrag\n14.01.2021;vorgemerkt;Ben;7\n13.01.2021;13.01.2021;Ben;5");
+
+        assertThat(told(file, Map.of())).isEqualTo("500");
+    }
+
+    @Test
     void aRefundedFeeCountsWithoutBalances() {
         BankFile file =
                 Lists.bank(utf8("Date;Name;Gross;Fee\n2021-01-13;Udo;100;-3,20\n2021-01-14;Udo;-100;2,90"), Map.of());

@@ -86,9 +86,15 @@ final class BankColumns {
         return new Judged(headed.with(found), isSigned, currencies, others);
     }
 
-    /** The columns that have a known state, and no other meaning. */
+    /**
+     * The columns whose known states count. Choosing none accepts only the unknown ones, and a pending row may have
+     * its state in place of any date.
+     */
     List<Integer> states() {
-        return such(at -> isFree(at) && any(at, cell -> isState(cell) || BankWords.REFUNDED.is(cell)));
+        boolean isOff = Table.NONE.equals(chosen.get(Column.STATUS));
+        return such(at -> of(Column.STATUS).contains(at)
+                || isOff && isFree(at) && any(at, cell -> isState(cell) || BankWords.REFUNDED.is(cell))
+                || !isText(at) && any(at, BankWords.UNSETTLED::is) && any(at, BankColumns::isDay));
     }
 
     private void requireOne(Column column) {

@@ -4,7 +4,6 @@ import java.time.LocalDate;
 import java.time.Year;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -30,8 +29,6 @@ import org.kindling.protocol.Printable;
 final class BankTable {
     private static final List<Column> MONEY = List.of(Column.AMOUNT, Column.CREDIT, Column.DEBIT);
     private static final int COMPLETION_DAYS_MAX = 7;
-    private static final String UNCHECKED =
-            "; export all rows of one account, name a column of fees with --column fee=NUMBER, or add --column balance=none if some are left out on purpose";
     private static final String GIVEN_BACK =
             " says that money was given back; --skip the row and those of its refunds, and then book the rest by hand, or reverse that part if the row was imported before";
     private static final Pattern NUMBER = Pattern.compile("[^\\d]{0,6}\\d[\\d.,' ’]*[^\\d]{0,6}");
@@ -82,14 +79,7 @@ final class BankTable {
                 MONEY.stream().flatMap(column -> table.cells(column).stream()).toList());
         this.earlier = new EarlierReadings(table, chosen, terms, amounts);
         this.dates = new DateColumn(table.cells(Column.DATE), terms.order());
-        this.statedCurrencies = Stream.concat(
-                        Stream.of(table.heading(Column.BALANCE).replace(" ", ": ")),
-                        table.titles().stream().flatMap(row -> row.all().stream()))
-                .filter(any -> !chosen.containsKey(Column.CURRENCY))
-                .flatMap(cell -> STATED_CURRENCY.matcher(cell).results())
-                .flatMap(code -> AmountColumn.currencyIn(code.group(1)).stream())
-                .distinct()
-                .toList();
+        this.statedCurrencies = chosen.containsKey(Column.CURRENCY) ? List.of() : statedCurrencies(table);
         this.areDebitsNegative = table.cells(Column.DEBIT).stream()
                         .filter(cell -> cell.matches(".*[1-9].*"))
                         .mapToInt(cell -> BankColumns.isNegative(cell) ? 1 : -1)
@@ -113,9 +103,7 @@ final class BankTable {
                 .findFirst()
                 .or(() -> kinds.fee().filter(any -> !chosen.containsKey(Column.FEE)));
         this.sendingFee = kinds.headed(BankWords.SENDING_FEE).filter(any -> !chosen.containsKey(Column.FEE));
-        // That choice accepts unknown states, and not those that are known to bring no money.
-        this.states =
-                Table.NONE.equals(chosen.get(Column.STATUS)) ? columns.states() : table.positionsOf(Column.STATUS);
+        this.states = columns.states();
         this.refunds = IntStream.range(0, table.width())
                 .filter(at -> BankWords.REFUNDED.isIn(table.heading(at)))
                 .filter(at -> MONEY.stream()
@@ -126,6 +114,16 @@ final class BankTable {
                 terms.order().isPresent()
                         || !DateColumn.mayBeginWithYear(table.cells(Column.DATE), Year.now(ZoneOffset.UTC)),
                 "the dates may begin with the year; add --date-order ymd, dmy or mdy");
+    }
+
+    private static List<String> statedCurrencies(Table table) {
+        return Stream.concat(
+                        Stream.of(table.heading(Column.BALANCE).replace(" ", ": ")),
+                        table.titles().stream().flatMap(row -> row.all().stream()))
+                .flatMap(cell -> STATED_CURRENCY.matcher(cell).results())
+                .flatMap(code -> AmountColumn.currencyIn(code.group(1)).stream())
+                .distinct()
+                .toList();
     }
 
     /** By its heading, or by directions beside a word for none. */
@@ -150,6 +148,7 @@ final class BankTable {
     }
 
     private BankFile file(boolean checksBalances) {
+        TableBalances balances = new TableBalances(table, balanceLines, this::balance, terms.unit());
         List<BankRow> written =
                 IntStream.range(0, rows.size()).mapToObj(this::row).toList();
         // Where the fee of a payment is negative, a positive one is refunded.
@@ -175,16 +174,15 @@ final class BankTable {
                     .limit(fee.isPresent() ? Long.MAX_VALUE : 1)
                     .map(taken -> withFees(written, taken))
                     .flatMap(each -> Stream.of(each, withHolds(each, -1), withHolds(each, 1)))
-                    .filter(each ->
-                            steps(each).flatMap(RunningBalances::opening).isPresent())
+                    .filter(balances::confirm)
                     .findFirst()
                     .orElse(read);
         }
-        if (steps(read).flatMap(RunningBalances::opening).isEmpty()) {
-            read = withRepeats(read);
-        }
+        read = balances.withoutRepeats(read);
         if (checksBalances && isComplete) {
-            opening = opening(read);
+            opening = balances.opening(read);
+        } else if (table.has(Column.BALANCE)) {
+            notes.add("warning: the balances are not checked, because a row cannot be read");
         }
         if (!judged.isSigned() && !table.has(Column.DIRECTION)) {
             notes.add("no amount is negative and no column tells a direction, so all rows count as incoming");
@@ -230,26 +228,6 @@ final class BankTable {
         return all;
     }
 
-    /** Some banks list their latest rows twice. Their balances show that, even if the user has turned the check off. */
-    private List<BankRow> withRepeats(List<BankRow> read) {
-        List<Integer> balances =
-                (table.has(Column.BALANCE) ? table : table.as(BankFile.LAYOUT, Map.of())).positionsOf(Column.BALANCE);
-        Map<List<?>, Integer> firstLines = new HashMap<>();
-        List<BankRow> all = new ArrayList<>(read);
-        for (int at = 0; at < rows.size(); at++) {
-            BankRow row = read.get(at);
-            String balance = balances.isEmpty() ? "" : rows.get(at).at(balances.get(0));
-            Integer first = firstLines.putIfAbsent(List.of(row.transfer(), row.subject(), balance), row.line());
-            if (first != null && !balance.isEmpty() && row.transfer().isPresent()) {
-                isComplete = false;
-                String cause = "it repeats line " + first
-                        + ", with the same balance; if it is a second transfer, change its text";
-                all.set(at, BankRow.bad(row.line(), row.texts(), new IllegalArgumentException(cause)));
-            }
-        }
-        return all;
-    }
-
     private static List<BankRow> withFees(List<BankRow> written, LongUnaryOperator taken) {
         return written.stream()
                 .map(row -> row.transfer()
@@ -265,62 +243,6 @@ final class BankTable {
                                         known.isReturn())))
                         .orElse(row))
                 .toList();
-    }
-
-    private Optional<Long> opening(List<BankRow> read) {
-        Optional<Long> running = steps(read)
-                .map(steps -> RunningBalances.opening(steps)
-                        .orElseThrow(() -> new IllegalArgumentException("the balance in line "
-                                + RunningBalances.breach(steps) + " does not follow from the amounts" + UNCHECKED)));
-        Optional<Long> first = stated(BankWords.OPENING);
-        Optional<Long> last = stated(BankWords.CLOSING);
-        if (first.isEmpty()
-                || last.isEmpty()
-                || read.stream().allMatch(row -> row.transfer().isEmpty())) {
-            return running;
-        }
-        long reached = first.get()
-                + read.stream()
-                        .flatMap(row -> row.transfer().stream())
-                        .mapToLong(BankRow.Transfer::change)
-                        .sum();
-        Check.argument(
-                reached == last.get(),
-                "the opening balance and the rows give %s, but the closing balance is %s%s",
-                terms.unit().text(reached),
-                terms.unit().text(last.get()),
-                UNCHECKED);
-        return first;
-    }
-
-    /** Empty if none has a balance. */
-    private Optional<List<RunningBalances.Step>> steps(List<BankRow> read) {
-        List<RunningBalances.Step> steps = IntStream.range(0, rows.size())
-                .boxed()
-                .flatMap(at -> read.get(at).transfer().stream()
-                        .map(known -> new RunningBalances.Step(
-                                rows.get(at).line(),
-                                known.date(),
-                                known.change(),
-                                balance(rows.get(at).cell(Column.BALANCE)))))
-                .toList();
-        return Optional.of(steps)
-                .filter(all -> all.stream().anyMatch(step -> step.balance().isPresent()));
-    }
-
-    /** The balance in the rows with these words, if they agree. */
-    private Optional<Long> stated(BankWords label) {
-        List<Long> found = Stream.concat(
-                        table.titles().stream(), rows.stream().filter(row -> balanceLines.contains(row.line())))
-                .filter(row -> row.all().stream().anyMatch(label::is))
-                .flatMap(row -> row.all().stream()
-                        .flatMap(cell -> balance(cell).stream())
-                        .reduce((first, later) -> later)
-                        .map(units -> row.all().stream().anyMatch(BankWords.OUTGOING::is) ? -Math.abs(units) : units)
-                        .stream())
-                .distinct()
-                .toList();
-        return found.stream().filter(any -> found.size() == 1).findFirst();
     }
 
     private Optional<Long> balance(String cell) {
@@ -400,20 +322,7 @@ final class BankTable {
         if (movesNoMoney(row)) {
             return BankRow.ignored(row.line(), texts, "it does not change the balance");
         }
-        // With balances, what was given back has a row of its own.
-        Check.argument(
-                table.has(Column.BALANCE)
-                        || !hasState(row, BankWords.REFUNDED)
-                        || BankColumns.isNegative(row.cell(Column.AMOUNT)),
-                "its state%s",
-                GIVEN_BACK);
-        for (int at : table.positionsOf(Column.STATUS)) {
-            Check.argument(
-                    row.at(at).isEmpty() || BankWords.SETTLED.is(row.at(at)),
-                    "the state '%s' in %s is unknown; --skip each such row that has moved no money; if the others are booked, add --column status=none",
-                    Printable.of(row.at(at), 40),
-                    columns.name(at));
-        }
+        requireSettled(row);
         Column money = money(row);
         String currency = currency(row, money);
         if (!isOwn(currency)) {
@@ -435,16 +344,7 @@ final class BankTable {
         }
         long units = Math.abs(signed(row.cell(money)));
         long charged = number(row, fee.or(() -> sendingFee.filter(any -> !isIncoming)));
-        // A payout without a sign repeats the amount and the fee of its sale, and takes only the net amount.
-        if (!isIncoming
-                && !judged.isSigned()
-                && charged > 0
-                && units - charged
-                        == number(
-                                row,
-                                fee.map(at -> at + 1)
-                                        .filter(at -> !table.positionsOf(Column.BALANCE)
-                                                .contains(at)))) {
+        if (!isIncoming && takesOnlyNet(row, units, charged)) {
             units -= charged;
             charged = 0;
         }
@@ -461,6 +361,30 @@ final class BankTable {
                         charged,
                         BankWords.id(row.cell(Column.ID)),
                         isReturn));
+    }
+
+    private void requireSettled(Table.Row row) {
+        // With balances, what was given back has a row of its own.
+        Check.argument(
+                table.has(Column.BALANCE)
+                        || !hasState(row, BankWords.REFUNDED)
+                        || BankColumns.isNegative(row.cell(Column.AMOUNT)),
+                "its state%s",
+                GIVEN_BACK);
+        for (int at : table.positionsOf(Column.STATUS)) {
+            Check.argument(
+                    row.at(at).isEmpty() || BankWords.SETTLED.is(row.at(at)),
+                    "the state '%s' in %s is unknown; --skip each such row that has moved no money; if the others are booked, add --column status=none",
+                    Printable.of(row.at(at), 40),
+                    columns.name(at));
+        }
+    }
+
+    /** A payout without a sign may repeat the amount and the fee of its sale. */
+    private boolean takesOnlyNet(Table.Row row, long units, long charged) {
+        Optional<Integer> net = fee.map(at -> at + 1)
+                .filter(at -> !table.positionsOf(Column.BALANCE).contains(at));
+        return !judged.isSigned() && charged > 0 && units - charged == number(row, net);
     }
 
     /** 0 without one. */

@@ -36,7 +36,8 @@ enum BankWords {
     RELEASE("""
             (payment|hold|reserve) release, cancellation of hold, reversal of [a-z ]*hold, zahlungsfreigabe,
             (freigabe|aufhebung) [a-z ]*einbehalt[a-z]*, deblocage, annulation de [a-z ]*suspension, liberacion de,
-            cancelacion de [a-z ]*retencion, vrijgave, sblocco, devolucao, zwrot, retour, retur, palautus,
+            cancelacion de [a-z ]*retencion, vrijgave, sblocco, devolucao, zwrot, (?<!aller )retour, retur,
+            palautus,
             devolvid[oa], devuelt[oa], reembolso, return(ed)?, rue?ck(ue?berweisung|gabe)"""),
     /** Kinds of a provider's credits that bring new money. */
     PAYMENT("""

@@ -7,8 +7,10 @@ import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -317,6 +319,16 @@ public final class Table {
 
     public String heading(int position) {
         return new Row(new Cells(0, headings)).at(position);
+    }
+
+    /** The lines below the headings that repeat that of the date. */
+    public NavigableSet<Integer> furtherHeadings() {
+        String heading = heading(Column.DATE);
+        return body.stream()
+                .map(Row::new)
+                .filter(row -> !heading.isEmpty() && row.cell(Column.DATE).equals(heading))
+                .map(Row::line)
+                .collect(Collectors.toCollection(TreeSet::new));
     }
 
     /** Without empty rows and repeated headings. */

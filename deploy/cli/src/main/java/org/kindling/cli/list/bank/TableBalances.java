@@ -1,0 +1,134 @@
+package org.kindling.cli.list.bank;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableSet;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.kindling.cli.list.csv.Column;
+import org.kindling.cli.list.csv.Table;
+import org.kindling.protocol.Check;
+import org.kindling.protocol.Unit;
+
+/** Compares the balances of a bank's table with a reading of it, which has one entry for each row. */
+final class TableBalances {
+    private static final String UNCHECKED =
+            "; export all rows of one account, name a column of fees with --column fee=NUMBER, or add --column balance=none if some are left out on purpose";
+
+    private final Table table;
+    private final List<Table.Row> rows;
+    private final Set<Integer> balanceLines;
+    private final Function<String, Optional<Long>> number;
+    private final Unit unit;
+
+    /** @param balanceLines those that state a balance, and are no transactions */
+    TableBalances(Table table, Set<Integer> balanceLines, Function<String, Optional<Long>> number, Unit unit) {
+        this.table = table;
+        this.rows = table.rows();
+        this.balanceLines = balanceLines;
+        this.number = number;
+        this.unit = unit;
+    }
+
+    /** Whether the rows have balances, and those follow from the amounts. */
+    boolean confirm(List<BankRow> read) {
+        return steps(read).flatMap(RunningBalances::opening).isPresent();
+    }
+
+    /**
+     * Without the rows that come again with their balance, or below further headings. Rationale: some banks list their
+     * latest rows twice, and people join exports that overlap. Such a row is bad unless the balances prove it a copy.
+     */
+    List<BankRow> withoutRepeats(List<BankRow> read) {
+        // Even if the user has turned the check off.
+        List<Integer> column =
+                (table.has(Column.BALANCE) ? table : table.as(BankFile.LAYOUT, Map.of())).positionsOf(Column.BALANCE);
+        NavigableSet<Integer> headings = table.furtherHeadings();
+        boolean isConfirmed = confirm(read);
+        Map<List<?>, Integer> firstLines = new HashMap<>();
+        List<BankRow> proven = new ArrayList<>(read);
+        List<BankRow> doubted = new ArrayList<>(read);
+        for (int at = 0; at < rows.size(); at++) {
+            BankRow row = read.get(at);
+            String balance = column.isEmpty() ? "" : rows.get(at).at(column.get(0));
+            int equal = firstLines.computeIfAbsent(List.of(row.transfer(), row.subject()), any -> row.line());
+            int same = firstLines.computeIfAbsent(List.of(row.transfer(), row.subject(), balance), any -> row.line());
+            int first = balance.isEmpty() ? equal : same;
+            boolean breaksBalance = !balance.isEmpty() && same < row.line() && !isConfirmed;
+            if (row.transfer().isPresent()
+                    && (breaksBalance || !headings.subSet(first, row.line()).isEmpty())) {
+                String cause = "it repeats line " + first;
+                BankRow bad = BankRow.bad(
+                        row.line(),
+                        row.texts(),
+                        new IllegalArgumentException(
+                                cause + "; delete it, or if it is a second transfer, change its text"));
+                doubted.set(at, bad);
+                proven.set(at, breaksBalance ? BankRow.ignored(row.line(), row.texts(), cause) : bad);
+            }
+        }
+        return confirm(proven) ? proven : doubted;
+    }
+
+    /** Empty without balances; fails if they do not add up. */
+    Optional<Long> opening(List<BankRow> read) {
+        Optional<Long> running = steps(read)
+                .map(steps -> RunningBalances.opening(steps)
+                        .orElseThrow(() -> new IllegalArgumentException("the balance in line "
+                                + RunningBalances.breach(steps) + " does not follow from the amounts" + UNCHECKED)));
+        Optional<Long> first = stated(BankWords.OPENING);
+        Optional<Long> last = stated(BankWords.CLOSING);
+        if (first.isEmpty()
+                || last.isEmpty()
+                || read.stream().allMatch(row -> row.transfer().isEmpty())) {
+            return running;
+        }
+        long reached = first.get()
+                + read.stream()
+                        .flatMap(row -> row.transfer().stream())
+                        .mapToLong(BankRow.Transfer::change)
+                        .sum();
+        Check.argument(
+                reached == last.get(),
+                "the opening balance and the rows give %s, but the closing balance is %s%s",
+                unit.text(reached),
+                unit.text(last.get()),
+                UNCHECKED);
+        return first;
+    }
+
+    /** Empty if none has a balance. */
+    private Optional<List<RunningBalances.Step>> steps(List<BankRow> read) {
+        List<RunningBalances.Step> steps = IntStream.range(0, rows.size())
+                .boxed()
+                .flatMap(at -> read.get(at).transfer().stream()
+                        .map(known -> new RunningBalances.Step(
+                                rows.get(at).line(),
+                                known.date(),
+                                known.change(),
+                                number.apply(rows.get(at).cell(Column.BALANCE)))))
+                .toList();
+        return Optional.of(steps)
+                .filter(all -> all.stream().anyMatch(step -> step.balance().isPresent()));
+    }
+
+    /** The balance in the rows with these words, if they agree. */
+    private Optional<Long> stated(BankWords label) {
+        List<Long> found = Stream.concat(
+                        table.titles().stream(), rows.stream().filter(row -> balanceLines.contains(row.line())))
+                .filter(row -> row.all().stream().anyMatch(label::is))
+                .flatMap(row -> row.all().stream()
+                        .flatMap(cell -> number.apply(cell).stream())
+                        .reduce((first, later) -> later)
+                        .map(units -> row.all().stream().anyMatch(BankWords.OUTGOING::is) ? -Math.abs(units) : units)
+                        .stream())
+                .distinct()
+                .toList();
+        return found.stream().filter(any -> found.size() == 1).findFirst();
+    }
+}

@@ -1,6 +1,5 @@
 package org.kindling.cli.list;
 
-import java.time.LocalDate;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -47,6 +46,11 @@ final class Assignments {
     /** Call it after {@link #add}. */
     void notePayouts(BankFile file) {
         payouts = new Payouts(file.rows(), this::candidates);
+    }
+
+    /** The line of the club's payment that this row may give back. */
+    Optional<Integer> payoutOf(BankRow row) {
+        return payouts.equalTo(row);
     }
 
     /** The addresses of all members that a row may concern. */
@@ -213,9 +217,9 @@ final class Assignments {
         if (transfer.isReturn()) {
             return Optional.of("a payment has come back" + remedy);
         }
-        Optional<LocalDate> paid = payouts.equalTo(row);
+        Optional<Integer> paid = payouts.equalTo(row);
         if (paid.isPresent() && row.texts().unknownKind().isEmpty()) {
-            return Optional.of("the club's payment of " + paid.get() + " may have come back" + remedy);
+            return Optional.of("the club's payment in line " + paid.get() + " may have come back" + remedy);
         }
         return row.texts()
                 .unknownKind()

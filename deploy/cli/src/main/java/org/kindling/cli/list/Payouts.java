@@ -41,15 +41,15 @@ final class Payouts {
         }
     }
 
-    /** The day of a recent one with the member and the amount of this credit, unless it is known to follow that. */
-    Optional<LocalDate> equalTo(BankRow row) {
+    /** The line of a recent one with the member and the amount of this credit, unless it is known to follow that. */
+    Optional<Integer> equalTo(BankRow row) {
         BankRow.Transfer credit = row.transfer().orElseThrow();
         LocalDate day = credit.date();
         return Stream.ofNullable(lines.get(credit.units()))
                 .flatMap(byMember -> members.apply(row).flatMap(member -> Stream.ofNullable(byMember.get(member))))
                 .flatMap(byDay -> byDay.subMap(day.minusDays(RETURN_DAYS_MAX), day.plusDays(1)).entrySet().stream())
                 .filter(paid -> paid.getKey().isBefore(day) || !isOldestFirst || paid.getValue() < row.line())
-                .map(Map.Entry::getKey)
+                .map(Map.Entry::getValue)
                 .findFirst();
     }
 }

@@ -67,6 +67,8 @@ final class Reconciliation {
     private final Map<Hash, Integer> misreadLines = new HashMap<>();
     private final Map<Integer, BankEntry> misread = new HashMap<>();
     private final Map<Integer, Transfer> failed = new HashMap<>();
+    private final Map<Integer, Integer> payoutOfCredit = new HashMap<>();
+    private final Map<Integer, Integer> creditOfPayout = new HashMap<>();
     private final Map<Integer, String> debitKinds = new HashMap<>();
     /** What to do about each row that concerns a member, and that no answer settles. */
     private final Map<Integer, String> byHand = new HashMap<>();
@@ -113,6 +115,10 @@ final class Reconciliation {
             if (!assignment.question().isEmpty()) {
                 questions.put(line, assignment.question());
             }
+            members.payoutOf(entry.bank()).ifPresent(payout -> {
+                payoutOfCredit.put(line, payout);
+                creditOfPayout.put(payout, line);
+            });
             entry.bank()
                     .texts()
                     .unknownKind()
@@ -383,6 +389,17 @@ final class Reconciliation {
         }
         if (match == null || transfer == null || failed.containsKey(row.line()) && is(row.line(), Finding.IGNORED)) {
             return row;
+        }
+        int payout = payoutOfCredit.getOrDefault(row.line(), 0);
+        if (match.finding() == Finding.IGNORED && is(payout, Finding.SAME)) {
+            return reopened(
+                    row,
+                    "it may give back line " + payout + ", which was taken from its member; if so, add --new "
+                            + row.line() + " --assign " + row.line() + "=MEMBER; if not, --skip " + row.line());
+        }
+        int credit = creditOfPayout.getOrDefault(row.line(), 0);
+        if (match.finding() == Finding.REFUND && is(credit, Finding.IGNORED) && !debitKinds.containsKey(row.line())) {
+            return row.as(RowState.SKIPPED, "outgoing; it needs no booking if line " + credit + " gives it back");
         }
         Optional<BankEntry> cameBack = match.entry()
                 .filter(entry -> match.finding() == Finding.MARKED && !match.isBegun() && takenBack(entry) == 0)

@@ -320,7 +320,7 @@ final class BankFilesTest {
         assertThat(file.rows())
                 .extracting(row -> members.of(row).member().isPresent())
                 .containsExactly(true, false, true, true);
-        assertThat(members.of(file.rows().get(1)).question()).contains("2021-01-13 may have come back");
+        assertThat(members.of(file.rows().get(1)).question()).contains("line 2 may have come back");
     }
 
     @Test
@@ -358,9 +358,9 @@ final class BankFilesTest {
         String again = "2021-01-13;Ben;5.00;1,12,005.00";
 
         assertThat(told(utf8(head + again), Map.of(Column.BALANCE, "none"))).startsWith("500 it repeats line 2");
-        assertThat(Lists.bank(utf8(head + "2021-01-13;Udo;-5.00;1,12,000.00\n" + again), Map.of())
-                        .opening())
-                .contains(11_200_000L);
+        assertThat(told(utf8(head + again), Map.of())).startsWith("500 it repeats line 2");
+        String twins = "2021-01-14;Udo;1.00;1,12,007.00\n".repeat(2);
+        assertThat(Lists.bank(utf8(head + twins), Map.of()).closing()).contains(11_200_700L);
     }
 
     @Test
@@ -377,10 +377,12 @@ final class BankFilesTest {
     }
 
     @Test
-    void aRowIsPendingAlsoByItsSecondDate() {
+    void aRowIsPendingAlsoByItsSecondDateOrItsText() {
         byte[] file = utf8("Buchung;Valuta;Name;Betrag\n14.01.2021;vorgemerkt;Ben;7\n13.01.2021;13.01.2021;Ben;5");
 
         assertThat(told(file, Map.of())).isEqualTo("500");
+        assertThat(told(utf8("Date;Text;Amount\n2021-01-13;Pending - Ben;5"), Map.of()))
+                .contains("calls it pending");
     }
 
     @Test

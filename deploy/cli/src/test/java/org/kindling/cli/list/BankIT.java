@@ -843,6 +843,27 @@ final class BankIT {
     }
 
     @Test
+    void aPayoutThatCameBackCostsItsMemberNothingAlsoAfterALateWithdrawal() throws IOException {
+        try (TestNetwork club = Clubs.found(directory, "")) {
+            Clubs.admit(club);
+            bank("Ben,Dues,60,,", "Ben,Payout,-45,,", "Ben,Vissza,45,,");
+            club.play(IMPORT + " --ignore 4\nout: needs no booking if line 4");
+            String taken = club.me()
+                    .run("wallet send ~/ben.wallet --to treasury=45 --kind withdrawal --wait final")
+                    .text();
+
+            club.play("""
+                    %1$s --same 3=%2$s
+                    out: may give back line 3 … --new 4
+                    exit: 1
+                    %1$s --new 4 --assign 4=Ben
+                    """.formatted(IMPORT, taken));
+
+            Clubs.awaitBalance(club, "Ben", "60.00 EUR");
+        }
+    }
+
+    @Test
     void aRowWaitsForItsDayAndAnEqualOneForAnotherText() throws IOException {
         try (TestNetwork club = Clubs.found(directory, "")) {
             Clubs.admit(club);

@@ -32,6 +32,8 @@ final class BankTable {
     private static final String GIVEN_BACK =
             " says that money was given back; --skip the row and those of its refunds, and then book the rest by hand, or reverse that part if the row was imported before";
     private static final Pattern NUMBER = Pattern.compile("[^\\d]{0,6}\\d[\\d.,' ’]*[^\\d]{0,6}");
+    private static final Pattern PENDING =
+            Pattern.compile("(?i)^\\W?(pending|vorgemerkt|en attente|pendiente) ?[-:)\\]]");
     /** The groups of digits in India. */
     private static final Pattern LAKHS = Pattern.compile("\\d,\\d\\d,\\d{3}\\.\\d");
 
@@ -364,6 +366,10 @@ final class BankTable {
     }
 
     private void requireSettled(Table.Row row) {
+        // A payer can write that, too.
+        Check.argument(
+                row.cells(Column.REFERENCE).stream().noneMatch(PENDING.asPredicate()),
+                "its text calls it pending; --skip it, or if the bank has booked it, change that text");
         // With balances, what was given back has a row of its own.
         Check.argument(
                 table.has(Column.BALANCE)

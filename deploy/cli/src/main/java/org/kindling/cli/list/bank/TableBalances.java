@@ -1,6 +1,8 @@
 package org.kindling.cli.list.bank;
 
+import java.time.LocalDate;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -51,6 +53,10 @@ final class TableBalances {
         NavigableSet<Integer> headings = table.furtherHeadings();
         boolean isConfirmed = confirm(read);
         Map<List<?>, Integer> firstLines = new HashMap<>();
+        Optional<LocalDate> oldest = read.stream()
+                .flatMap(row -> row.transfer().stream())
+                .map(BankRow.Transfer::date)
+                .min(Comparator.naturalOrder());
         List<BankRow> proven = new ArrayList<>(read);
         List<BankRow> doubted = new ArrayList<>(read);
         for (int at = 0; at < rows.size(); at++) {
@@ -60,8 +66,14 @@ final class TableBalances {
             int same = firstLines.computeIfAbsent(List.of(row.transfer(), row.subject(), balance), any -> row.line());
             int first = balance.isEmpty() ? equal : same;
             boolean breaksBalance = !balance.isEmpty() && same < row.line() && !isConfirmed;
+            // Banks that give the balance of the day in each row prove nothing about the first day.
+            boolean isUnproven = !balance.isEmpty()
+                    && same < row.line()
+                    && row.transfer().map(BankRow.Transfer::date).equals(oldest);
             if (row.transfer().isPresent()
-                    && (breaksBalance || !headings.subSet(first, row.line()).isEmpty())) {
+                    && (breaksBalance
+                            || isUnproven
+                            || !headings.subSet(first, row.line()).isEmpty())) {
                 String cause = "it repeats line " + first;
                 BankRow bad = BankRow.bad(
                         row.line(),

@@ -32,7 +32,7 @@ final class BankHeadings {
         add(Column.AMOUNT, """
             target amount, buchungsbetrag, bedrag, transactiebedrag, importo, valor, montante, belopp, belob,
             belop, maara, summa, suma, kwota, castka, zauctovana castka, objem, brut, bruto, lordo,
-            avant commission""");
+            avant commission, montant operation""");
         add(Column.CREDIT, """
             deposit amount, amount credit, inflow, in, gutschriften, gutschriftsbetrag, rechnungsbetrag eingehend,
             bij, accrediti, accredito, entrate, avere, inn pa konto, deposit amt""");
@@ -52,7 +52,7 @@ final class BankHeadings {
             buchungsdetails, buchungs details, hinweis, texte, detail, omschrijving,
             mededeling, mededelingen, vrije mededeling, descrizione, causale, testo, dettagli, descricao,
             historico, rubrik, meddelande, beskrivning, referens, tekst, beskrivelse, forklaring, viesti, tytul,
-            opis, zprava, poznamka, paaiskinimai, narration""");
+            opis, zprava, poznamka, paaiskinimai, narration, libelles, merchant description, memo description""");
         add(Column.CURRENCY, """
             target currency, ccy, currency code, whg, wahrung der karte, monn, monnaie, munt, moeda, waluta, mena,
             mena uctu""");
@@ -61,7 +61,7 @@ final class BankHeadings {
         add(Column.BALANCE, """
             runningbalance, running bal, account balance, accountbalance, saldo nach buchung, guthaben,
             verfugbares guthaben, saldo na trn, saldo na mutatie, bokfort saldo, closing balance,
-            saldo contabilistico, saldo po transakcji, saldos, bal""");
+            saldo contabilistico, saldo po transakcji, saldos, bal, disponible, account running balance""");
         add(Column.ID, "transaction no, transaktions nr, transferwise id, bank reference, id transakce, id");
     }
 

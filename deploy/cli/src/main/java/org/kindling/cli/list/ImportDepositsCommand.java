@@ -310,7 +310,7 @@ final class ImportDepositsCommand implements Runnable {
         if (!unread.isEmpty()) {
             throw new CommandFailed(
                             ExitCode.FAILED,
-                            "wrote '" + target + "' without balances, and without what is not understood: "
+                            "wrote '" + target + "' without what is not understood: "
                                     + BookingRow.lines(rows.stream()
                                             .filter(row -> unread.contains(row.line()))
                                             .toList())

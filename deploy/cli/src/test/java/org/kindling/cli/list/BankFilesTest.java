@@ -271,6 +271,7 @@ final class BankFilesTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
         Payer;Description;Type;Fee;MCC | Ida Kern;From Savings;TRANSFER;0; | names Ida Kern
+        Payee Name;Memo                | Ida Kern;Dues                     | --column payer=3
         Description;Given;Family       | Dues;Ida;Kern                     | Ida Kern? If so
         Description;Brand;Processed as | Ida Kern;VISA;DEBIT               | --payment-kind
         """)
@@ -383,6 +384,34 @@ final class BankFilesTest {
         assertThat(told(file, Map.of())).isEqualTo("500");
         assertThat(told(utf8("Date;Text;Amount\n2021-01-13;Pending - Ben;5"), Map.of()))
                 .contains("calls it pending");
+    }
+
+    @Test
+    void onlyABalanceShowsThatALateCreditIsBooked() {
+        byte[] file = utf8("Date;Text;Amount;Balance\n2021-01-13;Pending: Ben;5;15\n2021-01-14;Ben;7;");
+
+        assertThat(told(file, Map.of())).startsWith("500 it has no balance yet");
+        assertThat(told(file, Map.of(Column.BALANCE, "none"))).endsWith(" 700");
+        assertThat(told(
+                        utf8("Date;Text;Amount;Balance\n2021-01-14;Ben;7;\n2021-01-14;Udo;1;6\n2021-01-13;Udo;5;5"),
+                        Map.of()))
+                .startsWith("it has no balance yet");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"5;-, -;7, 500 -700", "5;0, 0;7, 500 -700", "5;-, 7;-, 500 700"})
+    void oneOfTwoSidesIsNotTakenForTheAmount(String first, String second, String amounts) {
+        byte[] file = utf8("Date;Name;Be;Ki\n2021-01-13;Ben;" + first + "\n2021-01-14;Udo;" + second);
+
+        assertThat(told(file, Map.of(Column.AMOUNT, "3"))).contains("two sides");
+        assertThat(told(file, Map.of(Column.CREDIT, "3", Column.DEBIT, "4"))).isEqualTo(amounts);
+    }
+
+    @Test
+    void oneRowMayStateBothBalances() {
+        byte[] file = utf8("Saldo inicial;10;Saldo final;15\nDate;Name;Amount;Text\n2021-01-13;Ben;5;");
+
+        assertThat(Lists.bank(file, Map.of()).opening()).contains(1_000L);
     }
 
     @Test

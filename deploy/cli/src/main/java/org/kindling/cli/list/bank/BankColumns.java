@@ -76,8 +76,12 @@ final class BankColumns {
                                 !of(Column.DEBIT).isEmpty() || of(Column.AMOUNT).isEmpty())
                 || of(Column.DEBIT).stream().anyMatch(at -> any(at, cell -> cell.matches(".*[1-9].*")))
                 || of(Column.AMOUNT).stream().anyMatch(at -> any(at, BankColumns::isNegative));
+        if (!isSigned && !chosen.containsKey(Column.DEBIT)) {
+            of(Column.AMOUNT).stream().findFirst().ifPresent(this::requireNoOtherSide);
+        }
         directions(isSigned, currencies);
-        List<Integer> others = such(at -> isFree(at)
+        List<Integer> others = such(at -> (isFree(at)
+                        || of(Column.PAYER).isEmpty() && of(Column.PAYEE).contains(at))
                 && !currencies.contains(at)
                 && any(at, BankColumns::isName)
                 && (of(Column.PAYER).isEmpty()
@@ -95,6 +99,23 @@ final class BankColumns {
         return such(at -> of(Column.STATUS).contains(at)
                 || isOff && isFree(at) && any(at, cell -> isState(cell) || BankWords.REFUNDED.is(cell))
                 || !isText(at) && any(at, BankWords.UNSETTLED::is) && any(at, BankColumns::isDay));
+    }
+
+    /** A neighbour that has amounts exactly where this column has none is the other side of the account. */
+    private void requireNoOtherSide(int amount) {
+        Predicate<String> isSome = cell -> cell.matches(".*[1-9].*");
+        for (int at : such(other -> Math.abs(other - amount) == 1 && isFree(other))) {
+            Check.argument(
+                    !any(
+                                    at,
+                                    isSome.or(cell -> cell.equals("-")
+                                            && isFilled(at)
+                                            && values(at).count() == 1))
+                            || dated.stream().anyMatch(row -> isSome.test(row.at(at)) == isSome.test(row.at(amount))),
+                    "%s and %s may be the two sides of the account; name them with --column credit=NUMBER and --column debit=NUMBER, or add --column debit=none",
+                    name(amount),
+                    name(at));
+        }
     }
 
     private void requireOne(Column column) {

@@ -180,7 +180,7 @@ final class BankTable {
                     .findFirst()
                     .orElse(read);
         }
-        read = balances.withoutRepeats(read);
+        read = balances.withoutUnconfirmed(balances.withoutRepeats(read));
         if (checksBalances && isComplete) {
             opening = balances.opening(read);
         } else if (table.has(Column.BALANCE)) {
@@ -368,7 +368,8 @@ final class BankTable {
     private void requireSettled(Table.Row row) {
         // A payer can write that, too.
         Check.argument(
-                row.cells(Column.REFERENCE).stream().noneMatch(PENDING.asPredicate()),
+                !row.cell(Column.BALANCE).isEmpty()
+                        || row.cells(Column.REFERENCE).stream().noneMatch(PENDING.asPredicate()),
                 "its text calls it pending; --skip it, or if the bank has booked it, change that text");
         // With balances, what was given back has a row of its own.
         Check.argument(

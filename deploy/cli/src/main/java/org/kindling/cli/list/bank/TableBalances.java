@@ -10,6 +10,7 @@ import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.kindling.cli.list.csv.Column;
@@ -87,6 +88,35 @@ final class TableBalances {
         return confirm(proven) ? proven : doubted;
     }
 
+    /** Some banks mark a pending credit only by its lack of a balance, after the last row that has one. */
+    List<BankRow> withoutUnconfirmed(List<BankRow> read) {
+        List<RunningBalances.Step> known = steps(read).orElse(List.of()).stream()
+                .filter(step -> step.balance().isPresent())
+                .toList();
+        if (known.isEmpty() || stated(BankWords.CLOSING).isPresent()) {
+            return read;
+        }
+        RunningBalances.Step top = known.get(0);
+        RunningBalances.Step bottom = known.get(known.size() - 1);
+        LocalDate last = known.stream()
+                .map(RunningBalances.Step::date)
+                .max(Comparator.naturalOrder())
+                .orElseThrow();
+        // Within one day, the order of the rows is unknown.
+        IntPredicate isBeyond =
+                line -> !top.date().equals(bottom.date()) && (line < top.line() || line > bottom.line());
+        IllegalArgumentException cause = new IllegalArgumentException(
+                "it has no balance yet, so it may be pending; export only earlier days, or if it is booked, add --column balance=none");
+        return read.stream()
+                .map(row -> row.transfer()
+                        .filter(money -> money.units() > 0)
+                        .map(BankRow.Transfer::date)
+                        .filter(day -> day.isAfter(last) || day.equals(last) && isBeyond.test(row.line()))
+                        .map(day -> BankRow.bad(row.line(), row.texts(), cause))
+                        .orElse(row))
+                .toList();
+    }
+
     /** Empty without balances; fails if they do not add up. */
     Optional<Long> opening(List<BankRow> read) {
         Optional<Long> running = steps(read)
@@ -134,7 +164,7 @@ final class TableBalances {
         List<Long> found = Stream.concat(
                         table.titles().stream(), rows.stream().filter(row -> balanceLines.contains(row.line())))
                 .filter(row -> row.all().stream().anyMatch(label::is))
-                .flatMap(row -> row.all().stream()
+                .flatMap(row -> cellsOf(label, row.all())
                         .flatMap(cell -> number.apply(cell).stream())
                         .reduce((first, later) -> later)
                         .map(units -> row.all().stream().anyMatch(BankWords.OUTGOING::is) ? -Math.abs(units) : units)
@@ -142,5 +172,13 @@ final class TableBalances {
                 .distinct()
                 .toList();
         return found.stream().filter(any -> found.size() == 1).findFirst();
+    }
+
+    /** One row may state both balances. */
+    private static Stream<String> cellsOf(BankWords label, List<String> cells) {
+        BankWords other = label == BankWords.OPENING ? BankWords.CLOSING : BankWords.OPENING;
+        return cells.stream().anyMatch(other::is)
+                ? cells.stream().dropWhile(cell -> !label.is(cell)).takeWhile(cell -> !other.is(cell))
+                : cells.stream();
     }
 }

@@ -28,22 +28,26 @@ final class BankHeadings {
             boekingsdatum, transactiedatum, datum der transaktion, date de transaction, date de reglement,
             data contabile, data registrazione, data operazione, data lancamento, data mov, data movimento,
             bokforingsdag, bokforingsdatum, bokfort, bogfort, kirjauspaiva, data ksiegowania, data operacji,
-            datum zauctovani, data, dato, created, abschlussdatum, trans date, created date, created utc""");
+            datum zauctovani, data, dato, created, abschlussdatum, trans date, created date, created utc,
+            fecha ctble""");
         add(Column.AMOUNT, """
             target amount, buchungsbetrag, bedrag, transactiebedrag, importo, valor, montante, belopp, belob,
             belop, maara, summa, suma, kwota, castka, zauctovana castka, objem, brut, bruto, lordo,
             avant commission, montant operation""");
         add(Column.CREDIT, """
             deposit amount, amount credit, inflow, in, gutschriften, gutschriftsbetrag, rechnungsbetrag eingehend,
-            bij, accrediti, accredito, entrate, avere, inn pa konto, deposit amt""");
+            bij, accrediti, accredito, entrate, avere, inn pa konto, deposit amt, funds in, depositos, creditos,
+            deposito o abono""");
         add(Column.DEBIT, """
             withdrawal amount, amount debit, outflow, out, belastungen, belastungsbetrag,
-            rechnungsbetrag ausgehend, debet, af, addebiti, addebito, uscite, dare, ut fra konto, withdrawal amt""");
+            rechnungsbetrag ausgehend, debet, af, addebiti, addebito, uscite, dare, ut fra konto, withdrawal amt,
+            funds out, retiros, debitos, cheque o cargo""");
         add(Column.DIRECTION, """
             direction, in out, af bij, debet credit, credit debet, richtung, d k, segno, balance impact,
             auswirkung auf guthaben, typ, tipo""");
         add(Column.PAYER, """
-            source name, other party, debtor, auftraggeber in, auftraggebername, absender, sender empfanger,
+            source name, empfaenger auftraggeber,
+            other party, debtor, auftraggeber in, auftraggebername, absender, sender empfanger,
             naam tegenpartij, naam omschrijving, tegenpartij, nom contrepartie, controparte, ordinante, avsandare,
             maksaja, saaja maksaja, nadawca odbiorca, nazev protiuctu, naam, namn, navn, nome, tegenrekeninghouder, gavejas""");
         add(Column.REFERENCE, """
@@ -52,7 +56,8 @@ final class BankHeadings {
             buchungsdetails, buchungs details, hinweis, texte, detail, omschrijving,
             mededeling, mededelingen, vrije mededeling, descrizione, causale, testo, dettagli, descricao,
             historico, rubrik, meddelande, beskrivning, referens, tekst, beskrivelse, forklaring, viesti, tytul,
-            opis, zprava, poznamka, paaiskinimai, narration, libelles, merchant description, memo description""");
+            opis, zprava, poznamka, paaiskinimai, narration, libelles, merchant description, memo description,
+            concepto ampliado""");
         add(Column.CURRENCY, """
             target currency, ccy, currency code, whg, wahrung der karte, monn, monnaie, munt, moeda, waluta, mena,
             mena uctu""");

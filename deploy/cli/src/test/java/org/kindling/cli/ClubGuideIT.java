@@ -94,6 +94,7 @@ final class ClubGuideIT {
                         () -> Patience.until("both sides are open", () -> isOpen("") && isOpen(" --data boathouse")))
                 .before("--to Ben=8", () -> admit("Ben", "camp", " --data camp/data"))
                 .play("partners.md");
+        manual.run("child end camp club/founder.wallet --wait final");
         manual.stop("boathouse");
         manual.stop("camp/data");
     }

@@ -40,6 +40,9 @@ final class KilledReadersIT {
             readers.get(0).kill();
             readers.get(1).kill();
             post(network, 600);
+            Patience.until(
+                    "the third reader misses its peer",
+                    () -> readers.get(2).story().contains("nothing is lost"));
             for (int i = 0; i < 2; i++) {
                 readers.add(follow(1 - i, peers.get(i).start(network.entrance())));
             }
@@ -51,7 +54,6 @@ final class KilledReadersIT {
                 number++;
                 assertThat(line).contains("\"number\":" + number + ",", "\"text\":\"" + number + "\"");
             }
-            assertThat(readers.get(2).story()).contains("nothing is lost");
         } finally {
             readers.forEach(Kindling::kill);
         }

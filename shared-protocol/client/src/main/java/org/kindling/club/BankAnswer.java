@@ -53,7 +53,9 @@ public record BankAnswer(Choice choice, Hash subject, LocalDate day, Map<String,
         /** The journal of the file that the parts name offsets a booking; without parts, none does. */
         OFFSET,
         /** What a correction took of a deposit from before a fork is where it belongs. */
-        MENDED;
+        MENDED,
+        /** The club has paid a member without a booking; the subject is the hash of member, amount and day. */
+        PAID_OUT;
 
         /** The subject of such an answer about a booking. */
         Hash about(String booking) {

@@ -1,5 +1,6 @@
 package org.kindling.cli.list;
 
+import java.time.LocalDate;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -15,6 +16,7 @@ import org.kindling.cli.support.ExitCode;
 import org.kindling.cli.support.Printer;
 import org.kindling.cli.support.ShellWord;
 import org.kindling.cli.transaction.Club;
+import org.kindling.club.BankAnswer;
 import org.kindling.club.BankMatching;
 import org.kindling.protocol.Printable;
 import org.kindling.protocol.ledger.Address;
@@ -28,7 +30,9 @@ final class Assignments {
     private final Map<String, Address> assigned = new LinkedHashMap<>();
     private final Payers payers;
     private final String prefix;
-    private Payouts payouts = new Payouts(List.of(), row -> Stream.empty());
+    private Payouts payouts = new Payouts(List.of(), List.of(), row -> Stream.empty());
+    private Map<Integer, BankFile.Doubt> doubts = Map.of();
+    private boolean isStrict;
 
     /** @param question why there is no member, if the row may have one; otherwise empty text */
     record Assignment(Optional<Address> member, String question) {
@@ -43,9 +47,21 @@ final class Assignments {
         this.prefix = prefix;
     }
 
-    /** Call it after {@link #add}. */
-    void notePayouts(BankFile file) {
-        payouts = new Payouts(file.rows(), this::candidates);
+    /**
+     * Notes what may speak against the credits of a file. Call it after {@link #add}.
+     *
+     * @param stored by earlier imports
+     * @param isStrict false for a script of a34d8bc
+     */
+    void noteDoubts(BankFile file, List<BankAnswer> stored, boolean isStrict) {
+        this.payouts = new Payouts(file.rows(), stored, this::candidates);
+        this.doubts = file.doubts();
+        this.isStrict = isStrict;
+    }
+
+    /** See {@link Payouts#notes}. */
+    Map<Integer, List<BankAnswer>> payoutNotes() {
+        return payouts.notes();
     }
 
     /** The line of the club's payment that this row may give back. */
@@ -59,7 +75,8 @@ final class Assignments {
                 assigned.entrySet().stream()
                         .filter(each -> isMeant(each.getKey(), row))
                         .map(each -> each.getValue().text(prefix)),
-                payers.find(row.texts().party(), row.texts().text()).members().stream()
+                Stream.of(row.texts().text(), String.join(" ", row.texts().others().values()))
+                        .flatMap(text -> payers.find(row.texts().party(), text).members().stream())
                         .map(Payers.Member::address));
     }
 
@@ -156,6 +173,9 @@ final class Assignments {
             found = new Payers.Found(
                     payers.meant("", String.join(" ", row.texts().others().values())), false);
         }
+        if (found.members().isEmpty() && !isPayment && isStrict) {
+            found = new Payers.Found(payers.find("", row.texts().rest()).members(), false);
+        }
         List<Payers.Member> below = row.texts().details().stream()
                 .filter(any -> !isPayment)
                 .flatMap(detail -> payers.find("", detail).members().stream())
@@ -196,8 +216,9 @@ final class Assignments {
         }
         boolean mayBeHolder = row.mayNameHolder();
         if (!found.isSure() || mayBeHolder) {
+            // The words of a payer that does not name the member may stand in the rows of others.
             boolean hasWords =
-                    !mayBeHolder && !party.contains("=") && party.codePoints().anyMatch(Character::isLetter);
+                    !mayBeHolder && !payers.find(party, row.texts().text()).members().isEmpty() && !party.contains("=") && party.codePoints().anyMatch(Character::isLetter);
             return Assignment.asking(member.name()
                     + "? If so, add --assign "
                     + ShellWord.of((hasWords ? party : Integer.toString(row.line())) + "=" + member.name()));
@@ -220,6 +241,14 @@ final class Assignments {
         Optional<Integer> paid = payouts.equalTo(row);
         if (paid.isPresent() && row.texts().unknownKind().isEmpty()) {
             return Optional.of("the club's payment in line " + paid.get() + " may have come back" + remedy);
+        }
+        Optional<LocalDate> paidBefore = payouts.earlierDay(row);
+        if (paidBefore.isPresent() && row.texts().unknownKind().isEmpty()) {
+            return Optional.of("the club's payment of " + paidBefore.get() + " may have come back" + remedy);
+        }
+        BankFile.Doubt ofFile = doubts.get(row.line());
+        if (ofFile != null && (isStrict || ofFile.stopsScripts())) {
+            return Optional.of(ofFile.text() + "; if this row has brought money of its own, add " + assign);
         }
         return row.texts()
                 .unknownKind()

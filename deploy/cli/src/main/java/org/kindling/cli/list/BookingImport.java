@@ -162,7 +162,7 @@ final class BookingImport {
         long returns =
                 rows.stream().filter(row -> row.state() == RowState.TO_REVERSE).count();
         String question = "Book " + deed + (returns == 0 ? "" : ", and reverse " + Count.of(returns, "deposit")) + "?";
-        String otherwise = prelude.isPresent() ? "Store the answers?" : "";
+        String otherwise = prelude.isPresent() ? "Store the notes for later imports?" : "";
         if (!list.proceeds(bad, fresh.isEmpty() && returns == 0 ? otherwise : question, () -> print(rows))) {
             return Optional.empty();
         }

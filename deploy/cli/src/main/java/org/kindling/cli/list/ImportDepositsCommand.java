@@ -149,19 +149,20 @@ final class ImportDepositsCommand implements Runnable {
                 Payers.of(club, Roster.of(dispatch.peer(), dispatch.printer()).invitedNames()),
                 club.words().prefix());
         assignments.forEach(text -> members.add(text, file, club, dispatch.printer()));
-        members.notePayouts(file);
         TreasuryTurn turn = new TreasuryTurn(dispatch, club, actor);
         boolean isAttended = Terminal.isAttached()
                 || list.file().toString().matches("(?i).*\\.(xml|xlsx)")
+                || file.isOfNewShape()
                 || wallet.toString().equals("-")
                 || hasAny("--journal", "--overwrite", "--incoming", "--outgoing", "--payment-kind");
         Reconciliation ledger = new Reconciliation(dispatch, club, actor, turn, answers.wish(isAttended));
-        ledger.add(entries, members, answers);
-        book(entries, ledger, new BookingImport(list, dispatch, club, actor, turn::send))
+        ledger.add(file, entries, members, answers);
+        book(file, entries, ledger, new BookingImport(list, dispatch, club, actor, turn::send))
                 .ifPresent(after -> {
                     if (journal != null) {
                         write(journal, file, ledger, after, club.words().unit());
                     }
+                    dispatch.continuation().hasReportedAll();
                     List<BookingRow> open =
                             after.stream().filter(ledger::isOpen).toList();
                     if (!open.isEmpty()) {
@@ -222,7 +223,7 @@ final class ImportDepositsCommand implements Runnable {
     }
 
     private Optional<List<BookingRow>> book(
-            List<BankList.Entry> entries, Reconciliation ledger, BookingImport bookings) {
+            BankFile file, List<BankList.Entry> entries, Reconciliation ledger, BookingImport bookings) {
         for (int turn = 0; turn < TURNS_MAX; turn++) {
             ledger.refresh();
             if (journal != null && !answers.deniesEarlierOffsets()) {
@@ -238,7 +239,7 @@ final class ImportDepositsCommand implements Runnable {
                             .map(ledger::unlessDeclined)
                             .toList();
             try {
-                return bookings.run(rows, advice(rows, ledger), ledger.storing(journal != null), ledger::reverse);
+                return bookings.run(rows, advice(file, rows, ledger), ledger.storing(journal != null), ledger::reverse);
             } catch (TreasuryTurn.Lost e) {
                 dispatch.printer().message("another command has signed meanwhile, so the rows are compared again");
             }
@@ -246,7 +247,7 @@ final class ImportDepositsCommand implements Runnable {
         throw new CommandFailed(ExitCode.NOT_READY, "others keep signing for the treasury; repeat the command later");
     }
 
-    private static List<String> advice(List<BookingRow> rows, Reconciliation ledger) {
+    private static List<String> advice(BankFile file, List<BookingRow> rows, Reconciliation ledger) {
         List<String> advice = ledger.questions(rows);
         List<BookingRow> unmatched = rows.stream()
                 .filter(row ->
@@ -260,6 +261,13 @@ final class ImportDepositsCommand implements Runnable {
         List<BookingRow> fresh = rows.stream()
                 .filter(row -> row.state() == RowState.NEW || row.state() == RowState.TO_REVERSE)
                 .toList();
+        List<BookingRow> unproven = fresh.stream()
+                .filter(row -> row.note().isEmpty() && file.doubts().containsKey(row.line()))
+                .toList();
+        if (!unproven.isEmpty()) {
+            advice.add("warning: the file does not prove that money has arrived in " + BookingRow.lines(unproven)
+                    + "; --reconcile says why, and asks first");
+        }
         List<BookingRow> late = fresh.stream().filter(ledger::isLate).toList();
         if (!late.isEmpty()) {
             advice.add(

@@ -1,6 +1,7 @@
 package org.kindling.cli.list;
 
 import java.time.LocalDate;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -12,19 +13,30 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.kindling.cli.list.bank.BankRow;
+import org.kindling.club.BankAnswer;
+import org.kindling.protocol.crypto.Hash;
 
-/** The payments to members in a file. Rationale: a bank gives that back in their names, in any words. */
+/** The club's payments to members. Rationale: a bank gives those back in their names, in any words. */
 final class Payouts {
     private static final int RETURN_DAYS_MAX = 31;
 
     /** By amount and member: the first line of each day. */
     private final Map<Long, Map<String, NavigableMap<LocalDate, Integer>>> lines = new HashMap<>();
 
+    /** The subjects of the notes about earlier files. */
+    private final Set<Hash> noted;
+
+    private final List<BankRow> rows;
     private final Function<BankRow, Stream<String>> members;
     private final boolean isOldestFirst;
 
     /** @param members the addresses of those that a row may concern */
-    Payouts(List<BankRow> rows, Function<BankRow, Stream<String>> members) {
+    Payouts(List<BankRow> rows, List<BankAnswer> stored, Function<BankRow, Stream<String>> members) {
+        this.noted = stored.stream()
+                .filter(answer -> answer.choice() == BankAnswer.Choice.PAID_OUT)
+                .map(BankAnswer::subject)
+                .collect(Collectors.toSet());
+        this.rows = rows;
         this.members = members;
         List<BankRow.Transfer> all =
                 rows.stream().flatMap(row -> row.transfer().stream()).toList();
@@ -39,6 +51,45 @@ final class Payouts {
                                     .computeIfAbsent(member, any -> new TreeMap<>())
                                     .putIfAbsent(debit.date(), row.line())));
         }
+    }
+
+    /** By line: what the ledger must keep of each payment that may come back after this file, unless it books it. */
+    Map<Integer, List<BankAnswer>> notes() {
+        LocalDate first = rows.stream()
+                .flatMap(row -> row.transfer().stream())
+                .map(money -> money.date().minusDays(RETURN_DAYS_MAX))
+                .max(Comparator.naturalOrder())
+                .orElse(LocalDate.MAX);
+        Map<Integer, List<BankAnswer>> notes = new TreeMap<>();
+        for (BankRow row : rows) {
+            row.transfer()
+                    .filter(debit -> debit.units() < 0 && !debit.isReturn() && !debit.date().isBefore(first))
+                    .ifPresent(debit -> notes.put(
+                            row.line(),
+                            members.apply(row)
+                                    .map(member -> note(member, -debit.units(), debit.date()))
+                                    .toList()));
+        }
+        return notes;
+    }
+
+    private static BankAnswer note(String member, long units, LocalDate day) {
+        Hash subject = new Marks().next("payout", member, Long.toString(units), day.toString());
+        return new BankAnswer(BankAnswer.Choice.PAID_OUT, subject, LocalDate.EPOCH, Map.of());
+    }
+
+    /** The day of a recent one of another file with the member and the amount of this credit. */
+    Optional<LocalDate> earlierDay(BankRow row) {
+        BankRow.Transfer credit = row.transfer().orElseThrow();
+        List<String> named = noted.isEmpty() ? List.of() : members.apply(row).toList();
+        Map<String, NavigableMap<LocalDate, Integer>> own = lines.getOrDefault(credit.units(), Map.of());
+        return credit.date()
+                .minusDays(RETURN_DAYS_MAX)
+                .datesUntil(credit.date().plusDays(1))
+                .filter(day -> named.stream()
+                        .filter(member -> !own.getOrDefault(member, new TreeMap<>()).containsKey(day))
+                        .anyMatch(member -> noted.contains(note(member, credit.units(), day).subject())))
+                .findFirst();
     }
 
     /** The line of a recent one with the member and the amount of this credit, unless it is known to follow that. */

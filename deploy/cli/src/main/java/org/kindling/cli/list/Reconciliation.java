@@ -17,6 +17,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.kindling.api.books.BookingKind;
 import org.kindling.api.books.RequestAnswer;
+import org.kindling.cli.list.bank.BankFile;
 import org.kindling.cli.list.bank.BankRow;
 import org.kindling.cli.option.WaitOption;
 import org.kindling.cli.support.CommandFailed;
@@ -75,6 +76,7 @@ final class Reconciliation {
 
     private final TreasuryTurn turn;
     private final BankMatching.Wish wish;
+    private Map<Integer, List<BankAnswer>> payoutNotes = Map.of();
     private List<BankEntry> entries = List.of();
     private Map<Hash, List<BankEntry>> corrections = Map.of();
     private BankMatching.Result result =
@@ -88,7 +90,9 @@ final class Reconciliation {
         this.wish = wish;
     }
 
-    void add(List<BankList.Entry> all, Assignments members, AnswerOptions answers) {
+    void add(BankFile file, List<BankList.Entry> all, Assignments members, AnswerOptions answers) {
+        members.noteDoubts(file, BankAnswer.in(notes(/* isOnlyAlive= */ false)), wish.isStrict());
+        payoutNotes = wish.isStrict() ? members.payoutNotes() : Map.of();
         Map<String, BankList.Entry> byLine = new LinkedHashMap<>();
         all.stream()
                 .filter(entry -> !entry.marks().isEmpty())
@@ -247,12 +251,19 @@ final class Reconciliation {
     /** Writes the new answers, and withdraws all their requests that are open; empty if there are none. */
     Optional<Runnable> storing(boolean writesJournal) {
         List<Request> written = notes(/* isOnlyAlive= */ false);
-        int number = BankAnswer.in(written).size();
+        List<BankAnswer> stored = BankAnswer.in(written);
+        int number = stored.size();
         List<Payload.Ask> asks = new ArrayList<>();
         List<BankAnswer> answers = new ArrayList<>(result.answers());
         // A successful retry would inherit the mark of a failed row, and with it the answer.
         answers.removeIf(answer -> failed.containsKey(misreadLines.getOrDefault(answer.subject(), 0)));
         answers.addAll(writesJournal ? balance().claims() : List.of());
+        payoutNotes.entrySet().stream()
+                .filter(row -> !is(row.getKey(), Finding.SAME) && !is(row.getKey(), Finding.TO_REVERSE))
+                .flatMap(row -> row.getValue().stream())
+                .distinct()
+                .filter(note -> !stored.contains(note))
+                .forEach(answers::add);
         for (BankAnswer answer : answers) {
             // An interrupted answer gets its serial again, and only its missing pieces are sent.
             Hash place =
@@ -266,10 +277,11 @@ final class Reconciliation {
                 ? Optional.empty()
                 : Optional.of(() -> {
                     turn.sendAll(asks);
-                    turn.sendAll(open.stream()
+                    List<Hash> ids = turn.sendAll(open.stream()
                             .map(note -> new Payload.Answer(note, Payload.Answer.Action.WITHDRAW))
                             .toList());
-                    dispatch.printer().message("the ledger has stored the answers");
+                    dispatch.waiting().until(ids.get(ids.size() - 1), dispatch.peer(), dispatch.printer());
+                    dispatch.printer().message("the ledger has stored the notes for later imports");
                 });
     }
 

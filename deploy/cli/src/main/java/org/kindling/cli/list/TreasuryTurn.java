@@ -1,5 +1,6 @@
 package org.kindling.cli.list;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.ToLongFunction;
 import org.kindling.api.ledger.AccountAnswer;
@@ -61,14 +62,16 @@ final class TreasuryTurn {
         return id;
     }
 
-    /** Returns once blocks have these acts. */
-    void sendAll(List<? extends Payload> acts) {
+    /** Returns the transactions of these acts, once blocks have them. */
+    List<Hash> sendAll(List<? extends Payload> acts) {
+        List<Hash> ids = new ArrayList<>();
         for (int at = 1; at <= acts.size(); at++) {
-            treasury.payloads(acts.get(at - 1), club).forEach(this::send);
+            treasury.payloads(acts.get(at - 1), club).forEach(payload -> ids.add(send(payload)));
             if (at % BookingImport.WAITING_MAX == 0 || at == acts.size()) {
                 club.awaitBlock(treasury.sender());
             }
         }
+        return ids;
     }
 
     private void check() {

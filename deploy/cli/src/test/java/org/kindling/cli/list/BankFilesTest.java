@@ -316,7 +316,7 @@ final class BankFilesTest {
                 2021-03-15;Ben Ott;5
                 """), Map.of());
 
-        members.notePayouts(file);
+        members.noteDoubts(file, List.of(), true);
 
         assertThat(file.rows())
                 .extracting(row -> members.of(row).member().isPresent())

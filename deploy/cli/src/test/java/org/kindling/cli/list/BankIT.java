@@ -25,6 +25,7 @@ import org.kindling.tracker.Patience;
 final class BankIT {
     private static final String IMPORT = "me$ import deposits ~/bank.csv ~/club/founder.wallet --yes --wait final";
     private static final String HEADINGS = "Date,Name,Reference,Amount,Transaction ID,Balance\n";
+    private static final String WITHOUT_BALANCES = HEADINGS.replace("Balance", "");
 
     private final LocalDate day = LocalDate.now(ZoneOffset.UTC).minusDays(3);
 
@@ -213,7 +214,7 @@ final class BankIT {
         try (TestNetwork club = Clubs.found(directory, "")) {
             Clubs.admit(club);
             bank("Ben,Trip,20,,");
-            Files.writeString(directory.resolve("other.csv"), HEADINGS + day + ",Ben,Dues,20,,");
+            Files.writeString(directory.resolve("other.csv"), WITHOUT_BALANCES + day + ",Ben,Dues,20,,");
             String line = IMPORT + " --journal ~/bank.journal --overwrite";
 
             club.play("""
@@ -294,7 +295,7 @@ final class BankIT {
     void anOpeningBalanceDoesNotSwallowAnAccountWithoutBalances() throws Exception {
         try (TestNetwork club = Clubs.found(directory, "")) {
             bank("Bank,Fee,-5,,95");
-            Files.writeString(directory.resolve("other.csv"), HEADINGS + day.minusDays(3) + ",Hall,Rent,-15,,");
+            Files.writeString(directory.resolve("other.csv"), WITHOUT_BALANCES + day.minusDays(3) + ",Hall,Rent,-15,,");
             Files.writeString(directory.resolve("all.journal"), "include bank.journal\ninclude other.journal\n");
             String line = IMPORT + " --journal ~/bank.journal --overwrite";
             String other = line.replace("~/bank", "~/other");
@@ -444,9 +445,9 @@ final class BankIT {
     }
 
     private void aDepositIsBookedBetweenTheVotesForAReturn(TestNetwork club) throws IOException {
-        Files.writeString(directory.resolve("old.csv"), HEADINGS + day.minusDays(30) + ",Cleo,Dues,4,,");
-        Files.writeString(directory.resolve("new.csv"), HEADINGS + day + ",Cleo,Dues,4,,");
-        Files.writeString(directory.resolve("bank.csv"), HEADINGS + day.plusDays(1) + ",Cleo,Returned debit,-4,,");
+        Files.writeString(directory.resolve("old.csv"), WITHOUT_BALANCES + day.minusDays(30) + ",Cleo,Dues,4,,");
+        Files.writeString(directory.resolve("new.csv"), WITHOUT_BALANCES + day + ",Cleo,Dues,4,,");
+        Files.writeString(directory.resolve("bank.csv"), WITHOUT_BALANCES + day.plusDays(1) + ",Cleo,Returned debit,-4,,");
 
         club.play("""
                 me$ import deposits ~/old.csv ~/anna.wallet --yes
@@ -858,6 +859,15 @@ final class BankIT {
                     exit: 1
                     %1$s --new 4 --assign 4=Ben
                     """.formatted(IMPORT, taken));
+            Files.writeString(directory.resolve("bank.csv"), HEADINGS + day.minusDays(50) + ",Ben,Balls,-8,,52");
+            club.play(IMPORT + " --reconcile\nerr: stored the notes\nno err: no effect");
+            Files.writeString(directory.resolve("bank.csv"), HEADINGS + day.minusDays(40) + ",Ben,Vissza,8,,60");
+            club.play("""
+                    %1$s --reconcile
+                    out: payment of %2$s may have come back … --ignore 2
+                    exit: 1
+                    %1$s --ignore 2
+                    """.formatted(IMPORT, day.minusDays(50)));
 
             Clubs.awaitBalance(club, "Ben", "60.00 EUR");
         }
@@ -872,6 +882,7 @@ final class BankIT {
                     %1$s
                     out: unmatched … is in the future
                     err: 1 booked
+                    no err: may count
                     exit: 1
                     %1$s --new 2 --skip 3
                     out: booked before … change its text
@@ -892,7 +903,7 @@ final class BankIT {
     }
 
     private void aDeclinedRowIsBegunAgain(TestNetwork club) throws IOException {
-        Files.writeString(directory.resolve("bank.csv"), HEADINGS + day.minusDays(60) + ",Ben,Camp,90,,");
+        Files.writeString(directory.resolve("bank.csv"), WITHOUT_BALANCES + day.minusDays(60) + ",Ben,Camp,90,,");
         String line = "import deposits ~/bank.csv --reconcile --yes";
         String request = club.me()
                 .run(line + " ~/anna.wallet --json")
@@ -911,9 +922,10 @@ final class BankIT {
     }
 
     private void bank(String... rows) throws IOException {
+        String headings = Stream.of(rows).allMatch(row -> row.endsWith(",")) ? WITHOUT_BALANCES : HEADINGS;
         Files.writeString(
                 directory.resolve("bank.csv"),
-                Stream.of(rows).map(row -> day + "," + row).collect(Collectors.joining("\n", HEADINGS, "")));
+                Stream.of(rows).map(row -> day + "," + row).collect(Collectors.joining("\n", headings, "")));
     }
 
     private String hledger(String report) throws Exception {

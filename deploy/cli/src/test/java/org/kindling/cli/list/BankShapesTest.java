@@ -113,6 +113,7 @@ final class BankShapesTest {
     /** Empty if a row is refused, or is a question. */
     private static Optional<List<String>> deposits(BankFile file) {
         Assignments members = new Assignments(new Payers(List.of(new Payers.Member("Ben Ott", ADDRESS, true))), "kd");
+        members.noteDoubts(file, List.of(), true);
         List<BankRow> incoming = file.rows().stream()
                 .filter(row -> row.transfer().filter(money -> money.units() > 0).isPresent())
                 .toList();

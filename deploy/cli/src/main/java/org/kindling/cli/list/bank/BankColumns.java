@@ -24,6 +24,10 @@ final class BankColumns {
     private static final Pattern IBAN = Pattern.compile("[A-Z]{2}\\d\\d[ A-Z\\d]{6,}");
     private static final Pattern DAY = Pattern.compile("\\d{1,4}([-./])\\d\\d?\\1\\d{1,4}( .*|T.*)?");
     private static final Pattern CODE = Pattern.compile("[A-Z]{3}|\\p{Sc}");
+    /** A long number, a time, an address of e-mail or a BIC. */
+    private static final Pattern IDENTIFIER = Pattern.compile(
+            "[\\w/'-]{0,40}\\d{7}[\\w/-]{0,40}|\\d\\d?(:\\d\\d){1,2}|[^@ ]+@[^@ ]+|[A-Z]{6}([A-Z]{2}XXX|[A-Z]{0,4}\\d\\w{0,4})");
+
     private static final Pattern WORD = Pattern.compile("\\p{L}{1,14}");
 
     private final Table headed;
@@ -99,6 +103,24 @@ final class BankColumns {
         return such(at -> of(Column.STATUS).contains(at)
                 || isOff && isFree(at) && any(at, cell -> isState(cell) || BankWords.REFUNDED.is(cell))
                 || !isText(at) && any(at, BankWords.UNSETTLED::is) && any(at, BankColumns::isDay));
+    }
+
+    /** The columns besides the texts where a payer could be. That of the club's own account never changes. */
+    List<Integer> rest() {
+        return such(at -> !isText(at)
+                && any(at, BankColumns::isName)
+                && (!BankWords.OWN_ACCOUNT.is(headed.heading(at)) || values(at).count() > 1));
+    }
+
+    /** The first column that is not understood, and whose cells could tell a direction. */
+    Optional<String> unread() {
+        Predicate<String> isMute = cell -> isDay(cell)
+                || IDENTIFIER.matcher(cell).matches()
+                || IBAN.matcher(cell).matches()
+                || BankFile.isCurrency(cell);
+        return such(at -> isFree(at) && any(at, isMute.negate())).stream()
+                .findFirst()
+                .map(this::name);
     }
 
     /** A neighbour that has amounts exactly where this column has none is the other side of the account. */

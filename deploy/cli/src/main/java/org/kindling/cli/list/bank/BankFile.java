@@ -19,8 +19,10 @@ import org.kindling.protocol.Unit;
  * @param opening the balance before the first row, if the file has balances; they add up
  * @param idSource where the ids come from; those of different sources cannot be compared
  * @param notes tell the user how it was read
+ * @param doubts by line
  */
-public record BankFile(List<BankRow> rows, Optional<Long> opening, String idSource, List<String> notes) {
+public record BankFile(
+        List<BankRow> rows, Optional<Long> opening, String idSource, List<String> notes, Map<Integer, Doubt> doubts) {
     public static final Table.Layout LAYOUT = new Table.Layout(
             List.of(
                     List.of(Column.DATE),
@@ -36,6 +38,17 @@ public record BankFile(List<BankRow> rows, Optional<Long> opening, String idSour
                     Column.FEE,
                     Column.ID),
             /* isOfBank= */ true);
+
+    /**
+     * Why a credit may have brought no money, with the remedy for the whole file.
+     *
+     * @param stopsScripts whether it is so likely that it also holds the row back from a script of a34d8bc
+     */
+    public record Doubt(String text, boolean stopsScripts) {}
+
+    BankFile(List<BankRow> rows, Optional<Long> opening, String idSource, List<String> notes) {
+        this(rows, opening, idSource, notes, Map.of());
+    }
 
     /**
      * @param currency of the rows that are booked
@@ -65,6 +78,15 @@ public record BankFile(List<BankRow> rows, Optional<Long> opening, String idSour
     /** Whether this is the code or the sign of one. */
     public static boolean isCurrency(String word) {
         return AmountColumn.currencyIn(word).filter(word::equals).isPresent();
+    }
+
+    /** Whether it has credits, of which a34d8bc could read none. */
+    public boolean isOfNewShape() {
+        return transfers().anyMatch(money -> money.units() > 0)
+                && rows.stream()
+                        .flatMap(row -> row.texts().readings().released().stream())
+                        .flatMap(Optional::stream)
+                        .allMatch(read -> String.join("", read.texts()).isEmpty());
     }
 
     public Stream<BankRow.Transfer> transfers() {

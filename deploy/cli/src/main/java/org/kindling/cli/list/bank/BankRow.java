@@ -41,6 +41,7 @@ public record BankRow(
     /**
      * @param party the payer of incoming money, and the payee of outgoing money; may be empty
      * @param others cells of unknown meaning, by the number of their column
+     * @param rest all cells that are not known to describe the club's account, besides the party and the references
      * @param details the rows below it that have no date, such as the parts of a batch
      * @param holder the name on the side of the club's account; may be empty
      * @param unknownKind of a provider's row that may be no payment; empty text if its column is unknown, too
@@ -49,6 +50,7 @@ public record BankRow(
             String party,
             List<String> references,
             Map<Integer, String> others,
+            String rest,
             List<String> details,
             String holder,
             Optional<String> unknownKind,
@@ -201,7 +203,7 @@ public record BankRow(
                 new Texts(
                         party,
                         texts.references(),
-                        texts.others(),
+                        texts.others(), texts.rest(),
                         texts.details(),
                         others.size() == 1 ? "" : party,
                         texts.unknownKind(),

@@ -28,7 +28,7 @@ import org.kindling.protocol.Printable;
 /** Reads a bank's table. A row is a transfer only if its date, state, currency and direction are established. */
 final class BankTable {
     private static final List<Column> MONEY = List.of(Column.AMOUNT, Column.CREDIT, Column.DEBIT);
-    private static final int COMPLETION_DAYS_MAX = 7;
+    static final int COMPLETION_DAYS_MAX = 7;
     private static final String GIVEN_BACK =
             " says that money was given back; --skip the row and those of its refunds, and then book the rest by hand, or reverse that part if the row was imported before";
     private static final Pattern NUMBER = Pattern.compile("[^\\d]{0,6}\\d[\\d.,' ’]*[^\\d]{0,6}");
@@ -52,6 +52,8 @@ final class BankTable {
     private final List<String> statedCurrencies;
     private final boolean areDebitsNegative;
     private final boolean marksCredits;
+    private final boolean isDirectionChosen;
+    private final List<Integer> rest;
     private final List<Integer> impacts;
     private final List<Integer> refunds;
     private final ProviderKinds kinds;
@@ -87,12 +89,14 @@ final class BankTable {
                         .mapToInt(cell -> BankColumns.isNegative(cell) ? 1 : -1)
                         .sum()
                 > 0;
+        this.isDirectionChosen = chosen.containsKey(Column.DIRECTION);
+        this.rest = columns.rest();
         this.marksCredits = !judged.isSigned()
                 && !table.has(Column.DIRECTION)
-                && !chosen.containsKey(Column.DIRECTION)
+                && !isDirectionChosen
                 && dated.stream().anyMatch(BankTable::isMarkedAsCredit);
         this.impacts = IntStream.range(0, table.width())
-                .filter(at -> !chosen.containsKey(Column.DIRECTION) && isImpact(at, dated))
+                .filter(at -> !isDirectionChosen && isImpact(at, dated))
                 .boxed()
                 .toList();
         this.kinds = new ProviderKinds(
@@ -198,7 +202,24 @@ final class BankTable {
         List<BankRow> all = BankRow.withPartiesOfReturns(read, List.of());
         boolean isOfProvider = table.has(Column.FEE) || kinds.isOfProvider();
         return new BankFile(
-                isOfProvider ? BankRow.withReleases(all, kinds.isOfProvider()) : all, opening, source, notes);
+                isOfProvider ? BankRow.withReleases(all, kinds.isOfProvider()) : all, opening, source, notes, doubts(read, balances, opening.isPresent()));
+    }
+
+    /** @param addsUp whether balances confirm the amounts */
+    private Map<Integer, BankFile.Doubt> doubts(List<BankRow> read, TableBalances balances, boolean addsUp) {
+        Map<Integer, BankFile.Doubt> doubts = new TreeMap<>(addsUp ? Map.of() : TableDoubts.copies(rows, read));
+        boolean hasDirection = judged.isSigned()
+                || table.has(Column.DIRECTION)
+                || isDirectionChosen
+                || marksCredits
+                || kinds.isOfProvider()
+                || addsUp && balances.rise(read);
+        Optional<BankFile.Doubt> ofAll =
+                hasDirection ? Optional.empty() : columns.unread().map(TableDoubts::noDirection);
+        ofAll.or(() -> Optional.of(TableDoubts.NO_BALANCE)
+                        .filter(any -> !addsUp && states.isEmpty() && balances.areAwaited(read)))
+                .ifPresent(doubt -> read.forEach(row -> doubts.putIfAbsent(row.line(), doubt)));
+        return doubts;
     }
 
     /**
@@ -493,6 +514,10 @@ final class BankTable {
                 row.cell(party),
                 references,
                 others,
+                rest.stream()
+                        .filter(at -> row.cell(party).isEmpty() || !table.positionsOf(Column.PAYEE).contains(at))
+                        .map(row::at)
+                        .collect(Collectors.joining(" ")),
                 details(index),
                 row.cell(party == Column.PAYER ? Column.PAYEE : Column.PAYER),
                 kinds.unknown(row),

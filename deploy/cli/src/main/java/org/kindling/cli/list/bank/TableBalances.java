@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Optional;
@@ -41,6 +42,32 @@ final class TableBalances {
     /** Whether the rows have balances, and those follow from the amounts. */
     boolean confirm(List<BankRow> read) {
         return steps(read).flatMap(RunningBalances::opening).isPresent();
+    }
+
+    /** Whether the column of balances is empty, in a table of so few days that all of it may be pending. */
+    boolean areAwaited(List<BankRow> read) {
+        LongSummaryStatistics days = read.stream()
+                .flatMap(row -> row.transfer().stream())
+                .mapToLong(money -> money.date().toEpochDay())
+                .summaryStatistics();
+        return table.has(Column.BALANCE)
+                && days.getMax() - days.getMin() <= BankTable.COMPLETION_DAYS_MAX
+                && table.cells(Column.BALANCE).stream()
+                        .allMatch(cell -> number.apply(cell).isEmpty());
+    }
+
+    /** Whether a later balance is higher than an earlier one. Within one day, the order of the rows is unknown. */
+    boolean rise(List<BankRow> read) {
+        List<RunningBalances.Step> known = steps(read).orElse(List.of()).stream()
+                .filter(step -> step.balance().isPresent())
+                .sorted(Comparator.comparing(RunningBalances.Step::date))
+                .toList();
+        return stated(BankWords.OPENING).orElse(Long.MAX_VALUE)
+                        < stated(BankWords.CLOSING).orElse(Long.MIN_VALUE)
+                || known.stream()
+                        .anyMatch(step -> step.date().isAfter(known.get(0).date())
+                                && step.balance().orElseThrow()
+                                        > known.get(0).balance().orElseThrow());
     }
 
     /**

@@ -17,7 +17,7 @@ public final class AmountColumn {
     public static final int CHARACTERS_MAX = 64;
 
     private static final Pattern CURRENCY = Pattern.compile("R?\\p{Sc}|(?<!\\p{L})(?:\\p{L}{3}|kr|zł)(?!\\p{L})");
-    private static final Pattern NEGATIVE = Pattern.compile("[-−–](.+)|\\((.+)\\)|(.*\\d) ?(?:[-−]|S|DR?)");
+    private static final Pattern NEGATIVE = Pattern.compile("[-−–](.+)|\\((.+)\\)|(.*\\d) ?(?:[-−]|S|D[RB]?)");
     private static final Pattern POSITIVE = Pattern.compile("^\\+|(?<=\\d) ?(\\+|H|CR?)$");
     private static final Pattern OPEN = Pattern.compile("[1-9]\\d{0,2}([.,])\\d{3}");
     private static final Pattern FRACTION = Pattern.compile("(.*)([.,])(\\d+)");

@@ -22,6 +22,9 @@ final class BankHeadings {
     private static final Pattern TEXT =
             Pattern.compile("(mitteilung|testo|texte|libelle|descri[a-z]+|zusatzinfos?) .*|transaction ref");
 
+    private static final Pattern BALANCE = Pattern.compile(
+            "(current|ledger|book|booked|new|ending) balance|(balance|saldo|solde|kontostand) (after|nach|na|po|apres|apos|efter|etter|dopo)( .*)?");
+
     static {
         add(Column.DATE, """
             finished on, date posted, date processed, processed date, booked at, entry date, boekdatum,
@@ -62,11 +65,13 @@ final class BankHeadings {
             target currency, ccy, currency code, whg, wahrung der karte, monn, monnaie, munt, moeda, waluta, mena,
             mena uctu""");
         add(Column.FEE, "transaction fee");
-        add(Column.STATUS, "stato, transaction status");
+        add(Column.STATUS, """
+            stato, transaction status, payment status, buchungsstatus, status transakcji, stan, stav, tila, allapot,
+            statusz, situacao, situacion, estatus, stare, durum""");
         add(Column.BALANCE, """
-            runningbalance, running bal, account balance, accountbalance, saldo nach buchung, guthaben,
-            verfugbares guthaben, saldo na trn, saldo na mutatie, bokfort saldo, closing balance,
-            saldo contabilistico, saldo po transakcji, saldos, bal, disponible, account running balance""");
+            runningbalance, running bal, account balance, accountbalance, guthaben,
+            verfugbares guthaben, bokfort saldo, closing balance,
+            saldo contabilistico, saldos, bal, disponible, account running balance""");
         add(Column.ID, "transaction no, transaktions nr, transferwise id, bank reference, id transakce, id");
     }
 
@@ -88,6 +93,9 @@ final class BankHeadings {
         String bare = CODE.matcher(heading)
                 .replaceFirst(code -> AmountColumn.currencyIn(code.group()).isPresent() ? "" : "$0");
         String key = NUMBER.matcher(Column.key(bare)).replaceFirst("");
+        if (BALANCE.matcher(key).matches()) {
+            return "balance";
+        }
         return PARTY.matcher(key).matches()
                 ? "counterparty name"
                 : TEXT.matcher(key).matches() ? "text" : key;

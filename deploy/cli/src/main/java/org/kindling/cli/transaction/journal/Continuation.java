@@ -74,6 +74,7 @@ public final class Continuation {
 
     private final List<Transaction> earlier = new ArrayList<>();
     private int plans;
+    private boolean isReported;
     private volatile List<Hash> signedElsewhere = List.of();
     private volatile boolean isOpened;
     private volatile boolean hasWrittenOutside;
@@ -260,6 +261,11 @@ public final class Continuation {
         hasWrittenOutside = true;
     }
 
+    /** Called once the command has printed what has become of each transaction, so that a failure doubts none. */
+    public void hasReportedAll() {
+        isReported = true;
+    }
+
     public boolean isAnother() {
         return isAnother;
     }
@@ -375,7 +381,7 @@ public final class Continuation {
         isOpened = true;
         WriteReport report = report();
         String message = String.valueOf(failure.getMessage());
-        if (!journal().ids().isEmpty()) {
+        if (!journal().ids().isEmpty() && !isReported) {
             message = message.replaceAll("nothing was (sent|signed|changed|done)", "nothing more was $1")
                             .replace(" was dropped: ", " was given up by this peer: ")
                     + (report.transactions().size() == 1 && failure.getCause() instanceof OutcomeUnknownException

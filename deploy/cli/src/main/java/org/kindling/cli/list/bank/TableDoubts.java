@@ -1,0 +1,66 @@
+package org.kindling.cli.list.bank;
+
+import java.time.LocalDate;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.kindling.cli.list.bank.BankFile.Doubt;
+import org.kindling.cli.list.csv.Table;
+
+/**
+ * Finds the credits that a table does not establish.
+ *
+ * <p>Rationale: no list of words covers all banks. These checks need none: they ask where the evidence is missing.
+ */
+final class TableDoubts {
+    static final Doubt NO_BALANCE = new Doubt(
+            "it has no balance, so it may be pending; if this bank gives none, add --column balance=none",
+            /* stopsScripts= */ false);
+
+    /** @param run counts the changes of the date above it */
+    private record Place(int line, int run) {}
+
+    private TableDoubts() {}
+
+    /** @param column one that is not understood */
+    static Doubt noDirection(String column) {
+        return new Doubt(
+                "nothing tells that it is incoming, and " + column
+                        + " is not understood; if all rows are, add --column direction=none; or name the columns that tell it, with --column direction=NUMBER, or credit=NUMBER and debit=NUMBER",
+                /* stopsScripts= */ false);
+    }
+
+    /**
+     * By line: the rows that may be copies, in a table without balances. Another day between two equal rows is the
+     * seam of joined exports.
+     *
+     * @param read has one entry for each row
+     */
+    static Map<Integer, Doubt> copies(List<Table.Row> rows, List<BankRow> read) {
+        Map<Integer, Doubt> doubts = new HashMap<>();
+        Map<List<?>, Place> firstAlike = new HashMap<>();
+        Map<List<String>, Integer> firstEqual = new HashMap<>();
+        LocalDate day = LocalDate.MIN;
+        int run = 0;
+        for (int at = 0; at < rows.size(); at++) {
+            BankRow row = read.get(at);
+            Optional<BankRow.Transfer> money = row.transfer();
+            if (money.isEmpty()) {
+                continue;
+            }
+            run += money.get().date().equals(day) ? 0 : 1;
+            day = money.get().date();
+            Place alike = firstAlike.putIfAbsent(List.of(money, row.subject()), new Place(row.line(), run));
+            Integer equal = firstEqual.putIfAbsent(rows.get(at).all(), row.line());
+            if (alike != null && (equal != null || alike.run() < run)) {
+                doubts.put(
+                        row.line(),
+                        new Doubt(
+                                "it repeats line " + alike.line() + "; if exports were joined, delete all repeated rows",
+                                equal != null && alike.run() < run));
+            }
+        }
+        return doubts;
+    }
+}

@@ -1,0 +1,92 @@
+package org.kindling.cli.list;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.kindling.cli.list.bank.BankFile;
+import org.kindling.cli.list.csv.Column;
+import org.kindling.club.BankAnswer;
+import org.kindling.protocol.crypto.Hash;
+import org.kindling.protocol.ledger.Address;
+
+/** A credit that its file does not establish is a question, in any language. */
+final class BankDoubtsTest {
+    private static final String BEN = new Address(Hash.ZERO.bytes().slice(0, Address.SIZE)).text("kd");
+
+    /** A row is Ben's (B), a question (?) or a stranger's (-): with --reconcile, and for a script of a34d8bc. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            Date;Name;Amount/13;Ben Ott;5                                            | B   | B
+            Date;Name;Amount;Jel/13;Ben Ott;5;Terhelés                               | ?   | B
+            Date;Name;Amount;Jel/13;Ben Ott;5;1/14;Ben Ott;6;2                       | ??  | BB
+            Date;Name;Amount;Jel/13;Ben Ott;5;Átutalás/14;Hall;-6;Átutalás           | B-  | B-
+            Date;Name;Amount;BIC;Nr/13;Ben Ott;5;GENODEF1DIK;12345678                | B   | B
+            Date;Name;Amount;Balance;Jel/13;Ben Ott;5;15;Jó/14;Ben Ott;5;20;Jó       | BB  | BB
+            Date;Name;Amount;Balance;Jel/13;Ben Ott;5;15;Te/14;Ben Ott;5;10;Te       | ??  | BB
+            Date;Name;Debit;Credit;Balance/13;Ben Ott;;5;                            | ?   | B
+            Date;Name;Debit;Credit;Balance/13;Ben Ott;;5;/28;Ben Ott;;5;             | BB  | BB
+            Date;Name;Amount/13;Ben Ott;5/13;Ben Ott;5                               | B?  | BB
+            Date;Name;Amount/13;Ben Ott;5/14;Hall;-1/13;Ben Ott;5                    | B-? | B-?
+            Date;Name;Amount;Time/13;Ben Ott;5;10:00/13;Ben Ott;5;10:01              | BB  | BB
+            Date;Name;Amount;Balance/13;Ben Ott;5;5/13;Ben Ott;5;10                  | BB  | BB
+            Date;Name;Amount;Current balance;Jel/13;Ben Ott;5;5;Jó/14;Ben Ott;5;10;Jó | BB | BB
+            Date;Name;Amount/13;Ben Ott;5.00 DB/14;Ben Ott;5.00 CR                   | B?  | B?
+            Date;Name;Amount;Fél/13;Club;5;Ben Ott/14;Club;-1;Ben Ott                | ?-  | --
+            Date;Text;Amount;Account name/13;Dues;5;OTT B/14;Rent;-1;Hall            | ?-  | --
+            Date;Text;Amount;Account name/13;Gift;5;Ben Ott/14;Rent;-1;Ben Ott       | --  | --
+            """)
+    void aCreditNeedsEvidence(String rows, String reconciled, String scripted) {
+        BankFile file = file(rows, Map.of());
+
+        assertThat(found(file, List.of(), true)).isEqualTo(reconciled);
+        assertThat(found(file, List.of(), false)).isEqualTo(scripted);
+    }
+
+    @Test
+    void theAdvisedOptionsEndTheQuestions() {
+        BankFile file = file(
+                "Date;Name;Amount;Balance;Jel/13;Ben Ott;5;;Jóváírás",
+                Map.of(Column.DIRECTION, "none", Column.BALANCE, "none"));
+
+        assertThat(found(file, List.of(), true)).isEqualTo("B");
+    }
+
+    @Test
+    void aPaymentOfAnEarlierFileMayComeBackFromItsDayOn() {
+        BankFile first = file("Date;Name;Amount/14;B OTT;-5", Map.of());
+        List<BankAnswer> stored = members(first, List.of(), true).payoutNotes().get(2);
+        BankFile next = file("Date;Name;Amount/13;Ben Ott;5/14;Ben Ott;5/15;Ben Ott;6/30;Ben Ott;5", Map.of());
+        BankFile own = file("Date;Name;Amount/13;Hall;-1/14;Ben Ott;5/14;Ben Ott;-5", Map.of());
+
+        assertThat(found(next, stored, false)).isEqualTo("B?B?");
+        assertThat(found(own, stored, true)).isEqualTo("-BB");
+    }
+
+    @Test
+    void noScriptHasReadAShapeThatTheReleaseRefused() {
+        assertThat(file("Date;Name;Amount/13;Ben Ott;5", Map.of()).isOfNewShape()).isFalse();
+        assertThat(file("Dato;Navn;Beløb/13;Ben Ott;5", Map.of()).isOfNewShape()).isTrue();
+    }
+
+    private static BankFile file(String rows, Map<Column, String> columns) {
+        return Lists.bank(Lists.utf8(rows.replace("/", "\n2021-01-")), columns);
+    }
+
+    private static Assignments members(BankFile file, List<BankAnswer> stored, boolean isStrict) {
+        Assignments members = new Assignments(new Payers(List.of(new Payers.Member("Ben Ott", BEN, true))), "kd");
+        members.noteDoubts(file, stored, isStrict);
+        return members;
+    }
+
+    private static String found(BankFile file, List<BankAnswer> stored, boolean isStrict) {
+        return file.rows().stream()
+                .map(members(file, stored, isStrict)::of)
+                .map(row -> row.member().isPresent() ? "B" : row.question().isEmpty() ? "-" : "?")
+                .collect(Collectors.joining());
+    }
+}

@@ -445,10 +445,18 @@ final class TabsIT {
         club.run("tab accept ~/new.wallet %s", pay("mia", "Nils", "1")).ok();
 
         club.play("""
-                me$ tab settle ~/new.wallet --without-key
+                $ wallet new ~/newer.wallet
+                me$ wallet set-keys ~/new.wallet --signer ~/newer.wallet --wait final
+                me$ tab settle ~/newer.wallet --keep-running
+                exit: 4
+                err: has a till already … mv … new.wallet.till … newer.wallet.till
+                """);
+        club.shell("mv new.wallet.till newer.wallet.till");
+        club.play("""
+                me$ tab settle ~/newer.wallet --without-key
                 exit: 4
                 err: free-claims-used-up
-                me$ tab settle ~/new.wallet
+                me$ tab settle ~/newer.wallet
                 out: received 4.00 EUR from Mia
                 me$ tab settle ~/mia.wallet --close --save ~/close.txt
                 me$ wallet cosign ~/olga.wallet ~/close.txt --wait final

@@ -95,7 +95,11 @@ public final class CommandFailed extends RuntimeException {
     }
 
     public boolean is(Fault fault) {
-        return reason.equals(fault.slug());
+        return is(fault.slug());
+    }
+
+    public boolean is(String exactReason) {
+        return reason.equals(exactReason);
     }
 
     public boolean hasReport() {

@@ -169,7 +169,7 @@ final class TabSettleCommand implements Runnable {
                 round(age);
                 reported = "";
             } catch (CommandFailed e) {
-                if (e.exitCode() == ExitCode.USAGE) {
+                if (e.exitCode() == ExitCode.USAGE || e.is(TabWallet.SECOND_TILL)) {
                     throw e;
                 }
                 String message = String.valueOf(e.getMessage());
@@ -190,10 +190,15 @@ final class TabSettleCommand implements Runnable {
         }
         Optional<Till> existing = wallet.existingTill();
         PublicKey payee = account.firstKey(club, wallet, existing);
+        boolean hasOtherKey = !payee.equals(wallet.publicKey());
+        if (existing.isEmpty() && hasOtherKey) {
+            wallet.requireNoOtherTill(Address.of(payee), club.network().id());
+        }
         Till till = wallet.till(Address.of(payee)).withUnsettledMax(age);
         if (existing.isEmpty()) {
             printer.message("the till of " + club.name(payee) + " is '" + wallet.tillFile() + "'; use no second till"
-                    + " for this account, not even on a phone: each would accept the same cheque");
+                    + " for this account, not even on a phone: each would accept the same cheque"
+                    + (hasOtherKey ? "; if an earlier wallet has one, put its file in the place of this one" : ""));
         }
         TabWords.refresh(till, club, peer);
         Tabs keyless = TabAccount.tabs(peer).withTimeout(Duration.ofSeconds(timeoutSeconds));

@@ -2,11 +2,13 @@ package org.kindling.cli.tab;
 
 import java.io.IOException;
 import java.nio.channels.FileChannel;
+import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.ExitCode;
@@ -19,12 +21,15 @@ import org.kindling.client.wallet.WalletFile;
 import org.kindling.files.FileAccess;
 import org.kindling.files.NodeKeyFile;
 import org.kindling.protocol.crypto.PublicKey;
+import org.kindling.protocol.identity.NetworkId;
 import org.kindling.protocol.ledger.Address;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** A wallet with its cheque book and its till, which lie beside its file. */
 final class TabWallet {
+    static final String SECOND_TILL = "second-till";
+
     private static final String CHEQUE_BOOK = ".cheques";
     private static final String TILL = ".till";
 
@@ -124,6 +129,40 @@ final class TabWallet {
     Till till(Address payee) {
         requireOf(existingTill().map(Till::account).orElse(payee), payee);
         return stored(() -> Till.open(path(TILL), payee));
+    }
+
+    /**
+     * Refuses a new till beside one that another wallet has for this account, as after a change of keys. Rationale: it
+     * would accept the unsettled cheques of that one again.
+     */
+    void requireNoOtherTill(Address payee, NetworkId network) {
+        Optional<Path> other = store != null
+                ? Optional.empty()
+                : stored(() -> {
+                    try (Stream<Path> beside = Files.list(tillFile().resolveSibling("."))) {
+                        return beside.filter(each -> each.toString().endsWith(TILL) && isOf(each, payee, network))
+                                .map(Path::normalize)
+                                .sorted()
+                                .findFirst();
+                    }
+                });
+        if (other.isPresent()) {
+            throw new CommandFailed(
+                            ExitCode.REFUSED,
+                            "the account has a till already, and a second one would accept its cheques again; stop the commands that use it, and run: mv "
+                                    + ShellWord.of(other.get()) + " " + ShellWord.of(tillFile()))
+                    .because(SECOND_TILL);
+        }
+    }
+
+    private static boolean isOf(Path file, Address payee, NetworkId network) {
+        try {
+            Till till = Till.open(file);
+            return till.account().equals(payee)
+                    && till.charter().filter(own -> own.network().equals(network)).isPresent();
+        } catch (IOException unreadable) {
+            return false;
+        }
     }
 
     private void requireOf(Address found, Address wanted) {

@@ -44,7 +44,7 @@ final class ClassArchive {
             return isFresh()
                     ? List.of(
                             "-XX:SharedArchiveFile=" + ARCHIVE,
-                            "-Xlog:cds=off",
+                            "-Xlog:cds*=off",
                             "-XX:+UnlockDiagnosticVMOptions",
                             UNVERIFIED)
                     : List.of();

@@ -70,12 +70,14 @@ final class Assignments {
     }
 
     /** The addresses of all members that a row may concern. */
-    private Stream<String> candidates(BankRow row) {
+    Stream<String> candidates(BankRow row) {
         return Stream.concat(
                 assigned.entrySet().stream()
                         .filter(each -> isMeant(each.getKey(), row))
                         .map(each -> each.getValue().text(prefix)),
-                Stream.of(row.texts().text(), String.join(" ", row.texts().others().values()))
+                Stream.of(
+                                row.texts().text(),
+                                String.join(" ", row.texts().others().values()))
                         .flatMap(text -> payers.find(row.texts().party(), text).members().stream())
                         .map(Payers.Member::address));
     }
@@ -217,8 +219,10 @@ final class Assignments {
         boolean mayBeHolder = row.mayNameHolder();
         if (!found.isSure() || mayBeHolder) {
             // The words of a payer that does not name the member may stand in the rows of others.
-            boolean hasWords =
-                    !mayBeHolder && !payers.find(party, row.texts().text()).members().isEmpty() && !party.contains("=") && party.codePoints().anyMatch(Character::isLetter);
+            boolean hasWords = !mayBeHolder
+                    && !payers.find(party, row.texts().text()).members().isEmpty()
+                    && !party.contains("=")
+                    && party.codePoints().anyMatch(Character::isLetter);
             return Assignment.asking(member.name()
                     + "? If so, add --assign "
                     + ShellWord.of((hasWords ? party : Integer.toString(row.line())) + "=" + member.name()));

@@ -30,6 +30,9 @@ final class Payers {
 
     private static final Pattern HYPHEN = Pattern.compile("(?<=\\p{L})-(?=\\p{L})");
 
+    /** A double first name and a double last name have one less. */
+    private static final int FIELDS_MIN = 4;
+
     private final List<Candidate> candidates;
 
     /** By each spelling of each of their words. */
@@ -228,13 +231,23 @@ final class Payers {
                                         || NO_NAME.matcher(word.plain()).matches()));
     }
 
-    /** "Anna Ott" is not in "Anna Ott-Berg". */
+    /** "Anna Ott" is not in "Anna Ott-Berg", but in "IMPS-4123-ANNA OTT-SBIN", whose hyphens part fields. */
     private static boolean isWholeIn(String name, String text) {
         List<Word> words = Word.in(name);
+        List<String> fields = List.of(text.split("-", -1));
+        boolean isField = fields.size() >= FIELDS_MIN
+                && fields.stream()
+                        .skip(1)
+                        .filter(field -> field.equals(field.strip()))
+                        .map(Word::in)
+                        .anyMatch(field -> field.size() == words.size() && isNamed(words, field));
         return words.size() > 1
                 && isNamed(
                         words,
-                        Word.in(name.contains("-") ? text : HYPHEN.matcher(text).replaceAll("")));
+                        Word.in(
+                                isField || name.contains("-")
+                                        ? text
+                                        : HYPHEN.matcher(text).replaceAll("")));
     }
 
     private static String joined(String text) {

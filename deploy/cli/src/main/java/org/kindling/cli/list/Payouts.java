@@ -9,12 +9,16 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BinaryOperator;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.kindling.cli.list.bank.BankRow;
 import org.kindling.club.BankAnswer;
+import org.kindling.club.BankEntry;
+import org.kindling.club.BankMatching;
 import org.kindling.protocol.crypto.Hash;
+import org.kindling.protocol.ledger.Address;
 
 /** The club's payments to members. Rationale: a bank gives those back in their names, in any words. */
 final class Payouts {
@@ -63,7 +67,9 @@ final class Payouts {
         Map<Integer, List<BankAnswer>> notes = new TreeMap<>();
         for (BankRow row : rows) {
             row.transfer()
-                    .filter(debit -> debit.units() < 0 && !debit.isReturn() && !debit.date().isBefore(first))
+                    .filter(debit -> debit.units() < 0
+                            && !debit.isReturn()
+                            && !debit.date().isBefore(first))
                     .ifPresent(debit -> notes.put(
                             row.line(),
                             members.apply(row)
@@ -87,9 +93,37 @@ final class Payouts {
                 .minusDays(RETURN_DAYS_MAX)
                 .datesUntil(credit.date().plusDays(1))
                 .filter(day -> named.stream()
-                        .filter(member -> !own.getOrDefault(member, new TreeMap<>()).containsKey(day))
-                        .anyMatch(member -> noted.contains(note(member, credit.units(), day).subject())))
+                        .filter(member ->
+                                !own.getOrDefault(member, new TreeMap<>()).containsKey(day))
+                        .anyMatch(member ->
+                                noted.contains(note(member, credit.units(), day).subject())))
                 .findFirst();
+    }
+
+    /**
+     * By line: the payee that has recently deposited the amount of a debit, by the ledger or by the file.
+     *
+     * @param payees by line: the addresses of the members that a debit may name
+     */
+    static Map<Integer, String> refunded(
+            Map<Integer, List<String>> payees,
+            Map<Integer, BankMatching.Transfer> rows,
+            List<BankEntry> entries,
+            Function<Address, String> text) {
+        Map<List<?>, LocalDate> latest = new HashMap<>();
+        BinaryOperator<LocalDate> later = BinaryOperator.maxBy(Comparator.naturalOrder());
+        entries.forEach(each -> latest.merge(List.of(text.apply(each.member()), each.units()), each.day(), later));
+        rows.values()
+                .forEach(row -> row.member()
+                        .ifPresent(
+                                member -> latest.merge(List.of(text.apply(member), row.units()), row.date(), later)));
+        Map<Integer, String> found = new HashMap<>();
+        rows.forEach((line, debit) -> payees.getOrDefault(line, List.of()).stream()
+                .filter(member -> !latest.getOrDefault(List.of(member, -debit.units()), LocalDate.MIN)
+                        .isBefore(debit.date().minusDays(BankMatching.DAYS_APART_MAX)))
+                .findFirst()
+                .ifPresent(member -> found.put(line, member)));
+        return found;
     }
 
     /** The line of a recent one with the member and the amount of this credit, unless it is known to follow that. */

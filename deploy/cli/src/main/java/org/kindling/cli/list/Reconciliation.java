@@ -71,6 +71,8 @@ final class Reconciliation {
     private final Map<Integer, Integer> payoutOfCredit = new HashMap<>();
     private final Map<Integer, Integer> creditOfPayout = new HashMap<>();
     private final Map<Integer, String> debitKinds = new HashMap<>();
+    /** The addresses of the members that a debit without a sure one may name. */
+    private final Map<Integer, List<String>> payees = new HashMap<>();
     /** What to do about each row that concerns a member, and that no answer settles. */
     private final Map<Integer, String> byHand = new HashMap<>();
 
@@ -118,6 +120,9 @@ final class Reconciliation {
             }
             if (!assignment.question().isEmpty()) {
                 questions.put(line, assignment.question());
+            }
+            if (wish.isStrict() && money.units() < 0 && party.member().isEmpty()) {
+                payees.put(line, members.candidates(entry.bank()).toList());
             }
             members.payoutOf(entry.bank()).ifPresent(payout -> {
                 payoutOfCredit.put(line, payout);
@@ -213,6 +218,11 @@ final class Reconciliation {
         } catch (IllegalArgumentException e) {
             throw new CommandFailed(ExitCode.USAGE, e.getMessage() + "; nothing was changed", e);
         }
+        Payouts.refunded(payees, transfers, entries, club::text)
+                .forEach((line, member) -> questions.putIfAbsent(
+                        line,
+                        "does it return a deposit of " + club.name(member) + "? If so, add --assign "
+                                + ShellWord.of(line + "=" + club.name(member)) + "; if not, --ignore " + line));
         // The deposit of a failed row may stand for its retry.
         result.matches().values().stream()
                 .filter(match -> match.finding() == Finding.SAME && !misread.isEmpty())

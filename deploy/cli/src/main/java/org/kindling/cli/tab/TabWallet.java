@@ -159,7 +159,9 @@ final class TabWallet {
         try {
             Till till = Till.open(file);
             return till.account().equals(payee)
-                    && till.charter().filter(own -> own.network().equals(network)).isPresent();
+                    && till.charter()
+                            .filter(own -> own.network().equals(network))
+                            .isPresent();
         } catch (IOException unreadable) {
             return false;
         }

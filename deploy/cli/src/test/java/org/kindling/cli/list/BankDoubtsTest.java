@@ -36,6 +36,8 @@ final class BankDoubtsTest {
             Date;Name;Amount;Balance/13;Ben Ott;5;5/13;Ben Ott;5;10                  | BB  | BB
             Date;Name;Amount;Current balance;Jel/13;Ben Ott;5;5;Jó/14;Ben Ott;5;10;Jó | BB | BB
             Date;Name;Amount/13;Ben Ott;5.00 DB/14;Ben Ott;5.00 CR                   | B?  | B?
+            Date;Name;Amount;Dr Cr;Balance;Dr Cr/13;Ben Ott;5;CR;5;CR/14;Hall;2;DR;3;CR | B- | B-
+            Date;Text;Amount/13;IMPS-41-BEN OTT-SBIN;5/14;2021-01-14 - Ben Ott-Berg;5 | B? | B?
             Date;Name;Amount;Fél/13;Club;5;Ben Ott/14;Club;-1;Ben Ott                | ?-  | --
             Date;Text;Amount;Account name/13;Dues;5;OTT B/14;Rent;-1;Hall            | ?-  | --
             Date;Text;Amount;Account name/13;Gift;5;Ben Ott/14;Rent;-1;Ben Ott       | --  | --
@@ -57,6 +59,13 @@ final class BankDoubtsTest {
     }
 
     @Test
+    void aKnownDirectionCountsAlsoIfItsColumnIsTurnedOff() {
+        BankFile file = file("Date;Name;Amount;Jel/13;Ben Ott;5;DR/14;Ben Ott;6;Be", Map.of(Column.DIRECTION, "none"));
+
+        assertThat(found(file, List.of(), true)).isEqualTo("?B");
+    }
+
+    @Test
     void aPaymentOfAnEarlierFileMayComeBackFromItsDayOn() {
         BankFile first = file("Date;Name;Amount/14;B OTT;-5", Map.of());
         List<BankAnswer> stored = members(first, List.of(), true).payoutNotes().get(2);
@@ -69,8 +78,10 @@ final class BankDoubtsTest {
 
     @Test
     void noScriptHasReadAShapeThatTheReleaseRefused() {
-        assertThat(file("Date;Name;Amount/13;Ben Ott;5", Map.of()).isOfNewShape()).isFalse();
-        assertThat(file("Dato;Navn;Beløb/13;Ben Ott;5", Map.of()).isOfNewShape()).isTrue();
+        assertThat(file("Date;Name;Amount/13;Ben Ott;5", Map.of()).isOfNewShape())
+                .isFalse();
+        assertThat(file("Dato;Navn;Beløb/13;Ben Ott;5", Map.of()).isOfNewShape())
+                .isTrue();
     }
 
     private static BankFile file(String rows, Map<Column, String> columns) {

@@ -447,7 +447,8 @@ final class BankIT {
     private void aDepositIsBookedBetweenTheVotesForAReturn(TestNetwork club) throws IOException {
         Files.writeString(directory.resolve("old.csv"), WITHOUT_BALANCES + day.minusDays(30) + ",Cleo,Dues,4,,");
         Files.writeString(directory.resolve("new.csv"), WITHOUT_BALANCES + day + ",Cleo,Dues,4,,");
-        Files.writeString(directory.resolve("bank.csv"), WITHOUT_BALANCES + day.plusDays(1) + ",Cleo,Returned debit,-4,,");
+        Files.writeString(
+                directory.resolve("bank.csv"), WITHOUT_BALANCES + day.plusDays(1) + ",Cleo,Returned debit,-4,,");
 
         club.play("""
                 me$ import deposits ~/old.csv ~/anna.wallet --yes
@@ -874,7 +875,7 @@ final class BankIT {
     }
 
     @Test
-    void aRowWaitsForItsDayAndAnEqualOneForAnotherText() throws IOException {
+    void aRowWaitsForItsDayAnEqualOneForAnotherTextAndARefundForItsMember() throws IOException {
         try (TestNetwork club = Clubs.found(directory, "")) {
             Clubs.admit(club);
             bank("Ben,Club,10,,\n" + day.plusDays(40) + ",Anna,Dues,7,,");
@@ -891,6 +892,17 @@ final class BankIT {
             club.play(IMPORT + " --new 2");
 
             Clubs.awaitBalance(club, "Ben", "20.00 EUR");
+
+            Files.writeString(
+                    directory.resolve("bank.csv"),
+                    "Date,Text,Amount,Fél\n%1$s,Cleo,6,Cleo\n%1$s,Vissza,-6,Cleo".formatted(day.minusDays(40)));
+            club.play("""
+                    %1$s --assign 2=Cleo --reconcile
+                    out: does it return a deposit of Cleo? … 3=Cleo
+                    exit: 1
+                    %1$s --assign 2=Cleo --assign 3=Cleo --reconcile
+                    err: 1 reversed
+                    """.formatted(IMPORT));
         }
     }
 

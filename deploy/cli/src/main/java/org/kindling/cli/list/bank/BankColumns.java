@@ -84,6 +84,10 @@ final class BankColumns {
             of(Column.AMOUNT).stream().findFirst().ifPresent(this::requireNoOtherSide);
         }
         directions(isSigned, currencies);
+        // A second one beside the balance is the sign of that.
+        keep(
+                Column.DIRECTION,
+                at -> of(Column.DIRECTION).size() == 1 || !of(Column.BALANCE).contains(at - 1));
         List<Integer> others = such(at -> (isFree(at)
                         || of(Column.PAYER).isEmpty() && of(Column.PAYEE).contains(at))
                 && !currencies.contains(at)
@@ -110,6 +114,13 @@ final class BankColumns {
         return such(at -> !isText(at)
                 && any(at, BankColumns::isName)
                 && (!BankWords.OWN_ACCOUNT.is(headed.heading(at)) || values(at).count() > 1));
+    }
+
+    /** The first column besides the texts that calls this row outgoing. */
+    Optional<String> callingOutgoing(Table.Row row) {
+        return such(at -> !isText(at) && BankWords.OUTGOING.is(row.at(at))).stream()
+                .findFirst()
+                .map(this::name);
     }
 
     /** The first column that is not understood, and whose cells could tell a direction. */

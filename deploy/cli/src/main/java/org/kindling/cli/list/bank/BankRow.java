@@ -203,7 +203,8 @@ public record BankRow(
                 new Texts(
                         party,
                         texts.references(),
-                        texts.others(), texts.rest(),
+                        texts.others(),
+                        texts.rest(),
                         texts.details(),
                         others.size() == 1 ? "" : party,
                         texts.unknownKind(),

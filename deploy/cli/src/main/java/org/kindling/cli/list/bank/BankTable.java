@@ -202,12 +202,20 @@ final class BankTable {
         List<BankRow> all = BankRow.withPartiesOfReturns(read, List.of());
         boolean isOfProvider = table.has(Column.FEE) || kinds.isOfProvider();
         return new BankFile(
-                isOfProvider ? BankRow.withReleases(all, kinds.isOfProvider()) : all, opening, source, notes, doubts(read, balances, opening.isPresent()));
+                isOfProvider ? BankRow.withReleases(all, kinds.isOfProvider()) : all,
+                opening,
+                source,
+                notes,
+                doubts(read, balances, opening.isPresent()));
     }
 
     /** @param addsUp whether balances confirm the amounts */
     private Map<Integer, BankFile.Doubt> doubts(List<BankRow> read, TableBalances balances, boolean addsUp) {
         Map<Integer, BankFile.Doubt> doubts = new TreeMap<>(addsUp ? Map.of() : TableDoubts.copies(rows, read));
+        if (isDirectionChosen && !table.has(Column.DIRECTION) && !judged.isSigned() && !columns.isOfCards()) {
+            rows.forEach(row -> columns.callingOutgoing(row)
+                    .ifPresent(column -> doubts.putIfAbsent(row.line(), TableDoubts.outgoing(column))));
+        }
         boolean hasDirection = judged.isSigned()
                 || table.has(Column.DIRECTION)
                 || isDirectionChosen
@@ -497,7 +505,10 @@ final class BankTable {
         }
         Check.argument(
                 told.size() < 2,
-                "its sign and its columns tell different directions; if the sign is right, add --column direction=none");
+                "%s",
+                judged.isSigned()
+                        ? "its sign and its columns tell different directions; if the sign is right, add --column direction=none"
+                        : "its columns tell different directions; choose one with --column direction=NUMBER");
         return !told.contains(false);
     }
 
@@ -515,7 +526,8 @@ final class BankTable {
                 references,
                 others,
                 rest.stream()
-                        .filter(at -> row.cell(party).isEmpty() || !table.positionsOf(Column.PAYEE).contains(at))
+                        .filter(at -> row.cell(party).isEmpty()
+                                || !table.positionsOf(Column.PAYEE).contains(at))
                         .map(row::at)
                         .collect(Collectors.joining(" ")),
                 details(index),

@@ -71,11 +71,11 @@ enum BankWords {
     ITEM("shopping cart item, invoice (item|sent), warenkorbartikel"),
     OPENING("""
             (anfangssaldo|alter (kontostand|saldo)|saldovortrag|beginsaldo|saldo (iniziale|inicial|anterior))( [
-            0-9 ]+)?, (opening|beginning) balance( as of)?[0-9 ]*, solde initial, ancien solde, likutis pradziai,
+            0-9 ]+)?, (opening|beginning) ?balance( as of)?[0-9 ]*, solde initial, ancien solde, likutis pradziai,
             letzter kontostand"""),
     CLOSING("""
             (endsaldo|schlusssaldo|neuer (kontostand|saldo)|eindsaldo|saldo finale?)( [0-9 ]+)?,
-            (closing|ending) balance( as of)?[0-9 ]*, solde final, nouveau solde, likutis pabaigai, kontostand,
+            (closing|ending) ?balance( as of)?[0-9 ]*, solde final, nouveau solde, likutis pabaigai, kontostand,
             s a l d o"""),
     TURNOVER("turnover, umsatztotal, apyvarta, saldo do dia"),
     BALANCE("[a-z]*(kontostand|saldo), solde, balance, keine umsatze, no transactions"),

@@ -232,7 +232,8 @@ final class Camt {
                 party,
                 Stream.concat(own.stream(), needsMore ? entry.texts("AddtlNtryInf").stream() : Stream.empty())
                         .toList(),
-                Map.of(), "",
+                Map.of(),
+                "",
                 List.of(),
                 names(part, side.equals("Dbtr") ? "Cdtr" : "Dbtr"),
                 Optional.empty(),

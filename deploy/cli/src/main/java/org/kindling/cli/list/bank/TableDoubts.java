@@ -31,6 +31,12 @@ final class TableDoubts {
                 /* stopsScripts= */ false);
     }
 
+    static Doubt outgoing(String column) {
+        return new Doubt(
+                column + " calls it outgoing; if that is so, name that with --column direction=NUMBER",
+                /* stopsScripts= */ false);
+    }
+
     /**
      * By line: the rows that may be copies, in a table without balances. Another day between two equal rows is the
      * seam of joined exports.
@@ -57,7 +63,8 @@ final class TableDoubts {
                 doubts.put(
                         row.line(),
                         new Doubt(
-                                "it repeats line " + alike.line() + "; if exports were joined, delete all repeated rows",
+                                "it repeats line " + alike.line()
+                                        + "; if exports were joined, delete all repeated rows",
                                 equal != null && alike.run() < run));
             }
         }

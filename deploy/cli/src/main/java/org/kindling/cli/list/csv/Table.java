@@ -165,7 +165,7 @@ public final class Table {
             String column =
                     Slug.of(closest.missing(layout, chosen).orElse(layout.all().get(0)));
             return new IllegalArgumentException("no column for the " + column + " is among the headings '"
-                    + Printable.of(String.join("', '", closest.headings), 200) + "'; name it with --column " + column
+                    + Printable.of(String.join("', '", closest.headings), 500) + "'; name it with --column " + column
                     + "=HEADING, or with its number, as in --column " + column + "=2" + noted);
         });
     }

@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.kindling.cli.key.PassphraseOption;
@@ -140,7 +141,7 @@ final class ImportDepositsCommand implements Runnable {
         Function<BankFile.Terms, BankFile> reader = list.open(BankFile.LAYOUT, BankFile::open);
         Club club = dispatch.club("an import of deposits");
         BankFile file = list.understood(() -> reader.apply(terms(club.words().unit())));
-        list.requireSkipped(file.rows().stream().map(BankRow::line).collect(Collectors.toSet()));
+        list.requireSkipped(lines(file));
         file.notes().forEach(dispatch.printer()::message);
         Actor actor = treasurer(club);
         List<BankList.Entry> entries = BankList.read(
@@ -187,6 +188,14 @@ final class ImportDepositsCommand implements Runnable {
                                 .because("booked-twice");
                     }
                 });
+    }
+
+    /** With those above the rows, which a script of a34d8bc skips if that release did not know the headings. */
+    private static Set<Integer> lines(BankFile file) {
+        int first = file.rows().stream().mapToInt(BankRow::line).min().orElse(2);
+        return Stream.concat(
+                        IntStream.range(1, first).boxed(), file.rows().stream().map(BankRow::line))
+                .collect(Collectors.toSet());
     }
 
     private boolean hasAny(String... options) {

@@ -121,7 +121,7 @@ final class Reconciliation {
             if (!assignment.question().isEmpty()) {
                 questions.put(line, assignment.question());
             }
-            if (wish.isStrict() && money.units() < 0 && party.member().isEmpty()) {
+            if (money.units() < 0 && party.member().isEmpty()) {
                 payees.put(line, members.candidates(entry.bank()).toList());
             }
             members.payoutOf(entry.bank()).ifPresent(payout -> {

@@ -77,6 +77,13 @@ final class BankDoubtsTest {
     }
 
     @Test
+    void balancesInRowsAndColumnsOfTheirOwnCount() {
+        String rows = "Datetime;Name;Amount;Beginning Balance;Ending Balance\n;;;7;/13;Ben Ott;5;;\n;;;;12";
+
+        assertThat(file(rows, Map.of()).closing()).contains(1_200L);
+    }
+
+    @Test
     void noScriptHasReadAShapeThatTheReleaseRefused() {
         assertThat(file("Date;Name;Amount/13;Ben Ott;5", Map.of()).isOfNewShape())
                 .isFalse();

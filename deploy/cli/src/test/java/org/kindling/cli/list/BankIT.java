@@ -897,7 +897,7 @@ final class BankIT {
                     directory.resolve("bank.csv"),
                     "Date,Text,Amount,Fél\n%1$s,Cleo,6,Cleo\n%1$s,Vissza,-6,Cleo".formatted(day.minusDays(40)));
             club.play("""
-                    %1$s --assign 2=Cleo --reconcile
+                    %1$s --assign 2=Cleo --skip 1
                     out: does it return a deposit of Cleo? … 3=Cleo
                     exit: 1
                     %1$s --assign 2=Cleo --assign 3=Cleo --reconcile

@@ -198,7 +198,19 @@ final class TableBalances {
                         .stream())
                 .distinct()
                 .toList();
-        return found.stream().filter(any -> found.size() == 1).findFirst();
+        List<Long> all = found.isEmpty() ? below(label) : found;
+        return all.stream().filter(any -> all.size() == 1).findFirst();
+    }
+
+    /** The balances below such a heading, in rows of their own. */
+    private List<Long> below(BankWords label) {
+        return IntStream.range(0, table.width())
+                .filter(at -> label.is(table.heading(at)))
+                .boxed()
+                .flatMap(at -> rows.stream()
+                        .filter(row -> row.cell(Column.DATE).isEmpty())
+                        .flatMap(row -> number.apply(row.at(at)).stream()))
+                .toList();
     }
 
     /** One row may state both balances. */

@@ -32,7 +32,7 @@ final class BankHeadings {
             data contabile, data registrazione, data operazione, data lancamento, data mov, data movimento,
             bokforingsdag, bokforingsdatum, bokfort, bogfort, kirjauspaiva, data ksiegowania, data operacji,
             datum zauctovani, data, dato, created, abschlussdatum, trans date, created date, created utc,
-            fecha ctble""");
+            fecha ctble, datetime, date time, posted transactions date""");
         add(Column.AMOUNT, """
             target amount, buchungsbetrag, bedrag, transactiebedrag, importo, valor, montante, belopp, belob,
             belop, maara, summa, suma, kwota, castka, zauctovana castka, objem, brut, bruto, lordo,

@@ -104,6 +104,7 @@ final class WalletFilesIT {
     void membersShareReceiptsAndDocuments() throws Exception {
         club = Networks.forWallets(directory, "club.test");
         anna = member("Anna", "member", ColorScheme.LIGHT);
+        String lastWord = anna.words().replaceAll(".* ", "");
         ben = member("Ben", "member", ColorScheme.DARK);
         clara = member("Clara", "admin", ColorScheme.LIGHT);
         Treasurer.pay(club, "Anna=50", "Deposit");
@@ -118,7 +119,7 @@ final class WalletFilesIT {
         twoTabsFinishTheUploadOfAClosedOne();
         ownersAndAdministratorsRemove();
         aProgramUsesFilesButNoReceiptOfOthers();
-        aCancelledPaymentLeavesItsFileToBeSaved();
+        aCancelledPaymentLeavesItsFileToBeSaved(lastWord);
         whatCannotBeStoredIsExplained();
 
         assertThat(browser.complaints()).isEmpty();
@@ -340,7 +341,7 @@ final class WalletFilesIT {
                 .isEqualTo(List.of("undefined", "2 copies", "1. e4", "0 bytes", "removed", "present", "unknown-file"));
     }
 
-    private void aCancelledPaymentLeavesItsFileToBeSaved() throws IOException {
+    private void aCancelledPaymentLeavesItsFileToBeSaved(String lastWord) throws IOException {
         anna.tap("Pay", "Ben");
         anna.page.context().setOffline(true);
         anna.field("Amount").fill("2");
@@ -351,8 +352,16 @@ final class WalletFilesIT {
         anna.sees("The file was not sent");
         anna.inspect("files-not-sent");
         assertThat(saved(anna, "mistake.jpg")).isEqualTo(photo);
+        anna.tap("More", "Remove from this device");
+        anna.field("The last word on your paper").fill(lastWord);
+        anna.tap("Remove");
+        anna.shows(anna.page.locator("form").getByText("Only this device has the file"));
+        anna.inspect("files-before-removal");
+        anna.tap("Back", "Move this wallet");
+        assertThat(saved(anna, "mistake.jpg")).isEqualTo(photo);
         anna.button("Cancel").press("Enter");
         anna.page.waitForCondition(() -> anna.page.evaluate(COUNT_KEPT_CONTENTS).equals(0));
+        anna.tap("Back", "Back");
         anna.page.context().setOffline(false);
     }
 

@@ -67,9 +67,10 @@ function uploadState(wallet, upload) {
 
 /**
  * The files that are still on this device.
- * @type {(wallet: Wallet, isShown?: (upload: Upload) => boolean) => {element: HTMLElement, onChange: () => void}}
+ * @param {Wallet} wallet
+ * @param {(upload: Upload) => boolean} [isShown]
  */
-export function uploadsPart(wallet, isShown = () => true) {
+export function uploadsPart(wallet, isShown = () => true, isLeaving = false) {
   const {uploads} = wallet;
   const firsts = () =>
     uploads.all.filter(isShown).filter((each, i, all) => all.findIndex(({content}) => content === each.content) === i);
@@ -78,8 +79,8 @@ export function uploadsPart(wallet, isShown = () => true) {
     const {text, hasFailed} = uploadState(wallet, upload);
     /** @param {'retry' | 'cancel'} step for each request of a split bill that has failed */
     const forAll = async step => {
-      const same = uploads.all.filter(each => each.content === upload.content && uploadState(wallet, each).hasFailed);
-      for (const each of same) await uploads[step](each);
+      const same = uploads.all.filter(each => each.content === upload.content);
+      for (const each of same.filter(one => isLeaving || uploadState(wallet, one).hasFailed)) await uploads[step](each);
     };
     const save = async () => {
       const bytes = await contents.read(upload.content);
@@ -91,12 +92,12 @@ export function uploadsPart(wallet, isShown = () => true) {
       {},
       h('strong', {}, upload.entry.name),
       h('span', {class: 'quiet'}, shownSize(upload.entry.size)),
-      p(text, hasFailed ? 'bad' : 'quiet'),
-      hasFailed &&
+      p(isLeaving ? t('fileStays') : text, hasFailed || isLeaving ? 'bad' : 'quiet'),
+      (hasFailed || isLeaving) &&
         h(
           'div',
           {class: 'row'},
-          upload.stage !== 'payment' && button(t('tryAgain'), () => forAll('retry')),
+          !isLeaving && upload.stage !== 'payment' && button(t('tryAgain'), () => forAll('retry')),
           button(t('save'), save),
           confirmation(t('cancel'), () => forAll('cancel'), '')
         )

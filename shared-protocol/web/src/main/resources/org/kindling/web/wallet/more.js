@@ -4,7 +4,7 @@ import {isDerived} from './creation.js';
 import {checkScreen, notariseScreen} from './documents.js';
 import {VERBATIM, button, facts, field, form, h, open, p} from './dom.js';
 import {checkbox} from './fields.js';
-import {documentsScreen} from './files.js';
+import {documentsScreen, uploadsPart} from './files.js';
 import {t} from './language.js';
 import {onDemand} from './modules.js';
 import {accountScreen, recoveryScreen} from './recovery.js';
@@ -102,9 +102,11 @@ function moveScreen(wallet, onTaken) {
     const warning = t(isDerived(wallet.stored.words) ? 'childCode' : 'moveSecret');
     open({title: t('move'), content: [p(warning, 'bad'), code]});
   };
+  const {element, onChange} = uploadsPart(wallet, undefined, true);
   return {
     title: t('move'),
-    content: [p(t('moveHow')), unsettledNote(wallet), button(t('showCode'), show, 'main'), codeButton(onTaken)]
+    onChange,
+    content: [p(t('moveHow')), unsettledNote(wallet), element, button(t('showCode'), show, 'main'), codeButton(onTaken)]
   };
 }
 
@@ -133,16 +135,20 @@ async function forgetScreen(wallet, onSwitch) {
   const hasWords = !isDerived(wallet.stored.words);
   const forget = async () => {
     demand(!hasWords || wallet.stored.words.endsWith(` ${last.value.trim().toLowerCase()}`), t('notLastWord'));
+    demand(!wallet.uploads.all.length, t('fileStays'));
     wallet.close();
     await storage.forget(wallet.fingerprint);
     await dropUnneeded();
     onSwitch();
   };
+  const {element, onChange} = uploadsPart(wallet, undefined, true);
   return {
     title: t('forget'),
+    onChange,
     content: [
       p(t(hasWords ? 'forgetWarning' : 'derived')),
       note,
+      element,
       form(t('remove'), forget, note && anyway.element, hasWords && field(t('lastWord'), last))
     ]
   };

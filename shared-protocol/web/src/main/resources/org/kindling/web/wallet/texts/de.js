@@ -640,6 +640,7 @@ export default {
   uploading: 'Wird gesendet: {percent} %. Lass die Wallet offen.',
   downloading: 'Wird geladen: {percent} %',
   fileWaitsHere: 'Die Datei wartet auf diesem Gerät.',
+  fileStays: 'Nur dieses Gerät hat die Datei. Speichere sie zuerst und tippe auf „Abbrechen“.',
   fileNotSent: 'Die Datei wurde nicht gesendet.',
   notAttached: 'Ihre Zahlung oder Anfrage wurde hier nicht bestätigt.',
   attachLater: 'Noch ist nichts gesendet. Hänge die Datei im Verlauf an, sobald dies endgültig ist.',

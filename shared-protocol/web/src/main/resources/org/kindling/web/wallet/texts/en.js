@@ -612,6 +612,7 @@ export default {
   uploading: 'Sending: {percent} %. Keep the wallet open.',
   downloading: 'Loading: {percent} %',
   fileWaitsHere: 'The file waits on this device.',
+  fileStays: 'Only this device has the file. Save it first, and tap “Cancel”.',
   fileNotSent: 'The file was not sent.',
   notAttached: 'Its payment or request was not confirmed here.',
   attachLater: 'Nothing is sent yet. Attach the file in the history once this is final.',

@@ -622,6 +622,7 @@ export default {
   uploading: 'Enviando: {percent} %. Deja el monedero abierto.',
   downloading: 'Cargando: {percent} %',
   fileWaitsHere: 'El archivo espera en este dispositivo.',
+  fileStays: 'Solo este dispositivo tiene el archivo. Guárdalo primero y toca «Cancelar».',
   fileNotSent: 'El archivo no se ha enviado.',
   notAttached: 'Su pago o solicitud no se ha confirmado aquí.',
   attachLater: 'Aún no se ha enviado nada. Adjunta el archivo en el historial cuando esto sea definitivo.',

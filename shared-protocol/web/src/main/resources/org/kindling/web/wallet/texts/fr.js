@@ -638,6 +638,7 @@ export default {
   uploading: 'Envoi : {percent} %. Laissez le portefeuille ouvert.',
   downloading: 'Chargement : {percent} %',
   fileWaitsHere: 'Le fichier attend sur cet appareil.',
+  fileStays: 'Seul cet appareil a le fichier. Enregistrez-le d’abord, puis annulez.',
   fileNotSent: 'Le fichier n’a pas été envoyé.',
   notAttached: 'Son paiement ou sa demande n’a pas été confirmé ici.',
   attachLater: 'Rien n’est encore envoyé. Joignez le fichier dans l’historique une fois ceci définitif.',

@@ -84,7 +84,7 @@ final class NetworkGuideIT {
         manual.stop("--data ben");
         manual.play("monitoring.md");
         stall("me", 20);
-        manual.play("validators.md");
+        manual.play("validators.md", "Getting out of a stall");
         await("me", NetworkGuideIT::rests);
 
         manual.stop("--data me");

@@ -157,7 +157,7 @@ final class RecoveryPageIT {
     /** @param anna data directory of the appointed validator */
     private void replaceValidators(String anna) throws Exception {
         placeholders.put("KEY", keyOf(anna));
-        List<String> replacement = commands("Stolen node key");
+        List<ManualStep> replacement = commands("Stolen node key");
         execute(replacement.subList(0, replacement.size() - 1));
         awaitVotes(keyOf("anna-2"), 5);
         execute(replacement.get(replacement.size() - 1));
@@ -229,45 +229,43 @@ final class RecoveryPageIT {
 
     /** Executes the commands of this section. */
     private void follow(String section) throws Exception {
-        List<String> commands = commands(section);
+        List<ManualStep> commands = commands(section);
         assertThat(commands).as("commands of section %s", section).isNotEmpty();
         execute(commands);
     }
 
-    private void execute(List<String> commands) throws Exception {
-        for (String command : commands) {
+    private void execute(List<ManualStep> commands) throws Exception {
+        for (ManualStep command : commands) {
             execute(command);
         }
     }
 
-    private static List<String> commands(String section) throws IOException {
-        List<String> commands = new ArrayList<>();
-        boolean isInSection = false;
-        boolean isCode = false;
-        for (String line : Files.readAllLines(PAGE).stream().map(String::strip).toList()) {
-            if (line.startsWith("##")) {
-                isInSection = line.endsWith("# " + section);
-            } else if (line.startsWith("```")) {
-                isCode = line.equals("```sh");
-            } else if (isInSection && isCode) {
-                commands.add(line);
-            }
-        }
-        return commands;
+    private static List<ManualStep> commands(String section) throws IOException {
+        List<String> lines = Files.readAllLines(PAGE).stream()
+                .dropWhile(line -> !line.endsWith("# " + section))
+                .skip(1)
+                .takeWhile(line -> !line.startsWith("##"))
+                .toList();
+        return ManualStep.read(lines, List.of());
     }
 
     private void execute(String command) throws Exception {
+        execute(new ManualStep(command, List.of(), 0, 0));
+    }
+
+    private void execute(ManualStep step) throws Exception {
         // In one pass, because a capsule can contain the letters of a placeholder.
         String line = Pattern.compile("kindling:…|[A-Z]+")
-                .matcher(command.replaceAll(" +", " "))
+                .matcher(step.command().replaceAll(" +", " "))
                 .replaceAll(word -> Matcher.quoteReplacement(placeholders.getOrDefault(word.group(), word.group())));
         Matcher peer = PEER.matcher(line);
         if (peer.matches()) {
             restart(network.peer(peer.group(2)), peer.group(1) + peer.group(3));
         } else if (line.startsWith("kindling ")) {
-            String said = runOnceCaughtUp(
-                            FILE.matcher(line.substring("kindling ".length())).replaceAll("~/$0"))
-                    .text();
+            CommandOutput output = runOnceCaughtUp(
+                    FILE.matcher(line.substring("kindling ".length())).replaceAll("~/$0"));
+            String said = output.text();
+            step.assertPrinted(output.out() + output.err());
             if (line.startsWith("kindling wallet new")) {
                 placeholders.put("ADDRESS", said);
             } else if (line.startsWith("kindling invite create")) {

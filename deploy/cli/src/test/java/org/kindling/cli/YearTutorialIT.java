@@ -51,9 +51,8 @@ final class YearTutorialIT {
     @AutoClose
     private final BrowserPage browser = new BrowserPage();
 
-    private final Iterator<List<String>> commands = Files.readAllLines(Path.of("../../docs/year.md")).stream()
-            .filter(line -> line.startsWith("kindling "))
-            .map(Tutorial::words)
+    private final Iterator<List<String>> commands = ManualStep.read("year.md").stream()
+            .map(step -> Tutorial.words(step.command()))
             .iterator();
     private final LocalDate today = LocalDate.now(ZoneId.systemDefault());
     private final List<Kindling> running = new ArrayList<>();
@@ -299,6 +298,7 @@ final class YearTutorialIT {
         assertThat(said.exitCode())
                 .as(said.line() + ": " + said.out() + said.err())
                 .isZero();
+        ManualStep.find("year.md", String.join(" ", command.subList(0, 2))).assertPrinted(said.out() + said.err());
         return said;
     }
 }

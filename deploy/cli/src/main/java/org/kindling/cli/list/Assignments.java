@@ -54,9 +54,9 @@ final class Assignments {
      * @param isStrict false for a script of a34d8bc
      */
     void noteDoubts(BankFile file, List<BankAnswer> stored, boolean isStrict) {
-        this.payouts = new Payouts(file.rows(), stored, this::candidates);
         this.doubts = file.doubts();
         this.isStrict = isStrict;
+        this.payouts = new Payouts(file.rows(), stored, this::candidates);
     }
 
     /** See {@link Payouts#notes}. */
@@ -69,17 +69,20 @@ final class Assignments {
         return payouts.equalTo(row);
     }
 
-    /** The addresses of all members that a row may concern. */
+    /** The addresses of all members that a row may concern, by any of its cells and the rows below it. */
     Stream<String> candidates(BankRow row) {
+        BankRow.Texts texts = row.texts();
+        String cells = isStrict ? texts.rest() : String.join(" ", texts.others().values());
+        Stream<Payers.Found> found = Stream.concat(
+                Stream.of(payers.find(texts.party(), texts.text())),
+                Stream.concat(Stream.of(texts.text(), cells), texts.details().stream())
+                        .map(text -> payers.find("", text)));
         return Stream.concat(
-                assigned.entrySet().stream()
-                        .filter(each -> isMeant(each.getKey(), row))
-                        .map(each -> each.getValue().text(prefix)),
-                Stream.of(
-                                row.texts().text(),
-                                String.join(" ", row.texts().others().values()))
-                        .flatMap(text -> payers.find(row.texts().party(), text).members().stream())
-                        .map(Payers.Member::address));
+                        assigned.entrySet().stream()
+                                .filter(each -> isMeant(each.getKey(), row))
+                                .map(each -> each.getValue().text(prefix)),
+                        found.flatMap(each -> each.members().stream()).map(Payers.Member::address))
+                .distinct();
     }
 
     /** @param text a value of {@code --assign} */

@@ -84,6 +84,19 @@ final class BankDoubtsTest {
     }
 
     @Test
+    void aDebitMayConcernTheMemberInAnyCellOrBelowIt() {
+        BankFile file = file(
+                "Date;Name;Amount;Fél/13;Transfer;-5;\n;To: Ben Ott;;\n;Refund;;/14;Transfer;-5;OTT B/15;Hall;-5;",
+                Map.of());
+        Assignments members = members(file, List.of(), true);
+
+        assertThat(file.rows())
+                .filteredOn(row -> row.transfer().isPresent())
+                .extracting(row -> members.candidates(row).count())
+                .containsExactly(1L, 1L, 0L);
+    }
+
+    @Test
     void noScriptHasReadAShapeThatTheReleaseRefused() {
         assertThat(file("Date;Name;Amount/13;Ben Ott;5", Map.of()).isOfNewShape())
                 .isFalse();

@@ -26,7 +26,7 @@ final class BankColumns {
     private static final Pattern CODE = Pattern.compile("[A-Z]{3}|\\p{Sc}");
     /** A long number, a time, an address of e-mail or a BIC. */
     private static final Pattern IDENTIFIER = Pattern.compile(
-            "[\\w/'-]{0,40}\\d{7}[\\w/-]{0,40}|\\d\\d?(:\\d\\d){1,2}|[^@ ]+@[^@ ]+|[A-Z]{6}([A-Z]{2}XXX|[A-Z]{0,4}\\d\\w{0,4})");
+            "[\\w/'-]{0,40}\\d{7}[\\w/-]{0,40}|\\d\\d?(:\\d\\d){1,2}|[^@ ]+@[^@ ]+|[A-Z]{6}([A-Z]{2}X{3}|[A-Z]{0,4}\\d\\w{0,4})");
 
     private static final Pattern WORD = Pattern.compile("\\p{L}{1,14}");
 

@@ -32,11 +32,11 @@ final class BankHeadings {
             data contabile, data registrazione, data operazione, data lancamento, data mov, data movimento,
             bokforingsdag, bokforingsdatum, bokfort, bogfort, kirjauspaiva, data ksiegowania, data operacji,
             datum zauctovani, data, dato, created, abschlussdatum, trans date, created date, created utc,
-            fecha ctble, datetime, date time, posted transactions date""");
+            fecha ctble, datetime, date time, posted transactions date, entered date""");
         add(Column.AMOUNT, """
             target amount, buchungsbetrag, bedrag, transactiebedrag, importo, valor, montante, belopp, belob,
             belop, maara, summa, suma, kwota, castka, zauctovana castka, objem, brut, bruto, lordo,
-            avant commission, montant operation""");
+            avant commission, montant operation, bedrag bij af""");
         add(Column.CREDIT, """
             deposit amount, amount credit, inflow, in, gutschriften, gutschriftsbetrag, rechnungsbetrag eingehend,
             bij, accrediti, accredito, entrate, avere, inn pa konto, deposit amt, funds in, depositos, creditos,
@@ -60,7 +60,7 @@ final class BankHeadings {
             mededeling, mededelingen, vrije mededeling, descrizione, causale, testo, dettagli, descricao,
             historico, rubrik, meddelande, beskrivning, referens, tekst, beskrivelse, forklaring, viesti, tytul,
             opis, zprava, poznamka, paaiskinimai, narration, libelles, merchant description, memo description,
-            concepto ampliado""");
+            concepto ampliado, full description""");
         add(Column.CURRENCY, """
             target currency, ccy, currency code, whg, wahrung der karte, monn, monnaie, munt, moeda, waluta, mena,
             mena uctu""");

@@ -166,7 +166,11 @@ public final class Table {
                     Slug.of(closest.missing(layout, chosen).orElse(layout.all().get(0)));
             return new IllegalArgumentException("no column for the " + column + " is among the headings '"
                     + Printable.of(String.join("', '", closest.headings), 500) + "'; name it with --column " + column
-                    + "=HEADING, or with its number, as in --column " + column + "=2" + noted);
+                    + "=HEADING, or with its number, as in --column " + column + "=2"
+                    + (column.equals(Slug.of(Column.PAYER))
+                            ? "; for a longer text with the name, write reference= instead"
+                            : "")
+                    + noted);
         });
     }
 

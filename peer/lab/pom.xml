@@ -43,11 +43,12 @@
   </dependencies>
 
   <profiles>
-    <!-- With all seeds the optimising compiler pays off. Its budgets are those of decision 19. -->
+    <!-- With all seeds the optimising compiler pays off. Its budgets are those of decision 19. With the default
+         young generation, the collector would stop all simulations for a sixteenth of the time. -->
     <profile>
       <id>processes</id>
       <properties>
-        <kindling.test.jit>-XX:MaxInlineLevel=6 -XX:FreqInlineSize=80 -XX:InlineSmallCode=800 -XX:LoopOptsCount=5</kindling.test.jit>
+        <kindling.test.jit>-XX:MaxInlineLevel=6 -XX:FreqInlineSize=80 -XX:InlineSmallCode=800 -XX:LoopOptsCount=5 -Xmn1g</kindling.test.jit>
       </properties>
     </profile>
     <!-- For .ci/run, which runs these tests in a second build beside the first. -->

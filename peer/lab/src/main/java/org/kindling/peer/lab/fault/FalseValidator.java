@@ -63,7 +63,8 @@ public final class FalseValidator implements Actor {
         this.inner = inner;
         this.vice = vice;
         this.setup = setup;
-        this.key = setup.validator();
+        // It signs the same hollow headers for each request.
+        this.key = setup.validator().remembering(2 * Message.HEADERS_MAX);
         this.random = random;
         this.faultCounts = faultCounts;
         this.now = now;

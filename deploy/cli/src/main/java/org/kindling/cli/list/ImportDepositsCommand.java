@@ -160,10 +160,10 @@ final class ImportDepositsCommand implements Runnable {
         ledger.add(file, entries, members, answers);
         book(file, entries, ledger, new BookingImport(list, dispatch, club, actor, turn::send))
                 .ifPresent(after -> {
+                    dispatch.continuation().hasReportedAll();
                     if (journal != null) {
                         write(journal, file, ledger, after, club.words().unit());
                     }
-                    dispatch.continuation().hasReportedAll();
                     List<BookingRow> open =
                             after.stream().filter(ledger::isOpen).toList();
                     if (!open.isEmpty()) {

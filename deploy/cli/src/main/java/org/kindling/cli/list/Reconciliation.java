@@ -504,7 +504,7 @@ final class Reconciliation {
                         .as(RowState.UNMATCHED, question(transfer, match, booking));
             case NO_MEMBER ->
                 transfer.units() < 0 && !questions.containsKey(row.line())
-                        ? row
+                        ? withPayee(row)
                         : row.as(RowState.UNMATCHED, questions.getOrDefault(row.line(), "it names no member"));
             case TO_REVERSE -> returned(row, transfer, match, booking);
             case MAYBE_RETURN ->
@@ -516,6 +516,18 @@ final class Reconciliation {
             case UNCLEAR_RETURN -> unclear(row, transfer, match, name);
             case REFUND -> refund(row, transfer, match, name);
         };
+    }
+
+    private BookingRow withPayee(BookingRow row) {
+        return payees.getOrDefault(row.line(), List.of()).stream()
+                .filter(member -> !member.isEmpty())
+                .findFirst()
+                .map(club::name)
+                .map(name -> row.as(
+                        RowState.SKIPPED,
+                        "outgoing; if it pays out money of " + name + ", add --assign "
+                                + ShellWord.of(row.line() + "=" + name)))
+                .orElse(row);
     }
 
     /** Rationale: {@code --new} cannot book it, because a repeated command would then book it twice. */

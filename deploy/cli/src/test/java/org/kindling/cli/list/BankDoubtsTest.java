@@ -38,6 +38,8 @@ final class BankDoubtsTest {
             Date;Name;Amount/13;Ben Ott;5.00 DB/14;Ben Ott;5.00 CR                   | B?  | B?
             Date;Name;Amount;Dr Cr;Balance;Dr Cr/13;Ben Ott;5;CR;5;CR/14;Hall;2;DR;3;CR | B- | B-
             Date;Text;Amount/13;IMPS-41-BEN OTT-SBIN;5/14;2021-01-14 - Ben Ott-Berg;5 | B? | B?
+            Date;Name;Amount (грн)/13;Ben Ott;5                                      | ?   | B
+            Date;Name;Amount (€)/13;Ben Ott;5                                        | B   | B
             Date;Name;Amount;Fél/13;Club;5;Ben Ott/14;Club;-1;Ben Ott                | ?-  | --
             Date;Text;Amount;Account name/13;Dues;5;OTT B/14;Rent;-1;Hall            | ?-  | --
             Date;Text;Amount;Account name/13;Gift;5;Ben Ott/14;Rent;-1;Ben Ott       | --  | --
@@ -52,8 +54,8 @@ final class BankDoubtsTest {
     @Test
     void theAdvisedOptionsEndTheQuestions() {
         BankFile file = file(
-                "Date;Name;Amount;Balance;Jel/13;Ben Ott;5;;Jóváírás",
-                Map.of(Column.DIRECTION, "none", Column.BALANCE, "none"));
+                "Date;Name;Amount (net);Balance;Jel/13;Ben Ott;5;;Jóváírás",
+                Map.of(Column.DIRECTION, "none", Column.BALANCE, "none", Column.CURRENCY, "none"));
 
         assertThat(found(file, List.of(), true)).isEqualTo("B");
     }
@@ -94,6 +96,14 @@ final class BankDoubtsTest {
                 .filteredOn(row -> row.transfer().isPresent())
                 .extracting(row -> members.candidates(row).count())
                 .containsExactly(1L, 1L, 0L);
+    }
+
+    @Test
+    void aUnitCountsInHeadingsThatAreTakenForARow() {
+        BankFile file = file("日;名;額（円）/13;Ben Ott;5", Map.of(Column.DATE, "1", Column.PAYER, "2", Column.CREDIT, "3"));
+
+        assertThat(members(file, List.of(), true).of(file.rows().get(1)).question())
+                .contains("says 円");
     }
 
     @Test

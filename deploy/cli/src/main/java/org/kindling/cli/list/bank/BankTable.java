@@ -54,6 +54,7 @@ final class BankTable {
     private final boolean marksCredits;
     private final boolean isDirectionChosen;
     private final List<Integer> rest;
+    private final Optional<BankFile.Doubt> unknownUnit;
     private final List<Integer> impacts;
     private final List<Integer> refunds;
     private final ProviderKinds kinds;
@@ -90,6 +91,8 @@ final class BankTable {
                         .sum()
                 > 0;
         this.isDirectionChosen = chosen.containsKey(Column.DIRECTION);
+        this.unknownUnit = TableDoubts.ofUnit(table, terms.currency())
+                .filter(any -> !table.has(Column.CURRENCY) && !chosen.containsKey(Column.CURRENCY));
         this.rest = columns.rest();
         this.marksCredits = !judged.isSigned()
                 && !table.has(Column.DIRECTION)
@@ -110,16 +113,20 @@ final class BankTable {
                 .or(() -> kinds.fee().filter(any -> !chosen.containsKey(Column.FEE)));
         this.sendingFee = kinds.headed(BankWords.SENDING_FEE).filter(any -> !chosen.containsKey(Column.FEE));
         this.states = columns.states();
-        this.refunds = IntStream.range(0, table.width())
+        this.refunds = refunds(table);
+        Check.argument(
+                terms.order().isPresent()
+                        || !DateColumn.mayBeginWithYear(table.cells(Column.DATE), Year.now(ZoneOffset.UTC)),
+                "the dates may begin with the year; add --date-order ymd, dmy or mdy");
+    }
+
+    private static List<Integer> refunds(Table table) {
+        return IntStream.range(0, table.width())
                 .filter(at -> BankWords.REFUNDED.isIn(table.heading(at)))
                 .filter(at -> MONEY.stream()
                         .noneMatch(column -> table.positionsOf(column).contains(at)))
                 .boxed()
                 .toList();
-        Check.argument(
-                terms.order().isPresent()
-                        || !DateColumn.mayBeginWithYear(table.cells(Column.DATE), Year.now(ZoneOffset.UTC)),
-                "the dates may begin with the year; add --date-order ymd, dmy or mdy");
     }
 
     private static List<String> statedCurrencies(Table table) {
@@ -224,7 +231,8 @@ final class BankTable {
                 || addsUp && balances.rise(read);
         Optional<BankFile.Doubt> ofAll =
                 hasDirection ? Optional.empty() : columns.unread().map(TableDoubts::noDirection);
-        ofAll.or(() -> Optional.of(TableDoubts.NO_BALANCE)
+        ofAll.or(() -> unknownUnit)
+                .or(() -> Optional.of(TableDoubts.NO_BALANCE)
                         .filter(any -> !addsUp && states.isEmpty() && balances.areAwaited(read)))
                 .ifPresent(doubt -> read.forEach(row -> doubts.putIfAbsent(row.line(), doubt)));
         return doubts;

@@ -5,7 +5,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.kindling.cli.list.bank.BankFile.Doubt;
+import org.kindling.cli.list.csv.AmountColumn;
+import org.kindling.cli.list.csv.Column;
+import org.kindling.cli.list.csv.DateColumn;
 import org.kindling.cli.list.csv.Table;
 
 /**
@@ -18,6 +23,8 @@ final class TableDoubts {
             "it has no balance, so it may be pending; if this bank gives none, add --column balance=none",
             /* stopsScripts= */ false);
 
+    private static final Pattern UNIT = Pattern.compile("[(（\\[] ?([\\p{L}\\p{Sc}]{1,4})\\.? ?[)）\\]]");
+
     /** @param run counts the changes of the date above it */
     private record Place(int line, int run) {}
 
@@ -29,6 +36,24 @@ final class TableDoubts {
                 "nothing tells that it is incoming, and " + column
                         + " is not understood; if all rows are, add --column direction=none; or name the columns that tell it, with --column direction=NUMBER, or credit=NUMBER and debit=NUMBER",
                 /* stopsScripts= */ false);
+    }
+
+    /** For a unit above the credits that may be another currency, also in headings that were taken for a row. */
+    static Optional<Doubt> ofUnit(Table table, String currency) {
+        Column money = table.has(Column.CREDIT) ? Column.CREDIT : Column.AMOUNT;
+        Stream<String> above = table.rows().stream()
+                .takeWhile(row -> !table.hasHeadings() && !DateColumn.mayBeDate(row.cell(Column.DATE)))
+                .map(row -> row.cell(money));
+        return Stream.concat(Stream.of(table.heading(money)), above)
+                .flatMap(heading -> Stream.concat(
+                        AmountColumn.currencyIn(heading).stream(),
+                        UNIT.matcher(heading).results().map(unit -> unit.group(1))))
+                .filter(unit -> !BankWords.INCOMING.is(unit) && !AmountColumn.isSameCurrency(unit, currency))
+                .findFirst()
+                .map(unit -> new Doubt(
+                        "the heading of its amount says " + unit + "; if the amounts are in " + currency
+                                + ", add --column currency=none",
+                        /* stopsScripts= */ false));
     }
 
     static Doubt outgoing(String column) {

@@ -107,6 +107,15 @@ final class BankDoubtsTest {
     }
 
     @Test
+    void amongUnknownHeadingsTheUserSaysWhichHasTheStates() {
+        String rows = "Nap;Name;Amount (euro);Jel/13;Ben Ott;5;Lezárt/14;Hall;-1;Kész";
+
+        assertThat(found(file(rows, Map.of(Column.DATE, "1")), List.of(), true)).isEqualTo("?-");
+        assertThat(found(file(rows, Map.of(Column.DATE, "1", Column.STATUS, "none")), List.of(), true))
+                .isEqualTo("B-");
+    }
+
+    @Test
     void noScriptHasReadAShapeThatTheReleaseRefused() {
         assertThat(file("Date;Name;Amount/13;Ben Ott;5", Map.of()).isOfNewShape())
                 .isFalse();

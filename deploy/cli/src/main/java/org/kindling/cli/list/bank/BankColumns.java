@@ -123,7 +123,14 @@ final class BankColumns {
                 .map(this::name);
     }
 
-    /** The first column that is not understood, and whose cells could tell a direction. */
+    /** Whether the user has had to name a basic column, so that one of states may have gone unnoticed, too. */
+    boolean mayHideStates() {
+        return of(Column.STATUS).isEmpty()
+                && !chosen.containsKey(Column.STATUS)
+                && Stream.of(Column.DATE, Column.AMOUNT, Column.CREDIT).anyMatch(chosen::containsKey);
+    }
+
+    /** The first column that is not understood, and whose cells could tell a direction or a state. */
     Optional<String> unread() {
         Predicate<String> isMute = cell -> isDay(cell)
                 || IDENTIFIER.matcher(cell).matches()

@@ -232,6 +232,9 @@ final class BankTable {
         Optional<BankFile.Doubt> ofAll =
                 hasDirection ? Optional.empty() : columns.unread().map(TableDoubts::noDirection);
         ofAll.or(() -> unknownUnit)
+                .or(() -> columns.unread()
+                        .filter(any -> !addsUp && columns.mayHideStates())
+                        .map(TableDoubts::noState))
                 .or(() -> Optional.of(TableDoubts.NO_BALANCE)
                         .filter(any -> !addsUp && states.isEmpty() && balances.areAwaited(read)))
                 .ifPresent(doubt -> read.forEach(row -> doubts.putIfAbsent(row.line(), doubt)));

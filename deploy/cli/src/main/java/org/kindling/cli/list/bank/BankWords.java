@@ -16,7 +16,7 @@ enum BankWords {
             success(ful)?, succeeded, done, ok, approved, reconciled, abgeschlossen, ausgefuhrt, genehmigt,
             bezahlt, terminee?, effectuee?, executee?, acceptee?, comptabilisee?, completad[oa], realizad[oa],
             contabilizad[oa], voltooid, geaccepteerd, completat[oa], contabilizzat[oa], eseguit[oa], utford,
-            udfort, paid ?out, erfolgreich, gezahlt, betaald"""),
+            udfort, paid ?out, erfolgreich, gezahlt, betaald, paye"""),
     /** States of a row that will bring no money. */
     FAILED("""
             reverted, reversed, declined, denied, failed, rejected, cancell?ed, expired, voided, storniert, abgelehnt,
@@ -84,7 +84,8 @@ enum BankWords {
     /** Headings of what tells nothing about the other party. */
     OWN_ACCOUNT("""
             account ?(name|label|holder), kontoname, kontoinhaber, bezeichnung auftragskonto,
-            auftraggeber zahlungsempfanger, nazev uctu, created by, product, produit, time ?zone, zeitzone"""),
+            auftraggeber zahlungsempfanger, nazev uctu, card ?holder( name)?, created by,
+            product, produit, time ?zone, zeitzone"""),
     /** Headings that banks use for several things. */
     VAGUE("""
             name, nom, nombre, naam, namn, navn, nome, from, payee, empfanger, beneficiaire, beneficiario,

@@ -48,12 +48,21 @@ final class TableDoubts {
                 .flatMap(heading -> Stream.concat(
                         AmountColumn.currencyIn(heading).stream(),
                         UNIT.matcher(heading).results().map(unit -> unit.group(1))))
+                .map(unit -> unit.replaceFirst("(?i)^euro$", "EUR"))
                 .filter(unit -> !BankWords.INCOMING.is(unit) && !AmountColumn.isSameCurrency(unit, currency))
                 .findFirst()
                 .map(unit -> new Doubt(
                         "the heading of its amount says " + unit + "; if the amounts are in " + currency
                                 + ", add --column currency=none",
                         /* stopsScripts= */ false));
+    }
+
+    /** @param column the first one that is not understood */
+    static Doubt noState(String column) {
+        return new Doubt(
+                "nothing tells that it is completed, and the headings are unknown, such as that of " + column
+                        + "; name the column of states with --column status=NUMBER, or if there is none, add --column status=none",
+                /* stopsScripts= */ false);
     }
 
     static Doubt outgoing(String column) {

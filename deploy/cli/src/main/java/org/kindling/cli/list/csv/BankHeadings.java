@@ -67,7 +67,7 @@ final class BankHeadings {
         add(Column.FEE, "transaction fee");
         add(Column.STATUS, """
             stato, transaction status, payment status, buchungsstatus, status transakcji, stan, stav, tila, allapot,
-            statusz, situacao, situacion, estatus, stare, durum""");
+            statusz, situacao, situacion, estatus, stare, durum, statut du paiement""");
         add(Column.BALANCE, """
             runningbalance, running bal, account balance, accountbalance, guthaben,
             verfugbares guthaben, bokfort saldo, closing balance,

@@ -39,6 +39,7 @@ final class BankDoubtsTest {
             Date;Name;Amount;Dr Cr;Balance;Dr Cr/13;Ben Ott;5;CR;5;CR/14;Hall;2;DR;3;CR | B- | B-
             Date;Text;Amount/13;IMPS-41-BEN OTT-SBIN;5/14;2021-01-14 - Ben Ott-Berg;5 | B? | B?
             Date;Name;Amount (грн)/13;Ben Ott;5                                      | ?   | B
+            Date;Name;Amount;CardId/13;Ben Ott;5;1/14;Thanks;-5;1                    | ?-  | B-
             Date;Name;Amount (€)/13;Ben Ott;5                                        | B   | B
             Date;Name;Amount;Fél/13;Club;5;Ben Ott/14;Club;-1;Ben Ott                | ?-  | --
             Date;Text;Amount;Account name/13;Dues;5;OTT B/14;Rent;-1;Hall            | ?-  | --

@@ -231,7 +231,11 @@ final class BankTable {
                 || addsUp && balances.rise(read);
         Optional<BankFile.Doubt> ofAll =
                 hasDirection ? Optional.empty() : columns.unread().map(TableDoubts::noDirection);
-        ofAll.or(() -> unknownUnit)
+        boolean mayBeOfCard = !isDirectionChosen
+                && Stream.of(Column.CREDIT, Column.DIRECTION).noneMatch(table::has)
+                && kinds.headed(BankWords.OF_CARD).isPresent();
+        ofAll.or(() -> Optional.of(TableDoubts.OF_CARD).filter(any -> mayBeOfCard))
+                .or(() -> unknownUnit)
                 .or(() -> columns.unread()
                         .filter(any -> !addsUp && columns.mayHideStates())
                         .map(TableDoubts::noState))

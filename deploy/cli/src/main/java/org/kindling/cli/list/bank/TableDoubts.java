@@ -23,6 +23,10 @@ final class TableDoubts {
             "it has no balance, so it may be pending; if this bank gives none, add --column balance=none",
             /* stopsScripts= */ false);
 
+    static final Doubt OF_CARD = new Doubt(
+            "the file may be that of a credit card, whose charges are positive; if positive amounts are incoming, add --column direction=none; otherwise --ignore the line",
+            /* stopsScripts= */ false);
+
     private static final Pattern UNIT = Pattern.compile("[(（\\[] ?([\\p{L}\\p{Sc}]{1,4})\\.? ?[)）\\]]");
 
     /** @param run counts the changes of the date above it */

@@ -40,6 +40,8 @@ final class BankDoubtsTest {
             Date;Text;Amount/13;IMPS-41-BEN OTT-SBIN;5/14;2021-01-14 - Ben Ott-Berg;5 | B? | B?
             Date;Name;Amount (грн)/13;Ben Ott;5                                      | ?   | B
             Date;Name;Amount;CardId/13;Ben Ott;5;1/14;Thanks;-5;1                    | ?-  | B-
+            Date;Name;Amount;Card #/13;Ben Ott;5;1/14;Thanks;-5;1                    | ?-  | B-
+            Date;Text;Amount/13;SUMUP *BEN OTT;5/14;PAYMENT RECEIVED;-5              | ?-  | B-
             Date;Name;Amount (€)/13;Ben Ott;5                                        | B   | B
             Date;Name;Amount;Fél/13;Club;5;Ben Ott/14;Club;-1;Ben Ott                | ?-  | --
             Date;Text;Amount;Account name/13;Dues;5;OTT B/14;Rent;-1;Hall            | ?-  | --

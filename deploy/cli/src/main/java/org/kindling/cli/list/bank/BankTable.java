@@ -233,7 +233,7 @@ final class BankTable {
                 hasDirection ? Optional.empty() : columns.unread().map(TableDoubts::noDirection);
         boolean mayBeOfCard = !isDirectionChosen
                 && Stream.of(Column.CREDIT, Column.DIRECTION).noneMatch(table::has)
-                && kinds.headed(BankWords.OF_CARD).isPresent();
+                && (kinds.headed(BankWords.OF_CARD).isPresent() || read.stream().anyMatch(TableDoubts::repaysCard));
         ofAll.or(() -> Optional.of(TableDoubts.OF_CARD).filter(any -> mayBeOfCard))
                 .or(() -> unknownUnit)
                 .or(() -> columns.unread()

@@ -54,7 +54,9 @@ enum BankWords {
     /** Beside such a brand, "credit" and "debit" are kinds of cards. */
     CARD("visa( electron| vpay)?, v ?pay, master ?card, maestro, amex, american express, girocard"),
     /** Headings in the statement of a credit card, where a charge may be positive. */
-    OF_CARD("card ?(id|member|no|number|holder( name)?), merchant( ?name)?, karten(nummer|inhaber), handler"),
+    OF_CARD("card ?(id|member|no|number|holder( name)?)?, merchant( ?name)?, karten(nummer|inhaber), handler"),
+    /** In a negative row of such a statement. */
+    REPAID("payment (received|thank you), ihre zahlung, zahlung erhalten, paiement recu, pago recibido"),
     /** Headings of an account for a team, whose "Payer" is the person in the club that has made the transaction. */
     TEAM("mcc, date started( utc)?"),
     /** Headings of a fee that only outgoing rows cost the club. */

@@ -69,6 +69,10 @@ final class TableDoubts {
                 /* stopsScripts= */ false);
     }
 
+    static boolean repaysCard(BankRow row) {
+        return row.transfer().filter(money -> money.units() < 0).isPresent() && BankWords.REPAID.isIn(row.subject());
+    }
+
     static Doubt outgoing(String column) {
         return new Doubt(
                 column + " calls it outgoing; if that is so, name that with --column direction=NUMBER",

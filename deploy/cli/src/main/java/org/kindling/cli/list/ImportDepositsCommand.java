@@ -160,7 +160,7 @@ final class ImportDepositsCommand implements Runnable {
         ledger.add(file, entries, members, answers);
         book(file, entries, ledger, new BookingImport(list, dispatch, club, actor, turn::send))
                 .ifPresent(after -> {
-                    dispatch.continuation().hasReportedAll();
+                    dispatch.continuation().markReported();
                     if (journal != null) {
                         write(journal, file, ledger, after, club.words().unit());
                     }

@@ -30,7 +30,7 @@ final class Payers {
 
     private static final Pattern HYPHEN = Pattern.compile("(?<=\\p{L})-(?=\\p{L})");
 
-    /** A double first name and a double last name have one less. */
+    /** Hyphens split a name such as "Eva-Anna Ott-Berg" into at most three parts. */
     private static final int FIELDS_MIN = 4;
 
     private final List<Candidate> candidates;

@@ -290,7 +290,7 @@ final class Reconciliation {
                     List<Hash> ids = turn.sendAll(open.stream()
                             .map(note -> new Payload.Answer(note, Payload.Answer.Action.WITHDRAW))
                             .toList());
-                    dispatch.waiting().until(ids.get(ids.size() - 1), dispatch.peer(), dispatch.printer());
+                    ids.forEach(id -> dispatch.waiting().until(id, dispatch.peer(), dispatch.printer()));
                     dispatch.printer().message("the ledger has stored the notes for later imports");
                 });
     }

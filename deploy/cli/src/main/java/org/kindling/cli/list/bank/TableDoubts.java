@@ -16,7 +16,7 @@ import org.kindling.cli.list.csv.Table;
 /**
  * Finds the credits that a table does not establish.
  *
- * <p>Rationale: no list of words covers all banks. These checks need none: they ask where the evidence is missing.
+ * <p>Rationale: no list of words covers all banks, so these checks ask where the evidence is missing.
  */
 final class TableDoubts {
     static final Doubt NO_BALANCE = new Doubt(

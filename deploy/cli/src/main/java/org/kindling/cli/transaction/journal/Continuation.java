@@ -262,7 +262,7 @@ public final class Continuation {
     }
 
     /** Called once the command has printed what has become of each transaction, so that a failure doubts none. */
-    public void hasReportedAll() {
+    public void markReported() {
         isReported = true;
     }
 

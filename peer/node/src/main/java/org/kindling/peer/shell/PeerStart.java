@@ -102,11 +102,11 @@ record PeerStart(Facilities facilities, PeerOptions options, List<PeerService> s
                     .orElseGet(() -> Future.succeededFuture(known.get()));
         }
         return options.capsule()
-                .map(this::fetchSpec)
+                .map(capsule -> fetchSpec(capsule, locked.key()))
                 .orElseGet(() -> Future.failedFuture(locked.directory().whyNoNetwork()));
     }
 
-    private Future<NetworkSpec> fetchSpec(Capsule capsule) {
+    private Future<NetworkSpec> fetchSpec(Capsule capsule, KeyPair own) {
         LOG.info("asks the peers and trackers of the capsule for the rules of network {}", capsule.network());
         boolean mayPunch =
                 options.isListening() && options.nat().isPunching() && !new Endpoint(options.host(), 1).isLoopback();
@@ -115,7 +115,8 @@ record PeerStart(Facilities facilities, PeerOptions options, List<PeerService> s
                         capsule,
                         mayPunch
                                 ? Optional.of(InetSocketAddress.createUnresolved(options.host(), options.port()))
-                                : Optional.empty());
+                                : Optional.empty(),
+                        own);
     }
 
     /**

@@ -54,7 +54,8 @@ import org.kindling.protocol.message.Message;
  * <p>If that takes more than a moment, the peers may be behind NAT: it then also punches holes to those that a tracker
  * introduces, and asks the local network if one of them is behind the same router.
  *
- * <p>It uses a temporary node key. Rationale: a machine that only fetches a spec need not reveal its identity.
+ * <p>It uses a temporary node key. Rationale: a machine that only fetches a spec need not reveal its identity. If
+ * members refuse that key, a peer tries its own: it may have used the invitation up, and then lost its other files.
  */
 public final class SpecFetcher {
     private static final long SEARCH_MILLIS = 60_000;
@@ -92,7 +93,7 @@ public final class SpecFetcher {
 
     /** Fails with {@link SpecUnavailableException}, which lists every failed attempt, if no peer has the spec. */
     public Future<NetworkSpec> fetch(Capsule capsule) {
-        return fetch(capsule, Optional.of(InetSocketAddress.createUnresolved("0.0.0.0", 0)));
+        return search(capsule, InetSocketAddress.createUnresolved("0.0.0.0", 0), null);
     }
 
     /**
@@ -100,11 +101,19 @@ public final class SpecFetcher {
      *     admit only that port. It is free again when the result is there
      */
     @SuppressWarnings("OptionalUsedAsFieldOrParameterType")
-    Future<NetworkSpec> fetch(Capsule capsule, Optional<InetSocketAddress> punchFrom) {
+    Future<NetworkSpec> fetch(Capsule capsule, Optional<InetSocketAddress> punchFrom, KeyPair own) {
+        return search(capsule, punchFrom.orElse(null), null)
+                .recover(failure -> failure instanceof SpecUnavailableException refused
+                                && refused.failures().containsValue(NOT_ADMITTED)
+                        ? search(capsule, punchFrom.orElse(null), own).recover(again -> Future.failedFuture(failure))
+                        : Future.failedFuture(failure));
+    }
+
+    private Future<NetworkSpec> search(Capsule capsule, @Nullable InetSocketAddress punchFrom, @Nullable KeyPair own) {
         Context context = ((VertxInternal) facilities.vertx()).createEventLoopContext();
         Promise<NetworkSpec> fetched = Promise.promise();
         context.runOnContext(
-                here -> new Search(context, capsule).run(punchFrom.orElse(null)).onComplete(fetched));
+                here -> new Search(context, capsule, own).run(punchFrom).onComplete(fetched));
         return fetched.future();
     }
 
@@ -115,7 +124,8 @@ public final class SpecFetcher {
         private final NetworkId announced;
 
         private final Capsule capsule;
-        private final KeyPair key = KeyPair.generate(new SecureRandom());
+        private final KeyPair temporary = KeyPair.generate(new SecureRandom());
+        private final KeyPair key;
         private final Promise<NetworkSpec> fetched = Promise.promise();
         private final Transport transport;
         private final Context context;
@@ -123,7 +133,7 @@ public final class SpecFetcher {
         private final Map<LinkId, Candidate> dialling = new LinkedHashMap<>();
         private final Set<Endpoint> dialled = new LinkedHashSet<>();
         private final Map<String, String> failures = new LinkedHashMap<>();
-        private long dialMillis = timeoutMillis;
+        private long dialMillis;
         private int openTrackerRequests;
         private int openRedials;
         private long links;
@@ -159,7 +169,10 @@ public final class SpecFetcher {
             }
         }
 
-        Search(Context context, Capsule capsule) {
+        Search(Context context, Capsule capsule, @Nullable KeyPair own) {
+            this.key = own == null ? temporary : own;
+            // With the longer timeout, all are asked only once.
+            this.dialMillis = (own == null ? 1 : RETRY_TIMEOUT_FACTOR) * timeoutMillis;
             this.context = context;
             this.capsule = capsule;
             this.network = capsule.network();
@@ -316,14 +329,14 @@ public final class SpecFetcher {
         private Future<List<Candidate>> askKindlingTracker(String tracker) {
             PeerRecord.Content content = new PeerRecord.Content(
                     capsule.listedId(),
-                    key.publicKey(),
+                    temporary.publicKey(),
                     announces++,
                     List.of(),
                     List.of(),
                     0,
                     System.currentTimeMillis() + RECORD_MILLIS);
-            Announce announce =
-                    new Announce(capsule.listedId(), content.sign(key), Announce.Occasion.STARTED, Announce.WANT_USUAL);
+            Announce announce = new Announce(
+                    capsule.listedId(), content.sign(temporary), Announce.Occasion.STARTED, Announce.WANT_USUAL);
             return facilities
                     .trackers()
                     .announce(tracker, announce)
@@ -337,7 +350,7 @@ public final class SpecFetcher {
         private Future<List<Candidate>> askBitTorrentTracker(TrackerUrl tracker) {
             SwarmAnnounce announce = new SwarmAnnounce(
                     InfoHash.of(capsule.listedId()),
-                    PeerId.of(capsule.listedId(), NodeId.of(key.publicKey())),
+                    PeerId.of(capsule.listedId(), NodeId.of(temporary.publicKey())),
                     0,
                     SwarmProgress.NEVER_DONE,
                     SwarmEvent.STARTED,

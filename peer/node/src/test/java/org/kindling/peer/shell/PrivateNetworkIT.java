@@ -9,6 +9,7 @@ import static org.kindling.peer.shell.PeerNetworkFixture.key;
 import static org.kindling.peer.shell.PeerNetworkFixture.settle;
 import static org.kindling.peer.shell.PeerNetworkFixture.until;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -94,6 +95,27 @@ final class PrivateNetworkIT {
             until(guest, view -> view.membership().refusal().isPresent());
             Transaction record = transaction(network.spec, RICH, 1, new Payload.Notarisation(Hash.ZERO));
             assertThat(settle(guest.submit(record)).refusal()).contains(Fault.NOT_A_MEMBER);
+        }
+    }
+
+    @Test
+    void aMemberThatHasOnlyItsKeyReturnsWithItsUsedInvitation() throws Exception {
+        try (PeerNetworkFixture network = PeerNetworkFixture.privately(directory.resolve("host"))) {
+            PeerNode host = network.start(network.options(directory.resolve("host")));
+            Capsule capsule = capsule(network.spec, host, grant(network.spec, INVITATION, LAST));
+            PeerNode guest =
+                    network.start(PeerOptions.in(directory.resolve("lost")).invitedBy(capsule));
+            until(guest, view -> view.membership().role().isPresent());
+            settle(guest.leave());
+            Path empty = Files.createDirectory(directory.resolve("new"));
+            Files.move(directory.resolve("lost/node.key"), empty.resolve("node.key"));
+
+            PeerNode returned = network.start(PeerOptions.in(empty).invitedBy(capsule));
+
+            until(returned, view -> view.membership().role().isPresent());
+            assertThatThrownBy(() -> network.start(
+                            PeerOptions.in(directory.resolve("other")).invitedBy(capsule)))
+                    .hasMessageContaining("used up");
         }
     }
 

@@ -139,7 +139,15 @@ final class Assignments {
                         .distinct()
                         .toList());
         if (chosen.isEmpty() || (row.mayNameHolder() && !hasLine(row.line()))) {
-            return byName(row, row.transfer().orElseThrow());
+            Assignment named = byName(row, row.transfer().orElseThrow());
+            // An answer for the line settles all doubts, so each question tells them.
+            return named.question().isEmpty()
+                    ? named
+                    : Optional.ofNullable(doubts.get(row.line()))
+                            .filter(ofFile -> row.transfer().orElseThrow().units() > 0
+                                    && !named.question().contains(ofFile.text()))
+                            .map(ofFile -> Assignment.asking(named.question() + "; but first: " + ofFile.text()))
+                            .orElse(named);
         }
         // Words tell whose money it is, and not that it is new.
         Optional<String> doubt = doubt(row, "MEMBER").filter(any -> !hasLine(row.line()));

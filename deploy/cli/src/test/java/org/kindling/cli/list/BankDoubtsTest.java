@@ -1,6 +1,7 @@
 package org.kindling.cli.list;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.List;
 import java.util.Map;
@@ -9,6 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.kindling.cli.list.bank.BankFile;
+import org.kindling.cli.list.bank.BankRow;
 import org.kindling.cli.list.csv.Column;
 import org.kindling.club.BankAnswer;
 import org.kindling.protocol.crypto.Hash;
@@ -24,24 +26,32 @@ final class BankDoubtsTest {
             Date;Name;Amount/13;Ben Ott;5                                            | B   | B
             Date;Name;Amount;Jel/13;Ben Ott;5;Terhelés                               | ?   | B
             Date;Name;Amount;Jel/13;Ben Ott;5;1/14;Ben Ott;6;2                       | ??  | BB
-            Date;Name;Amount;Jel/13;Ben Ott;5;Átutalás/14;Hall;-6;Átutalás           | B-  | B-
+            Date;Payer;Amount;Jel/13;Ben Ott;5;Átutalás/14;Hall;-6;Átutalás          | B-  | B-
+            Date;Name;Amount;Jel/13;Ben Ott;5;Vásárlás/14;Bank;-6;Törlesztés         | ?-  | B-
+            Date;Text;Amount/13;SUMUP *BEN OTT;5                                     | ?   | B
+            Date;Text;Amount/13;SUMUP *BEN OTT;5/14;DE02120300000000202051;-6        | ?-  | B-
+            Date;Text;Amount/13;BEN OTT DE02120300000000202051;5/14;Hall;-6          | B-  | B-
+            Date;Text;Amount/13;From Ben Ott;5/14;Hall;-6                            | B-  | B-
+            Date;Text;Amount;Balance/13;Ben Ott;5;5/14;Hall;-1;4                     | B-  | B-
+            Date;Text;Amount;Balance;Merchant/13;Ben Ott;5;5;/14;From Ben Ott;1;6;   | ?B  | BB
             Date;Name;Amount;BIC;Nr/13;Ben Ott;5;GENODEF1DIK;12345678                | B   | B
             Date;Name;Amount;Balance;Jel/13;Ben Ott;5;15;Jó/14;Ben Ott;5;20;Jó       | BB  | BB
             Date;Name;Amount;Balance;Jel/13;Ben Ott;5;15;Te/14;Ben Ott;5;10;Te       | ??  | BB
             Date;Name;Debit;Credit;Balance/13;Ben Ott;;5;                            | ?   | B
             Date;Name;Debit;Credit;Balance/13;Ben Ott;;5;/28;Ben Ott;;5;             | BB  | BB
             Date;Name;Amount/13;Ben Ott;5/13;Ben Ott;5                               | B?  | BB
-            Date;Name;Amount/13;Ben Ott;5/14;Hall;-1/13;Ben Ott;5                    | B-? | B-?
+            Date;Payer;Amount/13;Ben Ott;5/14;Hall;-1/13;Ben Ott;5                   | B-? | B-?
             Date;Name;Amount;Time/13;Ben Ott;5;10:00/13;Ben Ott;5;10:01              | BB  | BB
             Date;Name;Amount;Balance/13;Ben Ott;5;5/13;Ben Ott;5;10                  | BB  | BB
             Date;Name;Amount;Current balance;Jel/13;Ben Ott;5;5;Jó/14;Ben Ott;5;10;Jó | BB | BB
             Date;Name;Amount/13;Ben Ott;5.00 DB/14;Ben Ott;5.00 CR                   | B?  | B?
             Date;Name;Amount;Dr Cr;Balance;Dr Cr/13;Ben Ott;5;CR;5;CR/14;Hall;2;DR;3;CR | B- | B-
-            Date;Text;Amount/13;IMPS-41-BEN OTT-SBIN;5/14;2021-01-14 - Ben Ott-Berg;5 | B? | B?
-            Date;Name;Amount (грн)/13;Ben Ott;5                                      | ?   | B
+            Date;Text;Credit/13;IMPS-41-BEN OTT-SBIN;5/14;2021-01-14 - Ben Ott-Berg;5 | B? | B?
+            Date;Name;Amount (грн)/13;Ben Ott;5                                      | ?   | ?
+            Date;Name;Amount (net)/13;Ben Ott;5                                      | ?   | B
             Date;Name;Amount;CardId/13;Ben Ott;5;1/14;Thanks;-5;1                    | ?-  | B-
             Date;Name;Amount;Card #/13;Ben Ott;5;1/14;Thanks;-5;1                    | ?-  | B-
-            Date;Text;Amount/13;SUMUP *BEN OTT;5/14;PAYMENT RECEIVED;-5              | ?-  | B-
+            Date;Text;Amount/13;SUMUP *BEN OTT;5/14;PAYMENT RECEIVED;-5              | ?-  | ?-
             Date;Name;Amount (€)/13;Ben Ott;5                                        | B   | B
             Date;Name;Amount;Fél/13;Club;5;Ben Ott/14;Club;-1;Ben Ott                | ?-  | --
             Date;Text;Amount;Account name/13;Dues;5;OTT B/14;Rent;-1;Hall            | ?-  | --
@@ -75,7 +85,7 @@ final class BankDoubtsTest {
         BankFile first = file("Date;Name;Amount/14;B OTT;-5", Map.of());
         List<BankAnswer> stored = members(first, List.of(), true).payoutNotes().get(2);
         BankFile next = file("Date;Name;Amount/13;Ben Ott;5/14;Ben Ott;5/15;Ben Ott;6/30;Ben Ott;5", Map.of());
-        BankFile own = file("Date;Name;Amount/13;Hall;-1/14;Ben Ott;5/14;Ben Ott;-5", Map.of());
+        BankFile own = file("Date;Counterparty;Amount/13;Hall;-1/14;Ben Ott;5/14;Ben Ott;-5", Map.of());
 
         assertThat(found(next, stored, false)).isEqualTo("B?B?");
         assertThat(found(own, stored, true)).isEqualTo("-BB");
@@ -102,16 +112,35 @@ final class BankDoubtsTest {
     }
 
     @Test
-    void aUnitCountsInHeadingsThatAreTakenForARow() {
-        BankFile file = file("日;名;額（円）/13;Ben Ott;5", Map.of(Column.DATE, "1", Column.PAYER, "2", Column.CREDIT, "3"));
+    void unknownHeadingsAreNoRowAndTheirUnitCounts() {
+        BankFile file = file(
+                "口座 1;2021\n日;名;額（円）/13;Ben Ott;5", Map.of(Column.DATE, "1", Column.PAYER, "2", Column.CREDIT, "3"));
 
-        assertThat(members(file, List.of(), true).of(file.rows().get(1)).question())
-                .contains("says 円");
+        assertThat(file.rows()).extracting(BankRow::line).containsExactly(3);
+        assertThat(members(file, List.of(), false).of(file.rows().get(0)).question())
+                .contains("says JPY");
+    }
+
+    @Test
+    void allMissingColumnsAreAskedForAtOnce() {
+        assertThatThrownBy(() -> file("Nap;Ki;Mennyi/13;Ben Ott;5", Map.of()))
+                .hasMessageContainingAll(
+                        "1 'Nap', 2 'Ki', 3 'Mennyi'",
+                        "--column date=HEADING --column amount=HEADING --column payer=HEADING");
+    }
+
+    @Test
+    void aQuestionAboutTheMemberAlsoTellsTheDoubtAboutTheMoney() {
+        String rows = "Date;Text;Amount;Birtokos/13;Kiosk;5;Ben Ott/14;Bank;-6;Anna";
+        BankFile file = file(rows, Map.of());
+
+        assertThat(members(file, List.of(), true).of(file.rows().get(0)).question())
+                .contains("names Ben Ott", "credit card");
     }
 
     @Test
     void amongUnknownHeadingsTheUserSaysWhichHasTheStates() {
-        String rows = "Nap;Name;Amount (euro);Jel/13;Ben Ott;5;Lezárt/14;Hall;-1;Kész";
+        String rows = "Nap;Payer;Amount (euro);Jel/13;Ben Ott;5;Lezárt/14;Hall;-1;Kész";
 
         assertThat(found(file(rows, Map.of(Column.DATE, "1")), List.of(), true)).isEqualTo("?-");
         assertThat(found(file(rows, Map.of(Column.DATE, "1", Column.STATUS, "none")), List.of(), true))

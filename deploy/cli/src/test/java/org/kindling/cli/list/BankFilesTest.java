@@ -309,7 +309,7 @@ final class BankFilesTest {
         String ben = new Address(Hash.ZERO.bytes().slice(0, Address.SIZE)).text("kd");
         Assignments members = new Assignments(new Payers(List.of(new Payers.Member("Ben Ott", ben, true))), "kd");
         BankFile file = Lists.bank(utf8("""
-                Date;Name;Amount
+                Date;Counterparty;Amount
                 2021-01-13;Ben Ott;-5
                 2021-01-13;Ben Ott;5
                 2021-01-14;Ben Ott;6

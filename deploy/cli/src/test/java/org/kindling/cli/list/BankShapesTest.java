@@ -20,6 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.kindling.cli.list.bank.BankFile;
 import org.kindling.cli.list.bank.BankRow;
+import org.kindling.cli.list.csv.Column;
 import org.kindling.cli.list.csv.Table;
 import org.kindling.protocol.Unit;
 import org.kindling.protocol.crypto.Hash;
@@ -30,9 +31,16 @@ final class BankShapesTest {
     private static final String DEPOSIT = "2021-01-13 102550";
     private static final String ADDRESS = new Address(Hash.ZERO.bytes().slice(0, Address.SIZE)).text("kd");
 
+    /** The one layout that a credit card could have, too. */
+    private static final String LIKE_A_CARD = "Monzo (GB)";
+
     record Shape(String bank, String currency, Optional<Long> closing, String text) {
         BankFile read(String variant) {
-            return BankFile.open(Lists.utf8(variant), Map.of())
+            return read(variant, Map.of());
+        }
+
+        BankFile read(String variant, Map<Column, String> chosen) {
+            return BankFile.open(Lists.utf8(variant), chosen)
                     .apply(new BankFile.Terms(new Unit(currency, 2), currency, Optional.empty(), Map.of()));
         }
 
@@ -60,8 +68,12 @@ final class BankShapesTest {
 
     @ParameterizedTest
     @MethodSource("shapes")
-    void itIsReadWithoutOptions(Shape shape) {
+    void itNeedsNoOptionUnlessItIsLikeACard(Shape shape) {
         BankFile file = shape.read(shape.text());
+        if (shape.bank().equals(LIKE_A_CARD)) {
+            assertThat(deposits(file)).isEmpty();
+            file = shape.read(shape.text(), Map.of(Column.DIRECTION, Table.NONE));
+        }
 
         assertThat(deposits(file)).as("%s", file).contains(List.of(DEPOSIT));
         assertThat(file.transfers().map(BankRow.Transfer::units)).containsExactlyInAnyOrder(102_550L, -8_000L);

@@ -3,8 +3,10 @@ package org.kindling.cli.list.bank;
 import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
@@ -22,6 +24,8 @@ import org.kindling.protocol.Slug;
 final class BankColumns {
     private static final Pattern NAME = Pattern.compile("(?<![\\p{L}\\d])\\p{L}{2,}(?![\\p{L}\\d])");
     private static final Pattern IBAN = Pattern.compile("[A-Z]{2}\\d\\d[ A-Z\\d]{6,}");
+    private static final Pattern IBAN_IN_TEXT = Pattern.compile("\\b([A-Z]{2})\\d\\d ?[A-Z\\d]{4}( ?\\d){7}");
+    private static final Set<String> COUNTRIES = Set.of(Locale.getISOCountries());
     private static final Pattern DAY = Pattern.compile("\\d{1,4}([-./])\\d\\d?\\1\\d{1,4}( .*|T.*)?");
     private static final Pattern CODE = Pattern.compile("[A-Z]{3}|\\p{Sc}");
     /** A long number, a time, an address of e-mail or a BIC. */
@@ -128,6 +132,20 @@ final class BankColumns {
         return of(Column.STATUS).isEmpty()
                 && !chosen.containsKey(Column.STATUS)
                 && Stream.of(Column.DATE, Column.AMOUNT, Column.CREDIT).anyMatch(chosen::containsKey);
+    }
+
+    /** Whether it has what the charges of a card lack: a heading that means the payer, or numbers of accounts. */
+    boolean isOfTransfers() {
+        return headed.positionsOf(Column.PAYER).stream()
+                        .anyMatch(at -> !chosen.containsKey(Column.PAYER) && !isVague(at))
+                || dated.stream()
+                        .filter(row -> !isNegative(row.cell(Column.AMOUNT)))
+                        .flatMap(row -> row.all().stream())
+                        .anyMatch(BankColumns::hasIban);
+    }
+
+    private static boolean hasIban(String cell) {
+        return IBAN_IN_TEXT.matcher(cell).results().anyMatch(found -> COUNTRIES.contains(found.group(1)));
     }
 
     /** The first column that is not understood, and whose cells could tell a direction or a state. */

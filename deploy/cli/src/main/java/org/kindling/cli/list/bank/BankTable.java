@@ -231,18 +231,37 @@ final class BankTable {
                 || addsUp && balances.rise(read);
         Optional<BankFile.Doubt> ofAll =
                 hasDirection ? Optional.empty() : columns.unread().map(TableDoubts::noDirection);
-        boolean mayBeOfCard = !isDirectionChosen
-                && Stream.of(Column.CREDIT, Column.DIRECTION).noneMatch(table::has)
-                && (kinds.headed(BankWords.OF_CARD).isPresent() || read.stream().anyMatch(TableDoubts::repaysCard));
-        ofAll.or(() -> Optional.of(TableDoubts.OF_CARD).filter(any -> mayBeOfCard))
-                .or(() -> unknownUnit)
+        unknownUnit
+                .or(() -> ofAll)
                 .or(() -> columns.unread()
                         .filter(any -> !addsUp && columns.mayHideStates())
                         .map(TableDoubts::noState))
                 .or(() -> Optional.of(TableDoubts.NO_BALANCE)
                         .filter(any -> !addsUp && states.isEmpty() && balances.areAwaited(read)))
                 .ifPresent(doubt -> read.forEach(row -> doubts.putIfAbsent(row.line(), doubt)));
+        if (!isDirectionChosen
+                && !marksCredits
+                && Stream.of(Column.CREDIT, Column.DIRECTION).noneMatch(table::has)) {
+            doubtSigns(read, addsUp, doubts);
+        }
         return doubts;
+    }
+
+    /** A sign alone tells no direction, because the charges of a credit card may be positive. */
+    private void doubtSigns(List<BankRow> read, boolean addsUp, Map<Integer, BankFile.Doubt> doubts) {
+        boolean isOfTransfers = columns.isOfTransfers();
+        boolean isRepaid = !isOfTransfers && read.stream().anyMatch(TableDoubts::repaysCard);
+        boolean hasCards = kinds.headed(BankWords.OF_CARD).isPresent();
+        boolean isPlainList = table.has(Column.PAYER) && !judged.isSigned();
+        boolean isOfAccount =
+                !isRepaid && !hasCards && (isOfTransfers || addsUp || isPlainList || kinds.isOfProvider());
+        for (Table.Row row : isOfAccount ? List.<Table.Row>of() : rows) {
+            if (isRepaid
+                    || (hasCards && !addsUp && !isOfTransfers)
+                    || row.all().stream().noneMatch(BankWords.ARRIVAL::isIn)) {
+                doubts.putIfAbsent(row.line(), TableDoubts.ofSign(isRepaid && !addsUp));
+            }
+        }
     }
 
     /**

@@ -55,7 +55,13 @@ enum BankWords {
     CARD("visa( electron| vpay)?, v ?pay, master ?card, maestro, amex, american express, girocard"),
     /** Headings in the statement of a credit card, where a charge may be positive. */
     OF_CARD("card ?(id|member|no|number|holder( name)?)?, merchant( ?name)?, karten(nummer|inhaber), handler"),
-    /** In a negative row of such a statement. */
+    /** Words for money that has arrived, or for a transfer between banks. The charge of a card has none. */
+    ARRIVAL("""
+            from, received?, incoming, inbound, deposit, (direct|counter|bank giro|transfer|ach) credit, bgc,
+            [a-z]*(gutschrift|eingang), recue?, recibid[oa], recebid[oa], abono, ingreso, a (vostro|su) favore?,
+            accredito, ontvangen, bijschrijving, insattning, inn?d?betal(n)?ing, wplata, przychodzacy,
+            sepa, [a-z]*ue?berweisung, virement, bonifico, overschrijving, faster payment"""),
+    /** In a negative row of a credit card's statement. */
     REPAID("payment (received|thank you), ihre zahlung, zahlung erhalten, paiement recu, pago recibido"),
     /** Headings of an account for a team, whose "Payer" is the person in the club that has made the transaction. */
     TEAM("mcc, date started( utc)?"),

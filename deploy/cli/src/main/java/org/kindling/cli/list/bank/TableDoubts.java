@@ -3,14 +3,13 @@ package org.kindling.cli.list.bank;
 import java.time.LocalDate;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.kindling.cli.list.bank.BankFile.Doubt;
 import org.kindling.cli.list.csv.AmountColumn;
 import org.kindling.cli.list.csv.Column;
-import org.kindling.cli.list.csv.DateColumn;
 import org.kindling.cli.list.csv.Table;
 
 /**
@@ -23,9 +22,9 @@ final class TableDoubts {
             "it has no balance, so it may be pending; if this bank gives none, add --column balance=none",
             /* stopsScripts= */ false);
 
-    static final Doubt OF_CARD = new Doubt(
-            "the file may be that of a credit card, whose charges are positive; if positive amounts are incoming, add --column direction=none; otherwise --ignore the line",
-            /* stopsScripts= */ false);
+    /** Units that are no code and no sign. */
+    private static final Map<String, String> CURRENCIES =
+            Map.of("euro", "EUR", "円", "JPY", "원", "KRW", "грн", "UAH", "руб", "RUB", "kč", "CZK", "ft", "HUF");
 
     private static final Pattern UNIT = Pattern.compile("[(（\\[] ?([\\p{L}\\p{Sc}]{1,4})\\.? ?[)）\\]]");
 
@@ -33,6 +32,13 @@ final class TableDoubts {
     private record Place(int line, int run) {}
 
     private TableDoubts() {}
+
+    /** @param isRepaid whether a negative row is the repayment of a card */
+    static Doubt ofSign(boolean isRepaid) {
+        return new Doubt(
+                "only its sign tells that it is incoming, and a credit card's charges are positive, too; if this is a bank account, add --column direction=none; if the club has paid it, --ignore the line",
+                isRepaid);
+    }
 
     /** @param column one that is not understood */
     static Doubt noDirection(String column) {
@@ -42,23 +48,18 @@ final class TableDoubts {
                 /* stopsScripts= */ false);
     }
 
-    /** For a unit above the credits that may be another currency, also in headings that were taken for a row. */
+    /** For a unit above the credits that may be another currency. */
     static Optional<Doubt> ofUnit(Table table, String currency) {
         Column money = table.has(Column.CREDIT) ? Column.CREDIT : Column.AMOUNT;
-        Stream<String> above = table.rows().stream()
-                .takeWhile(row -> !table.hasHeadings() && !DateColumn.mayBeDate(row.cell(Column.DATE)))
-                .map(row -> row.cell(money));
-        return Stream.concat(Stream.of(table.heading(money)), above)
-                .flatMap(heading -> Stream.concat(
-                        AmountColumn.currencyIn(heading).stream(),
-                        UNIT.matcher(heading).results().map(unit -> unit.group(1))))
-                .map(unit -> unit.replaceFirst("(?i)^euro$", "EUR"))
+        return UNIT.matcher(table.heading(money))
+                .results()
+                .map(unit -> CURRENCIES.getOrDefault(unit.group(1).toLowerCase(Locale.ROOT), unit.group(1)))
                 .filter(unit -> !BankWords.INCOMING.is(unit) && !AmountColumn.isSameCurrency(unit, currency))
                 .findFirst()
                 .map(unit -> new Doubt(
                         "the heading of its amount says " + unit + "; if the amounts are in " + currency
                                 + ", add --column currency=none",
-                        /* stopsScripts= */ false));
+                        BankFile.isCurrency(unit) && BankFile.isCurrency(currency)));
     }
 
     /** @param column the first one that is not understood */

@@ -32,19 +32,21 @@ final class BankHeadings {
             data contabile, data registrazione, data operazione, data lancamento, data mov, data movimento,
             bokforingsdag, bokforingsdatum, bokfort, bogfort, kirjauspaiva, data ksiegowania, data operacji,
             datum zauctovani, data, dato, created, abschlussdatum, trans date, created date, created utc,
-            fecha ctble, datetime, date time, posted transactions date, entered date""");
+            fecha ctble, datetime, date time, posted transactions date, entered date, date and time, transfer date, run date,
+            completion time, date de fin, reskontradatum, transaktionsdatum, data transakcji, kuupaev, tanggal""");
         add(Column.AMOUNT, """
             target amount, buchungsbetrag, bedrag, transactiebedrag, importo, valor, montante, belopp, belob,
             belop, maara, summa, suma, kwota, castka, zauctovana castka, objem, brut, bruto, lordo,
-            avant commission, montant operation, bedrag bij af""");
+            avant commission, montant operation, bedrag bij af, credit debit amount, kwota operacji, kwota transakcji,
+            maara euroa""");
         add(Column.CREDIT, """
             deposit amount, amount credit, inflow, in, gutschriften, gutschriftsbetrag, rechnungsbetrag eingehend,
             bij, accrediti, accredito, entrate, avere, inn pa konto, deposit amt, funds in, depositos, creditos,
-            deposito o abono""");
+            deposito o abono, inn, uznania""");
         add(Column.DEBIT, """
             withdrawal amount, amount debit, outflow, out, belastungen, belastungsbetrag,
             rechnungsbetrag ausgehend, debet, af, addebiti, addebito, uscite, dare, ut fra konto, withdrawal amt,
-            funds out, retiros, debitos, cheque o cargo""");
+            funds out, retiros, debitos, cheque o cargo, ut, obciazenia""");
         add(Column.DIRECTION, """
             direction, in out, af bij, debet credit, credit debet, richtung, d k, segno, balance impact,
             auswirkung auf guthaben, typ, tipo""");
@@ -52,7 +54,8 @@ final class BankHeadings {
             source name, empfaenger auftraggeber,
             other party, debtor, auftraggeber in, auftraggebername, absender, sender empfanger,
             naam tegenpartij, naam omschrijving, tegenpartij, nom contrepartie, controparte, ordinante, avsandare,
-            maksaja, saaja maksaja, nadawca odbiorca, nazev protiuctu, naam, namn, navn, nome, tegenrekeninghouder, gavejas""");
+            maksaja, saaja maksaja, nadawca odbiorca, nazev protiuctu, naam, namn, navn, nome, tegenrekeninghouder,
+            gavejas, dane kontrahenta, odbiorca zleceniodawca, saaja maksja nimi""");
         add(Column.REFERENCE, """
             desc, transaction details, additional description, particulars, message, subject, remarks, vwz,
             zahlungsreferenz, zahlungszweck, avisierungstext, mitteilung, mitteilungen, umsatztext,
@@ -60,10 +63,10 @@ final class BankHeadings {
             mededeling, mededelingen, vrije mededeling, descrizione, causale, testo, dettagli, descricao,
             historico, rubrik, meddelande, beskrivning, referens, tekst, beskrivelse, forklaring, viesti, tytul,
             opis, zprava, poznamka, paaiskinimai, narration, libelles, merchant description, memo description,
-            concepto ampliado, full description""");
+            concepto ampliado, full description, tytulem, selgitus, detalii tranzactie""");
         add(Column.CURRENCY, """
             target currency, ccy, currency code, whg, wahrung der karte, monn, monnaie, munt, moeda, waluta, mena,
-            mena uctu""");
+            mena uctu, waluta operacji, valuuta""");
         add(Column.FEE, "transaction fee");
         add(Column.STATUS, """
             stato, transaction status, payment status, buchungsstatus, status transakcji, stan, stav, tila, allapot,

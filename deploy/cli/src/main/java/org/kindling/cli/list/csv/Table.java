@@ -45,6 +45,7 @@ public final class Table {
 
     private static final Pattern DECLARED = Pattern.compile("(?i)\"?sep=(.?)\"?[;,]*(?=\n)");
     private static final Pattern NUMBER = Pattern.compile("[1-9][0-9]{0,2}");
+    private static final Pattern DIGIT = Pattern.compile("\\d");
     private static final Pattern SUM = Pattern.compile("(grand |sub ?|sous )?(totals?|totaux|sum|summe|gesamt|"
             + "gesamtsumme|zwischensumme|insgesamt|somme|suma)( general| \\d.*)?");
 
@@ -79,12 +80,6 @@ public final class Table {
             needed.forEach(all::addAll);
             all.addAll(optional);
             return all;
-        }
-
-        private Optional<List<Column>> missing(Set<Column> found) {
-            return needed.stream()
-                    .filter(any -> any.stream().noneMatch(found::contains))
-                    .findFirst();
         }
     }
 
@@ -162,16 +157,27 @@ public final class Table {
             Table closest = candidates.keySet().stream()
                     .max(byFit.thenComparingInt(table -> table.headings.size()))
                     .orElseThrow();
-            String column =
-                    Slug.of(closest.missing(layout, chosen).orElse(layout.all().get(0)));
-            return new IllegalArgumentException("no column for the " + column + " is among the headings '"
-                    + Printable.of(String.join("', '", closest.headings), 500) + "'; name it with --column " + column
-                    + "=HEADING, or with its number, as in --column " + column + "=2"
-                    + (column.equals(Slug.of(Column.PAYER))
-                            ? "; for a longer text with the name, write reference= instead"
-                            : "")
-                    + noted);
+            return new IllegalArgumentException(closest.lack(layout, chosen) + noted);
         });
+    }
+
+    /** Asks for all missing columns at once. */
+    private String lack(Layout layout, Map<Column, String> chosen) {
+        List<Column> missing = missing(layout, chosen);
+        List<String> names = (missing.isEmpty() ? layout.all().subList(0, 1) : missing)
+                .stream().map(Slug::of).toList();
+        String numbered = IntStream.range(0, headings.size())
+                .mapToObj(at -> (at + 1) + " '" + heading(at) + "'")
+                .collect(Collectors.joining(", "));
+        return "no column for the " + String.join(" or the ", names) + " is among the headings "
+                + Printable.of(numbered, 800) + "; add --column " + String.join("=HEADING --column ", names)
+                + "=HEADING, where a number may stand for the heading"
+                + (layout.isOfBank() && missing.contains(Column.AMOUNT)
+                        ? "; if money in and out have a column each, write credit= and debit= for amount="
+                        : "")
+                + (missing.contains(Column.PAYER)
+                        ? "; for a longer text with the name, write reference= for payer="
+                        : "");
     }
 
     /** The first rows for each separator that is possible. */
@@ -214,7 +220,10 @@ public final class Table {
                         .count()))
                 .map(rows ->
                         new Found(rows.getKey(), new Table(List.of(), positions, List.of(), rows.getValue(), notes)))
-                .filter(found -> found.table().missing(layout, numbers).isEmpty());
+                .filter(found -> found.table().missing(layout, numbers).isEmpty())
+                .map(found -> layout.isOfBank()
+                        ? new Found(found.reading(), found.table().belowUnknownHeadings())
+                        : found);
     }
 
     private static Map<Column, List<Integer>> positions(
@@ -259,11 +268,42 @@ public final class Table {
                 .count();
     }
 
-    private Optional<Column> missing(Layout layout, Map<Column, String> chosen) {
-        return chosen.keySet().stream()
+    private List<Column> missing(Layout layout, Map<Column, String> chosen) {
+        List<Column> misnamed = chosen.keySet().stream()
                 .filter(column -> !has(column) && !NONE.equals(chosen.get(column)))
-                .findFirst()
-                .or(() -> layout.missing(positions.keySet()).map(any -> any.get(0)));
+                .toList();
+        Stream<Column> needed = layout.needed().stream()
+                .filter(any -> any.stream().noneMatch(column -> has(column) || misnamed.contains(column)))
+                .map(any -> any.get(0));
+        return Stream.concat(misnamed.stream(), needed).toList();
+    }
+
+    /** In any language, a bank's headings are the last row with words for date and amount, above all that have numbers. */
+    private Table belowUnknownHeadings() {
+        Column money = has(Column.CREDIT) ? Column.CREDIT : Column.AMOUNT;
+        int found = -1;
+        for (int at = 0; at < Math.min(body.size(), TITLES_MAX + 1); at++) {
+            Row row = new Row(body.get(at));
+            if (DIGIT.matcher(row.cell(money) + row.cell(Column.DEBIT)).find()
+                    && DIGIT.matcher(row.cell(Column.DATE)).find()) {
+                break;
+            }
+            if (Stream.of(money, Column.DATE)
+                    .map(row::cell)
+                    .allMatch(cell -> !cell.isEmpty() && !DIGIT.matcher(cell).find())) {
+                found = at;
+            }
+        }
+        return found < 0
+                ? this
+                : new Table(
+                        IntStream.range(0, width())
+                                .mapToObj(new Row(body.get(found))::at)
+                                .toList(),
+                        positions,
+                        body.subList(0, found),
+                        body.subList(found + 1, body.size()),
+                        notes);
     }
 
     /** The same rows with the columns of another layout. */
@@ -303,6 +343,9 @@ public final class Table {
                         notes.stream(),
                         Stream.of(
                                 hasHeadings()
+                                                || has(Column.DATE)
+                                                        && DateColumn.mayBeDate(cells(Column.DATE)
+                                                                .get(0))
                                         ? columns
                                         : "no headings were recognised, so the first line counts as a row; --skip 1 leaves it out"))
                 .toList();

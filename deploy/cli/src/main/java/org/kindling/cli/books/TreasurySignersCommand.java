@@ -97,6 +97,9 @@ final class TreasurySignersCommand implements Runnable {
             Roster.warnOfInvitations(after, dispatch.peer(), dispatch.printer());
             dispatch.printer()
                     .message(
+                            "an administrator who also runs the validators, as the founder does at first, can hold back the signers' objection to new signers; so let others run them");
+            dispatch.printer()
+                    .message(
                             club.unguarded(chosen)
                                     .orElse(
                                             "one key then no longer grants credit, also not to a new member; see 'kindling help credit set'"));

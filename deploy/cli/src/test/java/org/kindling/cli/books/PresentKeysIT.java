@@ -103,6 +103,7 @@ final class PresentKeysIT {
                 admin@me$ member promote Ben --role admin
                 me$ treasury signers ~/club/founder.wallet Anna Ben --needed 2 --wait available:1
                 err: administrators can grant credit without the signers … network upgrade
+                err: also runs the validators … hold back
                 err: stays an administrator: it can … treasury handover … founder.wallet --to NAME
                 me$ wallet set-keys ~/ben.wallet --signer ~/bens-new.wallet --wait available:1
                 err: still signs for the treasury … keeps the role admin

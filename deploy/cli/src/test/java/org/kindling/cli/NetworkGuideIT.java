@@ -45,6 +45,11 @@ final class NetworkGuideIT {
     }
 
     @Test
+    void aFleetIsFounded() throws Exception {
+        manual.play("fleet.md");
+    }
+
+    @Test
     void theTasksOfOperatorsAndProgrammers() throws Exception {
         String anna = foundWithAnna();
         String refund = InJvm.run(

@@ -81,6 +81,33 @@ final class BankDoubtsTest {
     }
 
     @Test
+    void noAdviceMakesADepositOfAChargeThatItsColumnCallsADebit() {
+        String rows = "Date;Text;Amount;Dr Cr/13;Ben Ott;5;Debit/14;Thanks;-9;Credit";
+
+        assertThat(file(rows, Map.of()).rows().get(0).cause()).contains("credit card, add --column direction=4");
+        assertThat(file(rows, Map.of(Column.DIRECTION, "4")).transfers().map(BankRow.Transfer::units))
+                .containsExactly(-500L, 900L);
+        assertThat(found(file(rows, Map.of(Column.DIRECTION, "none")), List.of(), true))
+                .isEqualTo("?-");
+    }
+
+    @Test
+    void aColumnOfKindsThatConfirmsNoSignProvesNothing() {
+        BankFile file = file("Date;Text;Amount;Type/13;Ben Ott;5;Purchase/14;Shop;-9;Credit", Map.of());
+
+        assertThat(members(file, List.of(), false).of(file.rows().get(0)).question())
+                .contains("credit card");
+    }
+
+    @Test
+    void zerosAfterTheLastLineAreNoContent() {
+        assertThat(file("Date;Name;Amount/13;Ben Ott;5\n\0\0", Map.of()).transfers())
+                .hasSize(1);
+        assertThatThrownBy(() -> file("Date;Name;Amount/13;Ben Ott;5\0\0", Map.of()))
+                .hasMessageContaining("not text");
+    }
+
+    @Test
     void aPaymentOfAnEarlierFileMayComeBackFromItsDayOn() {
         BankFile first = file("Date;Name;Amount/14;B OTT;-5", Map.of());
         List<BankAnswer> stored = members(first, List.of(), true).payoutNotes().get(2);

@@ -144,7 +144,7 @@ final class BankColumns {
                         .anyMatch(BankColumns::hasIban);
     }
 
-    private static boolean hasIban(String cell) {
+    static boolean hasIban(String cell) {
         return IBAN_IN_TEXT.matcher(cell).results().anyMatch(found -> COUNTRIES.contains(found.group(1)));
     }
 

@@ -44,7 +44,11 @@ public record BankFile(
      *
      * @param stopsScripts whether it is so likely that it also holds the row back from a script of a34d8bc
      */
-    public record Doubt(String text, boolean stopsScripts) {}
+    public record Doubt(String text, boolean stopsScripts) {
+        Doubt and(Doubt other) {
+            return new Doubt(text + "; also, " + other.text, stopsScripts || other.stopsScripts);
+        }
+    }
 
     BankFile(List<BankRow> rows, Optional<Long> opening, String idSource, List<String> notes) {
         this(rows, opening, idSource, notes, Map.of());

@@ -4,7 +4,6 @@ import java.time.LocalDate;
 import java.time.Year;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -21,7 +20,6 @@ import org.kindling.cli.list.csv.Column;
 import org.kindling.cli.list.csv.DateColumn;
 import org.kindling.cli.list.csv.Table;
 import org.kindling.cli.list.csv.Words;
-import org.kindling.cli.support.ShellWord;
 import org.kindling.protocol.Check;
 import org.kindling.protocol.Printable;
 
@@ -51,8 +49,7 @@ final class BankTable {
     private final DateColumn dates;
     private final List<String> statedCurrencies;
     private final boolean areDebitsNegative;
-    private final boolean marksCredits;
-    private final boolean isDirectionChosen;
+    private final TableDirections directions;
     private final List<Integer> rest;
     private final Optional<BankFile.Doubt> unknownUnit;
     private final List<Integer> impacts;
@@ -90,14 +87,10 @@ final class BankTable {
                         .mapToInt(cell -> BankColumns.isNegative(cell) ? 1 : -1)
                         .sum()
                 > 0;
-        this.isDirectionChosen = chosen.containsKey(Column.DIRECTION);
+        boolean isDirectionChosen = chosen.containsKey(Column.DIRECTION);
         this.unknownUnit = TableDoubts.ofUnit(table, terms.currency())
                 .filter(any -> !table.has(Column.CURRENCY) && !chosen.containsKey(Column.CURRENCY));
         this.rest = columns.rest();
-        this.marksCredits = !judged.isSigned()
-                && !table.has(Column.DIRECTION)
-                && !isDirectionChosen
-                && dated.stream().anyMatch(BankTable::isMarkedAsCredit);
         this.impacts = IntStream.range(0, table.width())
                 .filter(at -> !isDirectionChosen && isImpact(at, dated))
                 .boxed()
@@ -108,6 +101,7 @@ final class BankTable {
                 this::balance,
                 terms.paymentKinds(),
                 !impacts.isEmpty() || !judged.isSigned() && columns.isOfCards());
+        this.directions = new TableDirections(columns, judged, kinds, dated, isDirectionChosen);
         this.fee = table.positionsOf(Column.FEE).stream()
                 .findFirst()
                 .or(() -> kinds.fee().filter(any -> !chosen.containsKey(Column.FEE)));
@@ -219,49 +213,17 @@ final class BankTable {
     /** @param addsUp whether balances confirm the amounts */
     private Map<Integer, BankFile.Doubt> doubts(List<BankRow> read, TableBalances balances, boolean addsUp) {
         Map<Integer, BankFile.Doubt> doubts = new TreeMap<>(addsUp ? Map.of() : TableDoubts.copies(rows, read));
-        if (isDirectionChosen && !table.has(Column.DIRECTION) && !judged.isSigned() && !columns.isOfCards()) {
-            rows.forEach(row -> columns.callingOutgoing(row)
-                    .ifPresent(column -> doubts.putIfAbsent(row.line(), TableDoubts.outgoing(column))));
-        }
-        boolean hasDirection = judged.isSigned()
-                || table.has(Column.DIRECTION)
-                || isDirectionChosen
-                || marksCredits
-                || kinds.isOfProvider()
-                || addsUp && balances.rise(read);
-        Optional<BankFile.Doubt> ofAll =
-                hasDirection ? Optional.empty() : columns.unread().map(TableDoubts::noDirection);
-        unknownUnit
-                .or(() -> ofAll)
-                .or(() -> columns.unread()
-                        .filter(any -> !addsUp && columns.mayHideStates())
-                        .map(TableDoubts::noState))
+        unknownUnit.ifPresent(doubt -> read.forEach(row -> doubts.merge(row.line(), doubt, BankFile.Doubt::and)));
+        directions
+                .doubts(read, addsUp, balances.rise(read))
+                .forEach((line, doubt) -> doubts.merge(line, doubt, BankFile.Doubt::and));
+        columns.unread()
+                .filter(any -> !addsUp && columns.mayHideStates())
+                .map(TableDoubts::noState)
                 .or(() -> Optional.of(TableDoubts.NO_BALANCE)
                         .filter(any -> !addsUp && states.isEmpty() && balances.areAwaited(read)))
-                .ifPresent(doubt -> read.forEach(row -> doubts.putIfAbsent(row.line(), doubt)));
-        if (!isDirectionChosen
-                && !marksCredits
-                && Stream.of(Column.CREDIT, Column.DIRECTION).noneMatch(table::has)) {
-            doubtSigns(read, addsUp, doubts);
-        }
+                .ifPresent(doubt -> read.forEach(row -> doubts.merge(row.line(), doubt, BankFile.Doubt::and)));
         return doubts;
-    }
-
-    /** A sign alone tells no direction, because the charges of a credit card may be positive. */
-    private void doubtSigns(List<BankRow> read, boolean addsUp, Map<Integer, BankFile.Doubt> doubts) {
-        boolean isOfTransfers = columns.isOfTransfers();
-        boolean isRepaid = !isOfTransfers && read.stream().anyMatch(TableDoubts::repaysCard);
-        boolean hasCards = kinds.headed(BankWords.OF_CARD).isPresent();
-        boolean isPlainList = table.has(Column.PAYER) && !judged.isSigned();
-        boolean isOfAccount =
-                !isRepaid && !hasCards && (isOfTransfers || addsUp || isPlainList || kinds.isOfProvider());
-        for (Table.Row row : isOfAccount ? List.<Table.Row>of() : rows) {
-            if (isRepaid
-                    || (hasCards && !addsUp && !isOfTransfers)
-                    || row.all().stream().noneMatch(BankWords.ARRIVAL::isIn)) {
-                doubts.putIfAbsent(row.line(), TableDoubts.ofSign(isRepaid && !addsUp));
-            }
-        }
     }
 
     /**
@@ -396,8 +358,8 @@ final class BankTable {
         Written amount = Written.of(row.cell(money));
         boolean isAgainstColumn =
                 money != Column.AMOUNT && amount.isNegative() != (money == Column.DEBIT && areDebitsNegative);
-        boolean isIncoming =
-                amount.isZero() || isIncoming(row, money == Column.DEBIT ? isAgainstColumn : !amount.isNegative());
+        boolean isIncoming = amount.isZero()
+                || directions.isIncoming(row, money == Column.DEBIT ? isAgainstColumn : !amount.isNegative());
         if (!isIncoming
                 && terms.unit().decimals() < 2
                 && balance(row.cell(money)).isEmpty()) {
@@ -523,29 +485,6 @@ final class BankTable {
         return AmountColumn.isSameCurrency(currency, terms.currency());
     }
 
-    private boolean isIncoming(Table.Row row, boolean bySign) {
-        Check.argument(
-                !marksCredits || isMarkedAsCredit(row),
-                "other amounts are marked as credits, and this one is not; if all are incoming, add --column direction=none");
-        Set<Boolean> told = new HashSet<>(judged.isSigned() ? Set.of(bySign) : Set.of());
-        for (int at : table.positionsOf(Column.DIRECTION)) {
-            Optional<Boolean> word = columns.isIncoming(row.at(at));
-            if (word.isEmpty() && !judged.isSigned()) {
-                String cell = ShellWord.of(Printable.of(row.at(at), 60));
-                throw new IllegalArgumentException(columns.name(at) + " may tell the direction; add --incoming " + cell
-                        + " or --outgoing " + cell + ", or --column direction=none if all rows are incoming");
-            }
-            word.ifPresent(told::add);
-        }
-        Check.argument(
-                told.size() < 2,
-                "%s",
-                judged.isSigned()
-                        ? "its sign and its columns tell different directions; if the sign is right, add --column direction=none"
-                        : "its columns tell different directions; choose one with --column direction=NUMBER");
-        return !told.contains(false);
-    }
-
     private BankRow.Texts texts(int index, Column party) {
         Table.Row row = rows.get(index);
         List<String> references = new ArrayList<>(row.cells(Column.REFERENCE));
@@ -602,10 +541,6 @@ final class BankTable {
     private long signed(String cell) {
         Written amount = Written.of(LAKHS.matcher(cell).find() ? cell.replace(",", "") : cell);
         return amount.isZero() ? 0 : (amount.isNegative() ? -1 : 1) * amounts.units(amount);
-    }
-
-    private static boolean isMarkedAsCredit(Table.Row row) {
-        return row.cell(Column.AMOUNT).matches(".*(\\+.*|\\d ?(H|CR?))");
     }
 
     private static boolean hasAmount(Table.Row row) {

@@ -36,7 +36,7 @@ final class TableDoubts {
     /** @param isRepaid whether a negative row is the repayment of a card */
     static Doubt ofSign(boolean isRepaid) {
         return new Doubt(
-                "only its sign tells that it is incoming, and a credit card's charges are positive, too; if this is a bank account, add --column direction=none; if the club has paid it, --ignore the line",
+                "only its sign tells that it is incoming, and a credit card's charges are positive, too; if positive amounts have arrived, add --column direction=none; if the club has paid it, --ignore the line",
                 isRepaid);
     }
 
@@ -44,7 +44,7 @@ final class TableDoubts {
     static Doubt noDirection(String column) {
         return new Doubt(
                 "nothing tells that it is incoming, and " + column
-                        + " is not understood; if all rows are, add --column direction=none; or name the columns that tell it, with --column direction=NUMBER, or credit=NUMBER and debit=NUMBER",
+                        + " is not understood; if all rows are, and none is the charge of a credit card, add --column direction=none; or name the columns that tell it, with --column direction=NUMBER, or credit=NUMBER and debit=NUMBER",
                 /* stopsScripts= */ false);
     }
 

@@ -23,7 +23,7 @@ final class BankHeadings {
             Pattern.compile("(mitteilung|testo|texte|libelle|descri[a-z]+|zusatzinfos?) .*|transaction ref");
 
     private static final Pattern BALANCE = Pattern.compile(
-            "(current|ledger|book|booked|new|ending) balance|(balance|saldo|solde|kontostand) (after|nach|na|po|apres|apos|efter|etter|dopo)( .*)?");
+            "(current|ledger|book|booked|new|ending|cash|daily posted) balance|solde bancaire|(\\w+ )?(balance|saldo|solde|kontostand) (after|nach|na|po|apres|apos|efter|etter|dopo)( .*)?");
 
     static {
         add(Column.DATE, """

@@ -3,9 +3,11 @@ package org.kindling.cli.list.csv;
 import java.nio.charset.Charset;
 import java.text.Normalizer;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import org.kindling.files.TextFile;
 import org.kindling.protocol.Check;
 
@@ -27,8 +29,8 @@ final class CsvText {
     }
 
     /** Reads UTF-8, UTF-16 or Windows-1252; all lines then end with a line feed. */
-    static String decode(byte[] content) {
-
+    static String decode(byte[] padded) {
+        byte[] content = withoutPadding(padded);
         try {
             return Normalizer.normalize(TextFile.decode(content), Normalizer.Form.NFC);
         } catch (TextFile.NotText notUnicode) {
@@ -44,6 +46,19 @@ final class CsvText {
             }
             return text;
         }
+    }
+
+    /** Some banks fill a file up with zeros after its last line. UTF-16 has further ones before. */
+    private static byte[] withoutPadding(byte[] content) {
+        int first = IntStream.range(0, content.length)
+                .filter(at -> content[at] == 0)
+                .findFirst()
+                .orElse(0);
+        boolean isPadded = first > 0
+                && content[first - 1] == '\n'
+                && first + 1 < content.length
+                && IntStream.range(first, content.length).allMatch(at -> content[at] == 0);
+        return isPadded ? Arrays.copyOf(content, first) : content;
     }
 
     /** The first rows, up to this number. */

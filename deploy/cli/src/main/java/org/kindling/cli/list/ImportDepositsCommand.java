@@ -85,7 +85,8 @@ final class ImportDepositsCommand implements Runnable {
     @Option(
             names = "--outgoing",
             paramLabel = "WORD",
-            description = "What the column of directions says of money that was paid out; repeatable.")
+            description =
+                    "What the column of directions says of money that was paid out; repeatable. + reverses the signs, as for a credit card.")
     private List<String> outgoing = new ArrayList<>();
 
     @Option(
@@ -143,6 +144,9 @@ final class ImportDepositsCommand implements Runnable {
         BankFile file = list.understood(() -> reader.apply(terms(club.words().unit())));
         list.requireSkipped(lines(file));
         file.notes().forEach(dispatch.printer()::message);
+        if (journal != null) {
+            requireCertain(file);
+        }
         Actor actor = treasurer(club);
         List<BankList.Entry> entries = BankList.read(
                 file, PurposeOption.of(Purpose.Kind.DEPOSIT, category, "").category());
@@ -188,6 +192,25 @@ final class ImportDepositsCommand implements Runnable {
                                 .because("booked-twice");
                     }
                 });
+    }
+
+    /** A journal also takes the rows that concern no member, about which nothing else asks. */
+    private void requireCertain(BankFile file) {
+        for (BankRow row : file.rows()) {
+            BankFile.Doubt doubt = file.doubts().get(row.line());
+            if (doubt == null || row.transfer().isEmpty()) {
+                continue;
+            }
+            if (!doubt.isOfFile()) {
+                dispatch.printer().message("warning: check line " + row.line() + " in the journal: " + doubt.text());
+            } else {
+                throw new CommandFailed(
+                                ExitCode.USAGE,
+                                "--journal cannot take line " + row.line() + ": " + doubt.text()
+                                        + "; nothing was changed")
+                        .because("unreadable-list");
+            }
+        }
     }
 
     /** With those above the rows, which a script of a34d8bc skips if that release did not know the headings. */

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -13,6 +14,7 @@ import org.kindling.cli.list.bank.BankFile;
 import org.kindling.cli.list.bank.BankRow;
 import org.kindling.cli.list.csv.Column;
 import org.kindling.club.BankAnswer;
+import org.kindling.protocol.Unit;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.ledger.Address;
 
@@ -31,6 +33,7 @@ final class BankDoubtsTest {
             Date;Text;Amount/13;SUMUP *BEN OTT;5                                     | ?   | B
             Date;Text;Amount/13;SUMUP *BEN OTT;5/14;DE02120300000000202051;-6        | ?-  | B-
             Date;Text;Amount/13;BEN OTT DE02120300000000202051;5/14;Hall;-6          | B-  | B-
+            Date;Text;Debit;Credit/13;Ben Ott;9;/14;Ben Ott;;4/15;Ben Ott dues;;4    | B?B | BBB
             Date;Text;Amount/13;From Ben Ott;5/14;Hall;-6                            | B-  | B-
             Date;Text;Amount;Balance/13;Ben Ott;5;5/14;Hall;-1;4                     | B-  | B-
             Date;Text;Amount;Balance;Merchant/13;Ben Ott;5;5;/14;From Ben Ott;1;6;   | ?B  | BB
@@ -84,11 +87,41 @@ final class BankDoubtsTest {
     void noAdviceMakesADepositOfAChargeThatItsColumnCallsADebit() {
         String rows = "Date;Text;Amount;Dr Cr/13;Ben Ott;5;Debit/14;Thanks;-9;Credit";
 
-        assertThat(file(rows, Map.of()).rows().get(0).cause()).contains("credit card, add --column direction=4");
-        assertThat(file(rows, Map.of(Column.DIRECTION, "4")).transfers().map(BankRow.Transfer::units))
-                .containsExactly(-500L, 900L);
+        assertThat(file(rows, Map.of()).rows().get(0).cause()).contains("credit card, --outgoing +");
+        assertThat(ofCard(rows).transfers().map(BankRow.Transfer::units)).containsExactly(-500L, 900L);
         assertThat(found(file(rows, Map.of(Column.DIRECTION, "none")), List.of(), true))
                 .isEqualTo("?-");
+    }
+
+    @Test
+    void theSignsOfACardAreReversedOnRequest() {
+        BankFile file = ofCard("Date;Text;Amount/13;Ben Ott;5/14;Thanks;-9/15;Thanks;2 CR/16;Shop;3 DR");
+
+        assertThat(file.transfers().map(BankRow.Transfer::units)).containsExactly(-500L, 900L, 200L, -300L);
+        assertThat(file.doubts()).isEmpty();
+    }
+
+    @Test
+    void aRefundedRowAmongTheDebitsIsTheRefund() {
+        BankFile file = file(
+                "Date;Name;Debit;Credit;Jel/13;Ben Ott;;5;Settled/14;Ben Ott;5;;Refunded",
+                Map.of(Column.STATUS, "none"));
+
+        assertThat(file.transfers().map(BankRow.Transfer::units)).containsExactly(500L, -500L);
+        assertThat(file.rows().get(1).texts().unknownKind()).contains("Refunded");
+    }
+
+    @Test
+    void aColumnWithoutDatesAsksForAnother() {
+        assertThatThrownBy(() -> file("Nap;Name;Amount;Valuta;Status/13;Ben Ott;5;EUR;Booked", Map.of()))
+                .hasMessageContaining("--column date=");
+    }
+
+    @Test
+    void monthsAreReadInFurtherLanguages() {
+        BankFile file = file("Date;Name;Amount\n15 giugno 2021;Ben Ott;5\n3 ott 2021;Ben Ott;5", Map.of());
+
+        assertThat(file.transfers().map(money -> money.date().toString())).containsExactly("2021-06-15", "2021-10-03");
     }
 
     @Test
@@ -184,6 +217,11 @@ final class BankDoubtsTest {
 
     private static BankFile file(String rows, Map<Column, String> columns) {
         return Lists.bank(Lists.utf8(rows.replace("/", "\n2021-01-")), columns);
+    }
+
+    private static BankFile ofCard(String rows) {
+        return BankFile.open(Lists.utf8(rows.replace("/", "\n2021-01-")), Map.of())
+                .apply(new BankFile.Terms(new Unit("EUR", 2), "EUR", Optional.empty(), Map.of("+", false)));
     }
 
     private static Assignments members(BankFile file, List<BankAnswer> stored, boolean isStrict) {

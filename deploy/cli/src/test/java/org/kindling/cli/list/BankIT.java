@@ -24,7 +24,7 @@ import org.kindling.tracker.Patience;
 /** A bank's file is matched with the ledger, and both journals together have the bank's balance. */
 final class BankIT {
     private static final String IMPORT = "me$ import deposits ~/bank.csv ~/club/founder.wallet --yes --wait final";
-    private static final String HEADINGS = "Date,Name,Reference,Amount,Transaction ID,Balance\n";
+    private static final String HEADINGS = "Date,Counterparty,Reference,Amount,Transaction ID,Balance\n";
     private static final String WITHOUT_BALANCES = HEADINGS.replace("Balance", "");
 
     private final LocalDate day = LocalDate.now(ZoneOffset.UTC).minusDays(3);
@@ -392,7 +392,7 @@ final class BankIT {
                 Stream.of(rows)
                         .map(row -> row.split(",", 2))
                         .map(row -> day.minusDays(Long.parseLong(row[0])) + "," + row[1])
-                        .collect(Collectors.joining("\n", HEADINGS, "")));
+                        .collect(Collectors.joining("\n", headings(rows), "")));
         return (IMPORT + " --journal ~/bank.journal --overwrite").replace("~/bank", "~/" + name);
     }
 
@@ -906,6 +906,21 @@ final class BankIT {
         }
     }
 
+    @Test
+    void theJournalOfACardWaitsForItsSigns() throws IOException {
+        try (TestNetwork club = Clubs.found(directory, "")) {
+            Files.writeString(directory.resolve("bank.csv"), "Date,Text,Amount\n" + day + ",Kiosk,6");
+
+            club.play("""
+                    %1$s --journal ~/card.journal
+                    err: cannot take line 2 … --outgoing +
+                    exit: 2
+                    %1$s --journal ~/card.journal --outgoing +
+                    """.formatted(IMPORT));
+        }
+        assertThat(directory.resolve("card.journal")).content().contains("expenses:other  6.00");
+    }
+
     private static String booked(TestNetwork club, String options) throws IOException {
         return club.me()
                 .run(IMPORT.substring("me$ ".length()) + options + " --json")
@@ -933,11 +948,14 @@ final class BankIT {
                 """.formatted(line, request.replace("request ", "")));
     }
 
+    private static String headings(String... rows) {
+        return Stream.of(rows).allMatch(row -> row.endsWith(",")) ? WITHOUT_BALANCES : HEADINGS;
+    }
+
     private void bank(String... rows) throws IOException {
-        String headings = Stream.of(rows).allMatch(row -> row.endsWith(",")) ? WITHOUT_BALANCES : HEADINGS;
         Files.writeString(
                 directory.resolve("bank.csv"),
-                Stream.of(rows).map(row -> day + "," + row).collect(Collectors.joining("\n", headings, "")));
+                Stream.of(rows).map(row -> day + "," + row).collect(Collectors.joining("\n", headings(rows), "")));
     }
 
     private String hledger(String report) throws Exception {

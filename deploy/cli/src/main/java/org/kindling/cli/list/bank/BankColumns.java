@@ -182,12 +182,13 @@ final class BankColumns {
         for (int at : filled) {
             Check.argument(
                     dated.stream().allMatch(row -> row.at(at).equals(row.at(filled.get(0)))),
-                    "both %s and %s may be the %s; choose one, as in --column %s=%s",
+                    "both %s and %s may be the %s; choose that in the currency of the account, with --column %s=%s or =%s",
                     name(filled.get(0)),
                     name(at),
                     Slug.of(column),
                     Slug.of(column),
-                    filled.get(0) + 1);
+                    filled.get(0) + 1,
+                    at + 1);
         }
     }
 

@@ -43,10 +43,16 @@ public record BankFile(
      * Why a credit may have brought no money, with the remedy for the whole file.
      *
      * @param stopsScripts whether it is so likely that it also holds the row back from a script of a34d8bc
+     * @param isOfFile whether it is about how all rows are read
      */
-    public record Doubt(String text, boolean stopsScripts) {
+    public record Doubt(String text, boolean stopsScripts, boolean isOfFile) {
+        Doubt(String text, boolean stopsScripts) {
+            this(text, stopsScripts, /* isOfFile= */ true);
+        }
+
         Doubt and(Doubt other) {
-            return new Doubt(text + "; also, " + other.text, stopsScripts || other.stopsScripts);
+            return new Doubt(
+                    text + "; also, " + other.text, stopsScripts || other.stopsScripts, isOfFile || other.isOfFile);
         }
     }
 

@@ -28,7 +28,7 @@ final class BankTable {
     private static final List<Column> MONEY = List.of(Column.AMOUNT, Column.CREDIT, Column.DEBIT);
     static final int COMPLETION_DAYS_MAX = 7;
     private static final String GIVEN_BACK =
-            " says that money was given back; --skip the row and those of its refunds, and then book the rest by hand, or reverse that part if the row was imported before";
+            " says that money was given back; --skip the rows of both the payment and its refunds, and then book the rest by hand, or reverse that part if the row was imported before";
     private static final Pattern NUMBER = Pattern.compile("[^\\d]{0,6}\\d[\\d.,' ’]*[^\\d]{0,6}");
     private static final Pattern PENDING =
             Pattern.compile("(?i)^\\W?(pending|vorgemerkt|en attente|pendiente) ?[-:)\\]]");
@@ -171,8 +171,12 @@ final class BankTable {
                 rows.stream()
                                 .noneMatch(row ->
                                         hasAmount(row) && !balanceLines.contains(row.line()) && !row.isSumOrComment())
-                        || table.cells(Column.DATE).stream().anyMatch(cell -> !cell.isEmpty())
-                        || table.has(Column.STATUS),
+                        || table.cells(Column.DATE).stream()
+                                .anyMatch(cell -> DateColumn.mayBeDate(cell) || BankWords.UNSETTLED.isIn(cell))
+                        || read.stream().noneMatch(BankRow::isBad)
+                                && (table.has(Column.STATUS)
+                                        || !String.join("", table.cells(Column.DATE))
+                                                .isEmpty()),
                 "the column '%s' has no dates; choose another with --column date=HEADING",
                 table.heading(Column.DATE));
         if (checksBalances && isComplete) {
@@ -191,7 +195,9 @@ final class BankTable {
         } else if (table.has(Column.BALANCE)) {
             notes.add("warning: the balances are not checked, because a row cannot be read");
         }
-        if (!judged.isSigned() && !table.has(Column.DIRECTION)) {
+        if (!judged.isSigned()
+                && !table.has(Column.DIRECTION)
+                && !terms.directions().containsKey("+")) {
             notes.add("no amount is negative and no column tells a direction, so all rows count as incoming");
         }
         // The mark of an id has the date and the amount, too.
@@ -213,6 +219,7 @@ final class BankTable {
     /** @param addsUp whether balances confirm the amounts */
     private Map<Integer, BankFile.Doubt> doubts(List<BankRow> read, TableBalances balances, boolean addsUp) {
         Map<Integer, BankFile.Doubt> doubts = new TreeMap<>(addsUp ? Map.of() : TableDoubts.copies(rows, read));
+        TableDoubts.partRefunds(read).forEach((line, doubt) -> doubts.merge(line, doubt, BankFile.Doubt::and));
         unknownUnit.ifPresent(doubt -> read.forEach(row -> doubts.merge(row.line(), doubt, BankFile.Doubt::and)));
         directions
                 .doubts(read, addsUp, balances.rise(read))
@@ -396,11 +403,9 @@ final class BankTable {
                 !row.cell(Column.BALANCE).isEmpty()
                         || row.cells(Column.REFERENCE).stream().noneMatch(PENDING.asPredicate()),
                 "its text calls it pending; --skip it, or if the bank has booked it, change that text");
-        // With balances, what was given back has a row of its own.
+        // With balances, what was given back has a row of its own. An outgoing row is that refund.
         Check.argument(
-                table.has(Column.BALANCE)
-                        || !hasState(row, BankWords.REFUNDED)
-                        || BankColumns.isNegative(row.cell(Column.AMOUNT)),
+                table.has(Column.BALANCE) || !hasState(row, BankWords.REFUNDED) || directions.looksOutgoing(row),
                 "its state%s",
                 GIVEN_BACK);
         for (int at : table.positionsOf(Column.STATUS)) {
@@ -505,7 +510,11 @@ final class BankTable {
                         .collect(Collectors.joining(" ")),
                 details(index),
                 row.cell(party == Column.PAYER ? Column.PAYEE : Column.PAYER),
-                kinds.unknown(row),
+                kinds.unknown(row)
+                        .or(() -> states.stream()
+                                .map(row::at)
+                                .filter(state -> BankWords.REFUNDED.is(state) && directions.looksOutgoing(row))
+                                .findFirst()),
                 earlier.of(row, hasState(row, BankWords.FAILED) ? dayOfFailure(row) : ""));
     }
 

@@ -16,7 +16,7 @@ enum BankWords {
             success(ful)?, succeeded, done, ok, approved, reconciled, abgeschlossen, ausgefuhrt, genehmigt,
             bezahlt, terminee?, effectuee?, executee?, acceptee?, comptabilisee?, completad[oa], realizad[oa],
             contabilizad[oa], voltooid, geaccepteerd, completat[oa], contabilizzat[oa], eseguit[oa], utford,
-            udfort, paid ?out, erfolgreich, gezahlt, betaald, paye"""),
+            udfort, bokfort, paid ?out, erfolgreich, gezahlt, betaald, paye"""),
     /** States of a row that will bring no money. */
     FAILED("""
             reverted, reversed, declined, denied, failed, rejected, cancell?ed, expired, voided, storniert, abgelehnt,
@@ -25,7 +25,7 @@ enum BankWords {
     UNSETTLED(FAILED, """
             pending, pdng, processing, scheduled, submitted, open, incomplete, uncaptured,
             (umsatz )?vorgemerkt, offen, ausstehend,
-            en attente, a venir, en cours, pendiente, retenid[oa], in behandeling, in sospeso, reserverat, venter"""),
+            en attente, a venir, en cours, pendiente, retenid[oa], in behandeling, in sospeso, reservera?t, venter"""),
     RETURN("""
             rue?ck(lastschr|belastung|buchung)[a-z]*, (ls|lastschrift) ?rue?ckgabe, rue?ckgabe lastschrift,
             retoure, storno, stornering, terugboeking, chargeback, reversal,

@@ -27,6 +27,8 @@ final class TableDirections {
     private final boolean areSignsConfirmed;
     /** Whether it contradicts all signs, and there are both. */
     private final boolean areSignsReversed;
+    /** Whether the user says that positive amounts are outgoing. */
+    private final boolean isOfCard;
 
     /** @param isChosen whether the user has named the column of directions, or none */
     TableDirections(
@@ -40,6 +42,9 @@ final class TableDirections {
         this.kinds = kinds;
         this.isSigned = judged.isSigned();
         this.isChosen = isChosen;
+        this.isOfCard = !columns.isIncoming("+").orElseThrow()
+                && Stream.of(Column.CREDIT, Column.DEBIT).noneMatch(table::has)
+                && !table.cells(Column.DIRECTION).contains("+");
         this.marksCredits = !isSigned
                 && !table.has(Column.DIRECTION)
                 && !isChosen
@@ -56,18 +61,21 @@ final class TableDirections {
 
     /** Fails if the row tells no direction, or both. */
     boolean isIncoming(Table.Row row, boolean bySign) {
+        if (isOfCard) {
+            // CR and DR after an amount keep their meaning.
+            boolean hasLetters = row.cell(Column.AMOUNT).matches(".*\\d ?(H|S|CR?|D[RB]?)");
+            return words(row).findFirst().orElse(bySign == hasLetters);
+        }
         Check.argument(
                 !marksCredits || isMarkedAsCredit(row),
                 "other amounts are marked as credits, and this one is not; if all are incoming, add --column direction=none");
-        boolean signCounts = isSigned && !(areSignsReversed && isChosen);
-        Set<Boolean> told = new HashSet<>(signCounts ? Set.of(bySign) : Set.of());
+        Set<Boolean> told = new HashSet<>(isSigned ? Set.of(bySign) : Set.of());
         for (int at : table.positionsOf(Column.DIRECTION)) {
             Optional<Boolean> word = columns.isIncoming(row.at(at));
-            if (word.isEmpty() && !signCounts) {
+            if (word.isEmpty() && !isSigned) {
                 String cell = ShellWord.of(Printable.of(row.at(at), 60));
-                throw new IllegalArgumentException(
-                        columns.name(at) + " may tell the direction; add --incoming " + cell + " or --outgoing " + cell
-                                + (isSigned ? "" : ", or --column direction=none if all rows are incoming"));
+                throw new IllegalArgumentException(columns.name(at) + " may tell the direction; add --incoming " + cell
+                        + " or --outgoing " + cell + ", or --column direction=none if all rows are incoming");
             }
             word.ifPresent(told::add);
         }
@@ -77,16 +85,19 @@ final class TableDirections {
         return !told.contains(false);
     }
 
+    /** Whether its sign, its side or a word says so. */
+    boolean looksOutgoing(Table.Row row) {
+        return isNegative(row)
+                || row.cell(Column.DEBIT).matches(".*[1-9].*")
+                || words(row).anyMatch(isIncoming -> !isIncoming);
+    }
+
     private String contradiction() {
         if (!isSigned) {
             return "its columns tell different directions; choose one with --column direction=NUMBER";
         }
         return "its sign and its columns tell different directions; "
-                + (areSignsReversed
-                        ? "if positive amounts are the charges of a credit card, add --column direction="
-                                + (table.positionsOf(Column.DIRECTION).get(0) + 1) + "; "
-                        : "")
-                + "if positive amounts have arrived, add --column direction=none";
+                + (areSignsReversed ? TableDoubts.CHOOSE_SIGN : "if the sign is right, add --column direction=none");
     }
 
     /**
@@ -97,15 +108,19 @@ final class TableDirections {
      */
     Map<Integer, Doubt> doubts(List<BankRow> read, boolean addsUp, boolean rises) {
         Map<Integer, Doubt> doubts = new HashMap<>();
+        List<Table.Row> credits =
+                table.rows().stream().filter(row -> !looksOutgoing(row)).toList();
+        if (isOfCard) {
+            return doubts;
+        }
         if (isChosen
                 && !table.has(Column.DIRECTION)
                 && !table.has(Column.CREDIT)
                 && (isSigned || !columns.isOfCards())) {
-            table.rows()
-                    .forEach(row -> columns.callingOutgoing(row)
-                            .ifPresent(column -> doubts.put(row.line(), TableDoubts.outgoing(column))));
+            credits.forEach(row -> columns.callingOutgoing(row)
+                    .ifPresent(column -> doubts.put(row.line(), TableDoubts.outgoing(column))));
         }
-        if (isChosen && (!table.has(Column.DIRECTION) || areSignsReversed)
+        if (isChosen && !table.has(Column.DIRECTION)
                 || marksCredits
                 || areSignsConfirmed
                 || isSigned && table.has(Column.CREDIT)) {
@@ -120,7 +135,7 @@ final class TableDirections {
         Optional<Doubt> unread = columns.unread()
                 .filter(any -> !isSigned && !kinds.isOfProvider() && !(addsUp && rises))
                 .map(TableDoubts::noDirection);
-        for (Table.Row row : table.rows()) {
+        for (Table.Row row : credits) {
             boolean isShown = isOfAccount
                     || table.has(Column.CREDIT)
                     || wordsCount

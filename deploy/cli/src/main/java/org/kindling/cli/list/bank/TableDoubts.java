@@ -5,7 +5,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
 import org.kindling.cli.list.bank.BankFile.Doubt;
 import org.kindling.cli.list.csv.AmountColumn;
@@ -18,6 +20,9 @@ import org.kindling.cli.list.csv.Table;
  * <p>Rationale: no list of words covers all banks, so these checks ask where the evidence is missing.
  */
 final class TableDoubts {
+    static final String CHOOSE_SIGN =
+            "if all positive amounts have arrived, add --column direction=none; if they are the charges of a credit card, --outgoing +";
+
     static final Doubt NO_BALANCE = new Doubt(
             "it has no balance, so it may be pending; if this bank gives none, add --column balance=none",
             /* stopsScripts= */ false);
@@ -25,6 +30,8 @@ final class TableDoubts {
     /** Units that are no code and no sign. */
     private static final Map<String, String> CURRENCIES =
             Map.of("euro", "EUR", "円", "JPY", "원", "KRW", "грн", "UAH", "руб", "RUB", "kč", "CZK", "ft", "HUF");
+
+    private static final int REFUND_DAYS_MAX = 60;
 
     private static final Pattern UNIT = Pattern.compile("[(（\\[] ?([\\p{L}\\p{Sc}]{1,4})\\.? ?[)）\\]]");
 
@@ -35,16 +42,14 @@ final class TableDoubts {
 
     /** @param isRepaid whether a negative row is the repayment of a card */
     static Doubt ofSign(boolean isRepaid) {
-        return new Doubt(
-                "only its sign tells that it is incoming, and a credit card's charges are positive, too; if positive amounts have arrived, add --column direction=none; if the club has paid it, --ignore the line",
-                isRepaid);
+        return new Doubt("only its sign tells that it is incoming; " + CHOOSE_SIGN, isRepaid);
     }
 
     /** @param column one that is not understood */
     static Doubt noDirection(String column) {
         return new Doubt(
-                "nothing tells that it is incoming, and " + column
-                        + " is not understood; if all rows are, and none is the charge of a credit card, add --column direction=none; or name the columns that tell it, with --column direction=NUMBER, or credit=NUMBER and debit=NUMBER",
+                "nothing tells that it is incoming, and " + column + " is not understood; " + CHOOSE_SIGN
+                        + "; or name the columns that tell it, with --column direction=NUMBER, or credit=NUMBER and debit=NUMBER",
                 /* stopsScripts= */ false);
     }
 
@@ -77,7 +82,38 @@ final class TableDoubts {
     static Doubt outgoing(String column) {
         return new Doubt(
                 column + " calls it outgoing; if that is so, name that with --column direction=NUMBER",
-                /* stopsScripts= */ false);
+                /* stopsScripts= */ false,
+                /* isOfFile= */ false);
+    }
+
+    /** By line: the credits with the very words of a larger debit before them, as a shop's refund of a part has. */
+    static Map<Integer, Doubt> partRefunds(List<BankRow> read) {
+        Map<String, NavigableMap<LocalDate, Long>> largest = new HashMap<>();
+        read.forEach(row -> row.transfer()
+                .filter(money -> money.units() < 0
+                        && !money.isReturn()
+                        && !row.texts().text().isEmpty())
+                .ifPresent(debit -> largest.computeIfAbsent(row.subject(), any -> new TreeMap<>())
+                        .merge(debit.date(), -debit.units(), Math::max)));
+        Map<Integer, Doubt> doubts = new HashMap<>();
+        read.forEach(row -> row.transfer()
+                .filter(credit -> credit.units() > 0
+                        && largest
+                                .getOrDefault(row.subject(), new TreeMap<>())
+                                .subMap(
+                                        credit.date().minusDays(REFUND_DAYS_MAX),
+                                        credit.date().plusDays(1))
+                                .values()
+                                .stream()
+                                .anyMatch(paid -> paid > credit.units()))
+                .ifPresent(credit -> doubts.put(
+                        row.line(),
+                        new Doubt(
+                                "it may give back a part of the club's payment with the same text; if so, --ignore "
+                                        + row.line(),
+                                /* stopsScripts= */ false,
+                                /* isOfFile= */ false))));
+        return doubts;
     }
 
     /**
@@ -108,7 +144,8 @@ final class TableDoubts {
                         new Doubt(
                                 "it repeats line " + alike.line()
                                         + "; if exports were joined, delete all repeated rows",
-                                equal != null && alike.run() < run));
+                                equal != null && alike.run() < run,
+                                /* isOfFile= */ false));
             }
         }
         return doubts;

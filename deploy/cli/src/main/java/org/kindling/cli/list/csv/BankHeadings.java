@@ -33,7 +33,8 @@ final class BankHeadings {
             bokforingsdag, bokforingsdatum, bokfort, bogfort, kirjauspaiva, data ksiegowania, data operacji,
             datum zauctovani, data, dato, created, abschlussdatum, trans date, created date, created utc,
             fecha ctble, datetime, date time, posted transactions date, entered date, date and time, transfer date, run date,
-            completion time, date de fin, reskontradatum, transaktionsdatum, data transakcji, kuupaev, tanggal""");
+            completion time, date de fin, reskontradatum, transaktionsdatum, data transakcji, kuupaev, tanggal,
+            bokfort dato""");
         add(Column.AMOUNT, """
             target amount, buchungsbetrag, bedrag, transactiebedrag, importo, valor, montante, belopp, belob,
             belop, maara, summa, suma, kwota, castka, zauctovana castka, objem, brut, bruto, lordo,
@@ -42,11 +43,11 @@ final class BankHeadings {
         add(Column.CREDIT, """
             deposit amount, amount credit, inflow, in, gutschriften, gutschriftsbetrag, rechnungsbetrag eingehend,
             bij, accrediti, accredito, entrate, avere, inn pa konto, deposit amt, funds in, depositos, creditos,
-            deposito o abono, inn, uznania""");
+            deposito o abono, inn, belop inn, uznania""");
         add(Column.DEBIT, """
             withdrawal amount, amount debit, outflow, out, belastungen, belastungsbetrag,
             rechnungsbetrag ausgehend, debet, af, addebiti, addebito, uscite, dare, ut fra konto, withdrawal amt,
-            funds out, retiros, debitos, cheque o cargo, ut, obciazenia""");
+            funds out, retiros, debitos, cheque o cargo, ut, belop ut, obciazenia""");
         add(Column.DIRECTION, """
             direction, in out, af bij, debet credit, credit debet, richtung, d k, segno, balance impact,
             auswirkung auf guthaben, typ, tipo""");

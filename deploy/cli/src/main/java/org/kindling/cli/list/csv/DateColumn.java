@@ -2,8 +2,11 @@ package org.kindling.cli.list.csv;
 
 import java.time.DateTimeException;
 import java.time.LocalDate;
+import java.time.Month;
 import java.time.Year;
+import java.time.format.TextStyle;
 import java.util.List;
+import java.util.Locale;
 import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.Set;
@@ -12,6 +15,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.kindling.protocol.Check;
 import org.kindling.protocol.Printable;
 
@@ -94,6 +98,18 @@ public final class DateColumn {
                 .findFirst();
     }
 
+    /** Only in dates, because "Marco" and "Ott" are also people. */
+    private static Optional<Integer> furtherMonth(String word) {
+        return Stream.of(Month.values())
+                .filter(month -> Stream.of("it", "nl", "pt", "ro", "sv", "da", "nb")
+                        .map(Locale::forLanguageTag)
+                        .flatMap(language -> Stream.of(TextStyle.FULL, TextStyle.SHORT)
+                                .map(style -> month.getDisplayName(style, language)))
+                        .anyMatch(name -> Words.plain(name).equals(word)))
+                .map(Month::getValue)
+                .findFirst();
+    }
+
     /** False for a text such as "Balance on 31.01.2027". */
     public static boolean mayBeDate(String cell) {
         return cell.matches("\\d.*") || IN_WORDS.matcher(Words.plain(cell)).matches();
@@ -133,7 +149,9 @@ public final class DateColumn {
         }
         boolean isDayFirst = words.group("day") != null;
         int day = Integer.parseInt(words.group(isDayFirst ? "day" : "dayAfter"));
-        return month(words.group(isDayFirst ? "month" : "monthFirst"))
+        String name = words.group(isDayFirst ? "month" : "monthFirst");
+        return month(name)
+                .or(() -> furtherMonth(name))
                 .map(month -> LocalDate.of(year(words.group("year")), month, day));
     }
 

@@ -278,7 +278,7 @@ public final class Table {
         return Stream.concat(misnamed.stream(), needed).toList();
     }
 
-    /** In any language, a bank's headings are the last row with words for date and amount, above all that have numbers. */
+    /** A bank's headings are the last row with words for date and amount, above all that have numbers there. */
     private Table belowUnknownHeadings() {
         Column money = has(Column.CREDIT) ? Column.CREDIT : Column.AMOUNT;
         int found = -1;

@@ -8,12 +8,13 @@ import java.nio.file.Path;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 import org.kindling.tracker.Patience;
 
 /**
  * Random validators of four lose their disks, or get them restored from random backups, one after the other, as real
- * processes. {@code -Dkindling.diskLosses=N} sets the number of cases.
+ * processes. {@code -Dkindling.diskLosses=N} sets the number of cases. A failure keeps the logs.
  */
 @Tag("long")
 final class LostDisksLongIT {
@@ -21,7 +22,7 @@ final class LostDisksLongIT {
     private static final int CASES = Integer.getInteger("kindling.diskLosses", 100);
     private static final long SEED = 1;
 
-    @TempDir
+    @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     private Path directory;
 
     @Test

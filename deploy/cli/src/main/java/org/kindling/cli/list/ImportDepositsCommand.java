@@ -197,6 +197,11 @@ final class ImportDepositsCommand implements Runnable {
     /** A journal also takes the rows that concern no member, about which nothing else asks. */
     private void requireCertain(BankFile file) {
         for (BankRow row : file.rows()) {
+            if (row.standing() == BankRow.Standing.FOREIGN) {
+                dispatch.printer()
+                        .message("warning: the journal lacks line " + row.line() + ": " + row.cause()
+                                + "; if the bank has converted all amounts, add --column currency=none");
+            }
             BankFile.Doubt doubt = file.doubts().get(row.line());
             if (doubt == null || row.transfer().isEmpty()) {
                 continue;

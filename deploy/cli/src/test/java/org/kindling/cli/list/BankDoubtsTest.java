@@ -34,6 +34,7 @@ final class BankDoubtsTest {
             Date;Text;Amount/13;SUMUP *BEN OTT;5/14;DE02120300000000202051;-6        | ?-  | B-
             Date;Text;Amount/13;BEN OTT DE02120300000000202051;5/14;Hall;-6          | B-  | B-
             Date;Text;Debit;Credit/13;Ben Ott;9;/14;Ben Ott;;4/15;Ben Ott dues;;4    | B?B | BBB
+            Date;Name;Debit;Credit;Kredietkaart/13;Ben Ott;;4;1                      | ?   | B
             Date;Text;Amount/13;From Ben Ott;5/14;Hall;-6                            | B-  | B-
             Date;Text;Amount;Balance/13;Ben Ott;5;5/14;Hall;-1;4                     | B-  | B-
             Date;Text;Amount;Balance;Merchant/13;Ben Ott;5;5;/14;From Ben Ott;1;6;   | ?B  | BB
@@ -98,7 +99,8 @@ final class BankDoubtsTest {
         BankFile file = ofCard("Date;Text;Amount/13;Ben Ott;5/14;Thanks;-9/15;Thanks;2 CR/16;Shop;3 DR");
 
         assertThat(file.transfers().map(BankRow.Transfer::units)).containsExactly(-500L, 900L, 200L, -300L);
-        assertThat(file.doubts()).isEmpty();
+        assertThat(file.doubts()).containsOnlyKeys(3, 4);
+        assertThat(file.doubts().values()).noneMatch(BankFile.Doubt::isOfFile);
     }
 
     @Test
@@ -112,16 +114,26 @@ final class BankDoubtsTest {
     }
 
     @Test
+    void aPurchaseAbroadIsInTheCurrencyOfItsHeading() {
+        BankFile file = file("Date;Payer;Amount (EUR);Currency/13;Shop;-5;GBP/14;Ben Ott;7;GBP", Map.of());
+
+        assertThat(file.transfers().map(BankRow.Transfer::units)).containsExactly(-500L);
+    }
+
+    @Test
     void aColumnWithoutDatesAsksForAnother() {
         assertThatThrownBy(() -> file("Nap;Name;Amount;Valuta;Status/13;Ben Ott;5;EUR;Booked", Map.of()))
                 .hasMessageContaining("--column date=");
     }
 
     @Test
-    void monthsAreReadInFurtherLanguages() {
-        BankFile file = file("Date;Name;Amount\n15 giugno 2021;Ben Ott;5\n3 ott 2021;Ben Ott;5", Map.of());
+    void datesAreReadInFurtherLanguages() {
+        BankFile file = file(
+                "Date;Name;Amount\n15 giugno 2021;Ben Ott;5\n3 ott 21 09:23;Ben Ott;5\n2021.11.29.;Ben Ott;5",
+                Map.of());
 
-        assertThat(file.transfers().map(money -> money.date().toString())).containsExactly("2021-06-15", "2021-10-03");
+        assertThat(file.transfers().map(money -> money.date().toString()))
+                .containsExactly("2021-06-15", "2021-10-03", "2021-11-29");
     }
 
     @Test

@@ -167,18 +167,7 @@ final class BankTable {
         List<String> notes = new ArrayList<>(table.description());
         fee.filter(any -> !table.has(Column.FEE)).ifPresent(at -> notes.add("the fees are in " + columns.name(at)));
         Optional<Long> opening = Optional.empty();
-        Check.argument(
-                rows.stream()
-                                .noneMatch(row ->
-                                        hasAmount(row) && !balanceLines.contains(row.line()) && !row.isSumOrComment())
-                        || table.cells(Column.DATE).stream()
-                                .anyMatch(cell -> DateColumn.mayBeDate(cell) || BankWords.UNSETTLED.isIn(cell))
-                        || read.stream().noneMatch(BankRow::isBad)
-                                && (table.has(Column.STATUS)
-                                        || !String.join("", table.cells(Column.DATE))
-                                                .isEmpty()),
-                "the column '%s' has no dates; choose another with --column date=HEADING",
-                table.heading(Column.DATE));
+        requireDates();
         if (checksBalances && isComplete) {
             // A fee has either sign, or is a part of the amount already.
             read = Stream.<LongUnaryOperator>of(likeliest, Math::abs, fee -> -fee, fee -> fee, fee -> 0)
@@ -216,10 +205,28 @@ final class BankTable {
                 doubts(read, balances, opening.isPresent()));
     }
 
+    /** Call it after the rows are read. With states, all of them may be pending. */
+    private void requireDates() {
+        List<String> cells = table.cells(Column.DATE);
+        boolean hasTransfers = rows.stream()
+                .anyMatch(row -> hasAmount(row) && !balanceLines.contains(row.line()) && !row.isSumOrComment());
+        boolean hasDates = cells.stream().anyMatch(cell -> DateColumn.mayBeDate(cell) || isComplete && !cell.isEmpty());
+        Check.argument(
+                !hasTransfers || hasDates || isComplete && table.has(Column.STATUS),
+                "the column '%s' has no dates; choose another with --column date=HEADING",
+                table.heading(Column.DATE));
+    }
+
     /** @param addsUp whether balances confirm the amounts */
     private Map<Integer, BankFile.Doubt> doubts(List<BankRow> read, TableBalances balances, boolean addsUp) {
         Map<Integer, BankFile.Doubt> doubts = new TreeMap<>(addsUp ? Map.of() : TableDoubts.copies(rows, read));
         TableDoubts.partRefunds(read).forEach((line, doubt) -> doubts.merge(line, doubt, BankFile.Doubt::and));
+        if (directions.isOfCard()) {
+            read.stream()
+                    .filter(row ->
+                            row.transfer().filter(money -> money.units() > 0).isPresent())
+                    .forEach(row -> doubts.putIfAbsent(row.line(), TableDoubts.OF_CARD));
+        }
         unknownUnit.ifPresent(doubt -> read.forEach(row -> doubts.merge(row.line(), doubt, BankFile.Doubt::and)));
         directions
                 .doubts(read, addsUp, balances.rise(read))
@@ -466,6 +473,14 @@ final class BankTable {
 
     private String currency(Table.Row row, Column money) {
         String named = table.currency(row, money);
+        // Beside "Total (EUR)", a column has the currency in which a purchase was made abroad.
+        if (directions.looksOutgoing(row)
+                && Written.of(row.cell(money)).currency().isEmpty()
+                && AmountColumn.currencyIn(table.heading(money))
+                        .filter(this::isOwn)
+                        .isPresent()) {
+            return terms.currency();
+        }
         if (!named.isEmpty()) {
             Check.argument(
                     isOwn(named) || BankFile.isCurrency(named) || named.matches("[A-Z]{3,4}"),
@@ -510,12 +525,16 @@ final class BankTable {
                         .collect(Collectors.joining(" ")),
                 details(index),
                 row.cell(party == Column.PAYER ? Column.PAYEE : Column.PAYER),
-                kinds.unknown(row)
-                        .or(() -> states.stream()
-                                .map(row::at)
-                                .filter(state -> BankWords.REFUNDED.is(state) && directions.looksOutgoing(row))
-                                .findFirst()),
+                kinds.unknown(row).or(() -> refund(row)),
                 earlier.of(row, hasState(row, BankWords.FAILED) ? dayOfFailure(row) : ""));
+    }
+
+    /** The cell that calls an outgoing row a refund. */
+    private Optional<String> refund(Table.Row row) {
+        return row.all().stream()
+                .filter(cell -> BankWords.REFUNDED.is(cell) && directions.looksOutgoing(row))
+                .filter(cell -> !row.cells(Column.REFERENCE).contains(cell))
+                .findFirst();
     }
 
     /** The rows without dates below a row, if they have no amounts, or if those add up to its own. */

@@ -53,8 +53,12 @@ enum BankWords {
     DESCRIPTION("description, beschreibung, descripcion, descrizione, omschrijving"),
     /** Beside such a brand, "credit" and "debit" are kinds of cards. */
     CARD("visa( electron| vpay)?, v ?pay, master ?card, maestro, amex, american express, girocard"),
-    /** Headings in the statement of a credit card, where a charge may be positive. */
-    OF_CARD("card ?(id|member|no|number|holder( name)?)?, merchant( ?name)?, karten(nummer|inhaber), handler"),
+    /** Headings and titles in the statement of a credit card. */
+    CREDIT_CARD("""
+            credit ?card( number)?, card ?(member|holder( name)?), kreditkarte, karteninhaber, kredietkaart,
+            kaarthouder, carte de credit, tarjeta de credito, carta di credito"""),
+    /** Also those that an account with a debit card may have. */
+    OF_CARD(CREDIT_CARD, "card ?(id|no|number)?, merchant( ?name)?, kartennummer, handler"),
     /** Words for money that has arrived, or for a transfer between banks. The charge of a card has none. */
     ARRIVAL("""
             from, received?, incoming, inbound, deposit, (direct|counter|bank giro|transfer|ach) credit, bgc,

@@ -28,7 +28,7 @@ final class TableDirections {
     /** Whether it contradicts all signs, and there are both. */
     private final boolean areSignsReversed;
     /** Whether the user says that positive amounts are outgoing. */
-    private final boolean isOfCard;
+    private final boolean isPlusOutgoing;
 
     /** @param isChosen whether the user has named the column of directions, or none */
     TableDirections(
@@ -42,7 +42,7 @@ final class TableDirections {
         this.kinds = kinds;
         this.isSigned = judged.isSigned();
         this.isChosen = isChosen;
-        this.isOfCard = !columns.isIncoming("+").orElseThrow()
+        this.isPlusOutgoing = !columns.isIncoming("+").orElseThrow()
                 && Stream.of(Column.CREDIT, Column.DEBIT).noneMatch(table::has)
                 && !table.cells(Column.DIRECTION).contains("+");
         this.marksCredits = !isSigned
@@ -61,7 +61,7 @@ final class TableDirections {
 
     /** Fails if the row tells no direction, or both. */
     boolean isIncoming(Table.Row row, boolean bySign) {
-        if (isOfCard) {
+        if (isPlusOutgoing) {
             // CR and DR after an amount keep their meaning.
             boolean hasLetters = row.cell(Column.AMOUNT).matches(".*\\d ?(H|S|CR?|D[RB]?)");
             return words(row).findFirst().orElse(bySign == hasLetters);
@@ -85,9 +85,16 @@ final class TableDirections {
         return !told.contains(false);
     }
 
+    /** Whether the user, a title or a heading says that the file is that of a credit card. */
+    boolean isOfCard() {
+        boolean isNamed = kinds.headed(BankWords.CREDIT_CARD).isPresent()
+                || table.titles().stream().flatMap(row -> row.all().stream()).anyMatch(BankWords.CREDIT_CARD::is);
+        return isPlusOutgoing || isNamed && !kinds.isOfProvider() && !columns.isOfTransfers();
+    }
+
     /** Whether its sign, its side or a word says so. */
     boolean looksOutgoing(Table.Row row) {
-        return isNegative(row)
+        return isNegative(row) != isPlusOutgoing
                 || row.cell(Column.DEBIT).matches(".*[1-9].*")
                 || words(row).anyMatch(isIncoming -> !isIncoming);
     }
@@ -110,7 +117,7 @@ final class TableDirections {
         Map<Integer, Doubt> doubts = new HashMap<>();
         List<Table.Row> credits =
                 table.rows().stream().filter(row -> !looksOutgoing(row)).toList();
-        if (isOfCard) {
+        if (isPlusOutgoing) {
             return doubts;
         }
         if (isChosen

@@ -27,6 +27,11 @@ final class TableDoubts {
             "it has no balance, so it may be pending; if this bank gives none, add --column balance=none",
             /* stopsScripts= */ false);
 
+    static final Doubt OF_CARD = new Doubt(
+            "on a credit card, money arrives as a refund or a repayment; if it is one, --ignore the line",
+            /* stopsScripts= */ false,
+            /* isOfFile= */ false);
+
     /** Units that are no code and no sign. */
     private static final Map<String, String> CURRENCIES =
             Map.of("euro", "EUR", "円", "JPY", "원", "KRW", "грн", "UAH", "руб", "RUB", "kč", "CZK", "ft", "HUF");

@@ -21,11 +21,12 @@ import org.kindling.protocol.Printable;
 
 /** Reads the dates of one table. Its other cells tell whether {@code 03/04/2027} begins with the day. */
 public final class DateColumn {
-    private static final String TIME = "(?:,?[ T]\\d{1,2}:\\d\\d.*)?";
-    private static final Pattern YEAR_FIRST = Pattern.compile("(\\d{4})[-/.](\\d{1,2})[-/.](\\d{1,2})" + TIME);
+    private static final Pattern CLOCK = Pattern.compile(",?[ T]\\d{1,2}:\\d\\d.*");
+    private static final String TIME = "(?:" + CLOCK.pattern() + ")?";
+    private static final Pattern YEAR_FIRST = Pattern.compile("(\\d{4})[-/.] ?(\\d{1,2})[-/.] ?(\\d{1,2})\\.?" + TIME);
     private static final Pattern COMPACT = Pattern.compile("(20\\d\\d)(\\d\\d)(\\d\\d)");
     private static final Pattern YEAR_LAST =
-            Pattern.compile("(\\d{1,2})([-/.]) ?(\\d{1,2})\\2 ?(\\d{4}|\\d\\d)" + TIME);
+            Pattern.compile("(\\d{1,2})([-/.]) ?(\\d{1,2})\\2 ?(\\d{4}|\\d\\d)\\.?" + TIME);
     private static final Pattern SHORT = Pattern.compile("(\\d\\d)[-/](\\d\\d)[-/](\\d\\d)" + TIME);
     private static final Pattern IN_WORDS = Pattern.compile("(?:(?<day>\\d{1,2}) (?:de )?(?<month>[a-z]+)(?: de)?"
             + "|(?<monthFirst>[a-z]+) (?<dayAfter>\\d{1,2})) (?<year>\\d{4}|\\d\\d)");
@@ -112,7 +113,11 @@ public final class DateColumn {
 
     /** False for a text such as "Balance on 31.01.2027". */
     public static boolean mayBeDate(String cell) {
-        return cell.matches("\\d.*") || IN_WORDS.matcher(Words.plain(cell)).matches();
+        return cell.matches("\\d.*") || inWords(cell).matches();
+    }
+
+    private static Matcher inWords(String cell) {
+        return IN_WORDS.matcher(Words.plain(CLOCK.matcher(cell).replaceFirst("")));
     }
 
     public LocalDate date(String cell) {
@@ -143,7 +148,7 @@ public final class DateColumn {
         if (cell.matches("[3-7]\\d{4}([.,]\\d+)?")) {
             return Optional.of(DAY_ZERO.plusDays(Integer.parseInt(cell.substring(0, 5))));
         }
-        Matcher words = IN_WORDS.matcher(Words.plain(cell));
+        Matcher words = inWords(cell);
         if (!words.matches()) {
             return Optional.empty();
         }

@@ -145,7 +145,7 @@ final class ImportDepositsCommand implements Runnable {
         list.requireSkipped(lines(file));
         file.notes().forEach(dispatch.printer()::message);
         if (journal != null) {
-            requireCertain(file);
+            requireCertain(file.without(list::isSkipped));
         }
         Actor actor = treasurer(club);
         List<BankList.Entry> entries = BankList.read(
@@ -206,9 +206,9 @@ final class ImportDepositsCommand implements Runnable {
             if (doubt == null || row.transfer().isEmpty()) {
                 continue;
             }
-            if (!doubt.isOfFile()) {
+            if (doubt.scope() == BankFile.Doubt.Scope.ROW) {
                 dispatch.printer().message("warning: check line " + row.line() + " in the journal: " + doubt.text());
-            } else {
+            } else if (doubt.scope() == BankFile.Doubt.Scope.FILE) {
                 throw new CommandFailed(
                                 ExitCode.USAGE,
                                 "--journal cannot take line " + row.line() + ": " + doubt.text()
@@ -314,9 +314,20 @@ final class ImportDepositsCommand implements Runnable {
         return advice;
     }
 
-    private void write(Path target, BankFile file, Reconciliation ledger, List<BookingRow> rows, Unit unit) {
+    private BankFile withoutSkipped(BankFile whole, Set<Integer> booked) {
+        BankFile file = whole.without(line -> list.isSkipped(line) && !booked.contains(line));
+        if (file.transfers().count() < whole.transfers().count()) {
+            dispatch.printer()
+                    .message(
+                            "warning: the journal lacks the rows of --skip; if one has moved money, use --ignore for it");
+        }
+        return file;
+    }
+
+    private void write(Path target, BankFile whole, Reconciliation ledger, List<BookingRow> rows, Unit unit) {
         ledger.settle();
         ledger.requireOwnOffsets();
+        BankFile file = withoutSkipped(whole, ledger.booked().keySet());
         Set<Integer> open = rows.stream()
                 .filter(row -> ledger.isOpen(row) || row.state() == RowState.BEGUN)
                 .map(BookingRow::line)

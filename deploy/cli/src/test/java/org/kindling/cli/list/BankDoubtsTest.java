@@ -35,6 +35,8 @@ final class BankDoubtsTest {
             Date;Text;Amount/13;BEN OTT DE02120300000000202051;5/14;Hall;-6          | B-  | B-
             Date;Text;Debit;Credit/13;Ben Ott;9;/14;Ben Ott;;4/15;Ben Ott dues;;4    | B?B | BBB
             Date;Name;Debit;Credit;Kredietkaart/13;Ben Ott;;4;1                      | ?   | B
+            Date;Text;Credit;Nr/13;Ben Ott;4;4835-****-****-0311/14;Ben Ott;4;       | ?B  | BB
+            Date;Payer;Text;Credit/13;Ben Ott;Refund of clocks;4                     | ?   | B
             Date;Text;Amount/13;From Ben Ott;5/14;Hall;-6                            | B-  | B-
             Date;Text;Amount;Balance/13;Ben Ott;5;5/14;Hall;-1;4                     | B-  | B-
             Date;Text;Amount;Balance;Merchant/13;Ben Ott;5;5;/14;From Ben Ott;1;6;   | ?B  | BB
@@ -100,7 +102,7 @@ final class BankDoubtsTest {
 
         assertThat(file.transfers().map(BankRow.Transfer::units)).containsExactly(-500L, 900L, 200L, -300L);
         assertThat(file.doubts()).containsOnlyKeys(3, 4);
-        assertThat(file.doubts().values()).noneMatch(BankFile.Doubt::isOfFile);
+        assertThat(file.doubts().values()).allMatch(doubt -> doubt.scope() == BankFile.Doubt.Scope.DEPOSIT);
     }
 
     @Test
@@ -118,6 +120,23 @@ final class BankDoubtsTest {
         BankFile file = file("Date;Payer;Amount (EUR);Currency/13;Shop;-5;GBP/14;Ben Ott;7;GBP", Map.of());
 
         assertThat(file.transfers().map(BankRow.Transfer::units)).containsExactly(-500L);
+    }
+
+    @Test
+    void rowsWithoutTextAtBothEndsAreBalancesIfTheOthersLeadFromOneToTheOther() {
+        BankFile file = file("Date;Text;Amount/13;;80/14;Ben Ott;5/15;Hall;-2/16;;83", Map.of());
+
+        assertThat(file.transfers().map(BankRow.Transfer::units)).containsExactly(500L, -200L);
+        assertThat(file.closing()).contains(8_300L);
+        assertThat(file("Date;Text;Amount/13;;80/14;Ben Ott;5/16;;83", Map.of()).transfers())
+                .hasSize(3);
+    }
+
+    @Test
+    void aProvidersKindIsNotItsDirection() {
+        BankFile file = file("Date;Name;Gross;Type;Kind/13;Ben Ott;5;CREDIT;GRANT", Map.of());
+
+        assertThat(file.rows().get(0).texts().unknownKind()).contains("GRANT");
     }
 
     @Test

@@ -909,16 +909,21 @@ final class BankIT {
     @Test
     void theJournalOfACardWaitsForItsSigns() throws IOException {
         try (TestNetwork club = Clubs.found(directory, "")) {
-            Files.writeString(directory.resolve("bank.csv"), "Date,Text,Amount\n" + day + ",Kiosk,6");
+            Files.writeString(
+                    directory.resolve("bank.csv"), "Date,Text,Amount\n" + day + ",Kiosk,6\n" + day + ",Limit,900");
 
             club.play("""
                     %1$s --journal ~/card.journal
                     err: cannot take line 2 … --outgoing +
                     exit: 2
-                    %1$s --journal ~/card.journal --outgoing +
+                    %1$s --journal ~/card.journal --outgoing + --skip 3
+                    err: lacks the rows of --skip … changes by -6.00
                     """.formatted(IMPORT));
         }
-        assertThat(directory.resolve("card.journal")).content().contains("expenses:other  6.00");
+        assertThat(directory.resolve("card.journal"))
+                .content()
+                .contains("expenses:other  6.00")
+                .doesNotContain("Limit");
     }
 
     private static String booked(TestNetwork club, String options) throws IOException {

@@ -304,7 +304,7 @@ final class BankColumns {
         return DAY.matcher(cell).matches();
     }
 
-    private static boolean isName(String cell) {
+    static boolean isName(String cell) {
         return !IBAN.matcher(cell).matches()
                 && (NAME.matcher(cell).find() || WORD.matcher(cell).matches());
     }

@@ -1,10 +1,12 @@
 package org.kindling.cli.list.bank;
 
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.IntPredicate;
 import java.util.stream.Stream;
 import org.kindling.cli.list.csv.AmountColumn;
 import org.kindling.cli.list.csv.Column;
@@ -43,16 +45,26 @@ public record BankFile(
      * Why a credit may have brought no money, with the remedy for the whole file.
      *
      * @param stopsScripts whether it is so likely that it also holds the row back from a script of a34d8bc
-     * @param isOfFile whether it is about how all rows are read
      */
-    public record Doubt(String text, boolean stopsScripts, boolean isOfFile) {
+    public record Doubt(String text, boolean stopsScripts, Scope scope) {
+        /** What is in doubt, the narrowest first. */
+        public enum Scope {
+            /** The money has arrived, but may be no deposit. */
+            DEPOSIT,
+            ROW,
+            /** How all rows are read. */
+            FILE
+        }
+
         Doubt(String text, boolean stopsScripts) {
-            this(text, stopsScripts, /* isOfFile= */ true);
+            this(text, stopsScripts, Scope.FILE);
         }
 
         Doubt and(Doubt other) {
             return new Doubt(
-                    text + "; also, " + other.text, stopsScripts || other.stopsScripts, isOfFile || other.isOfFile);
+                    text + "; also, " + other.text,
+                    stopsScripts || other.stopsScripts,
+                    Collections.max(List.of(scope, other.scope)));
         }
     }
 
@@ -97,6 +109,14 @@ public record BankFile(
                         .flatMap(row -> row.texts().readings().released().stream())
                         .flatMap(Optional::stream)
                         .allMatch(read -> String.join("", read.texts()).isEmpty());
+    }
+
+    /** Without these lines, unless balances show that all rows have moved money. */
+    public BankFile without(IntPredicate lines) {
+        List<BankRow> kept = rows.stream()
+                .filter(row -> opening.isPresent() || row.isBad() || !lines.test(row.line()))
+                .toList();
+        return new BankFile(kept, opening, idSource, notes, doubts);
     }
 
     public Stream<BankRow.Transfer> transfers() {

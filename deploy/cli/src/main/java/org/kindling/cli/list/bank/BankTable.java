@@ -181,6 +181,11 @@ final class BankTable {
         read = balances.withoutUnconfirmed(balances.withoutRepeats(read));
         if (checksBalances && isComplete) {
             opening = balances.opening(read);
+            Optional<Long> atTop = opening.isEmpty() ? TableBalances.unlabelledOpening(read) : Optional.empty();
+            if (atTop.isPresent()) {
+                opening = atTop;
+                read = TableBalances.withoutEnds(read);
+            }
         } else if (table.has(Column.BALANCE)) {
             notes.add("warning: the balances are not checked, because a row cannot be read");
         }
@@ -220,13 +225,8 @@ final class BankTable {
     /** @param addsUp whether balances confirm the amounts */
     private Map<Integer, BankFile.Doubt> doubts(List<BankRow> read, TableBalances balances, boolean addsUp) {
         Map<Integer, BankFile.Doubt> doubts = new TreeMap<>(addsUp ? Map.of() : TableDoubts.copies(rows, read));
-        TableDoubts.partRefunds(read).forEach((line, doubt) -> doubts.merge(line, doubt, BankFile.Doubt::and));
-        if (directions.isOfCard()) {
-            read.stream()
-                    .filter(row ->
-                            row.transfer().filter(money -> money.units() > 0).isPresent())
-                    .forEach(row -> doubts.putIfAbsent(row.line(), TableDoubts.OF_CARD));
-        }
+        TableRefunds.doubts(rows, read, directions.isOfCard(), kinds.isOfProvider() || columns.isOfCards())
+                .forEach((line, doubt) -> doubts.merge(line, doubt, BankFile.Doubt::and));
         unknownUnit.ifPresent(doubt -> read.forEach(row -> doubts.merge(row.line(), doubt, BankFile.Doubt::and)));
         directions
                 .doubts(read, addsUp, balances.rise(read))

@@ -48,7 +48,7 @@ enum BankWords {
             paiement( (standard|general|mobile|recu|de don|d abonnement|sur site marchand|express checkout))?,
             pago( (general|estandar|recibido|por movil|de donativo|de suscripcion|en sitio web))?"""),
     /** Headings of the kind of a provider's row. */
-    KIND("(transaction )?type, typ, tipo, transaktions(typ|art), art der transaktion, reporting category"),
+    KIND("(transaction )?type, kind, typ, tipo, transaktions(typ|art), art der transaktion, reporting category"),
     /** Headings under which a provider without such a column has the kind. */
     DESCRIPTION("description, beschreibung, descripcion, descrizione, omschrijving"),
     /** Beside such a brand, "credit" and "debit" are kinds of cards. */
@@ -81,6 +81,7 @@ enum BankWords {
     REFUNDED("""
             refunded, (refund|dispute|chargeback) amount, disputed, charged ?back, [a-z]*erstattet[a-z]*, terugbetaald,
             teruggestort, rembourse, reembolsado"""),
+    REFUND("refund, (rue?ck)?erstattung, remboursement, rimborso, terugbetaling"),
     /** Kinds of rows that repeat a payment's amount. */
     ITEM("shopping cart item, invoice (item|sent), warenkorbartikel"),
     OPENING("""

@@ -1,5 +1,6 @@
 package org.kindling.cli.list.bank;
 
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -38,7 +39,13 @@ final class ProviderKinds {
             boolean hasOtherSigns) {
         this.table = table;
         this.named = named;
-        this.kind = headed(BankWords.KIND);
+        // Beside a column of kinds, "Type" may only tell the direction.
+        this.kind = IntStream.range(0, table.width())
+                .filter(at -> BankWords.KIND.is(table.heading(at)))
+                .boxed()
+                .min(Comparator.comparing(at -> dated.stream()
+                        .map(row -> row.at(at))
+                        .allMatch(cell -> BankWords.INCOMING.is(cell) || BankWords.OUTGOING.is(cell))));
         this.column = kind.or(() -> headed(BankWords.DESCRIPTION));
         this.fee = table.positionsOf(Column.AMOUNT).stream().findFirst().flatMap(at -> feeAfter(at, dated, number));
         boolean hasSigns = hasOtherSigns

@@ -171,6 +171,32 @@ final class TableBalances {
         return first;
     }
 
+    /** The amount of the first row, if it and the last one have no text, and differ by the sum of the others. */
+    static Optional<Long> unlabelledOpening(List<BankRow> read) {
+        if (read.size() < 3) {
+            return Optional.empty();
+        }
+        List<Long> ends = Stream.of(read.get(0), read.get(read.size() - 1))
+                .filter(row -> row.subject().isEmpty()
+                        && row.texts().others().values().stream().noneMatch(BankColumns::isName))
+                .flatMap(row -> row.transfer().stream())
+                .map(BankRow.Transfer::units)
+                .toList();
+        long between = read.subList(1, read.size() - 1).stream()
+                .flatMap(row -> row.transfer().stream())
+                .mapToLong(BankRow.Transfer::change)
+                .sum();
+        return ends.stream().findFirst().filter(first -> ends.size() == 2 && first + between == ends.get(1));
+    }
+
+    static List<BankRow> withoutEnds(List<BankRow> read) {
+        List<BankRow> all = new ArrayList<>(read);
+        IntStream.of(0, all.size() - 1)
+                .forEach(at -> all.set(
+                        at, BankRow.ignored(all.get(at).line(), all.get(at).texts(), "a balance")));
+        return all;
+    }
+
     /** Empty if none has a balance. */
     private Optional<List<RunningBalances.Step>> steps(List<BankRow> read) {
         List<RunningBalances.Step> steps = IntStream.range(0, rows.size())

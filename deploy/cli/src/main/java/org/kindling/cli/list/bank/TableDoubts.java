@@ -5,9 +5,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.NavigableMap;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.regex.Pattern;
 import org.kindling.cli.list.bank.BankFile.Doubt;
 import org.kindling.cli.list.csv.AmountColumn;
@@ -27,16 +25,9 @@ final class TableDoubts {
             "it has no balance, so it may be pending; if this bank gives none, add --column balance=none",
             /* stopsScripts= */ false);
 
-    static final Doubt OF_CARD = new Doubt(
-            "on a credit card, money arrives as a refund or a repayment; if it is one, --ignore the line",
-            /* stopsScripts= */ false,
-            /* isOfFile= */ false);
-
     /** Units that are no code and no sign. */
     private static final Map<String, String> CURRENCIES =
             Map.of("euro", "EUR", "円", "JPY", "원", "KRW", "грн", "UAH", "руб", "RUB", "kč", "CZK", "ft", "HUF");
-
-    private static final int REFUND_DAYS_MAX = 60;
 
     private static final Pattern UNIT = Pattern.compile("[(（\\[] ?([\\p{L}\\p{Sc}]{1,4})\\.? ?[)）\\]]");
 
@@ -88,37 +79,7 @@ final class TableDoubts {
         return new Doubt(
                 column + " calls it outgoing; if that is so, name that with --column direction=NUMBER",
                 /* stopsScripts= */ false,
-                /* isOfFile= */ false);
-    }
-
-    /** By line: the credits with the very words of a larger debit before them, as a shop's refund of a part has. */
-    static Map<Integer, Doubt> partRefunds(List<BankRow> read) {
-        Map<String, NavigableMap<LocalDate, Long>> largest = new HashMap<>();
-        read.forEach(row -> row.transfer()
-                .filter(money -> money.units() < 0
-                        && !money.isReturn()
-                        && !row.texts().text().isEmpty())
-                .ifPresent(debit -> largest.computeIfAbsent(row.subject(), any -> new TreeMap<>())
-                        .merge(debit.date(), -debit.units(), Math::max)));
-        Map<Integer, Doubt> doubts = new HashMap<>();
-        read.forEach(row -> row.transfer()
-                .filter(credit -> credit.units() > 0
-                        && largest
-                                .getOrDefault(row.subject(), new TreeMap<>())
-                                .subMap(
-                                        credit.date().minusDays(REFUND_DAYS_MAX),
-                                        credit.date().plusDays(1))
-                                .values()
-                                .stream()
-                                .anyMatch(paid -> paid > credit.units()))
-                .ifPresent(credit -> doubts.put(
-                        row.line(),
-                        new Doubt(
-                                "it may give back a part of the club's payment with the same text; if so, --ignore "
-                                        + row.line(),
-                                /* stopsScripts= */ false,
-                                /* isOfFile= */ false))));
-        return doubts;
+                Doubt.Scope.ROW);
     }
 
     /**
@@ -150,7 +111,7 @@ final class TableDoubts {
                                 "it repeats line " + alike.line()
                                         + "; if exports were joined, delete all repeated rows",
                                 equal != null && alike.run() < run,
-                                /* isOfFile= */ false));
+                                Doubt.Scope.ROW));
             }
         }
         return doubts;

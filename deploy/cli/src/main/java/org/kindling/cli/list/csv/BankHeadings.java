@@ -34,7 +34,7 @@ final class BankHeadings {
             datum zauctovani, data, dato, created, abschlussdatum, trans date, created date, created utc,
             fecha ctble, datetime, date time, posted transactions date, entered date, date and time, transfer date, run date,
             completion time, date de fin, reskontradatum, transaktionsdatum, data transakcji, kuupaev, tanggal,
-            bokfort dato""");
+            bokfort dato, transactiondate, fecha oper""");
         add(Column.AMOUNT, """
             target amount, buchungsbetrag, bedrag, transactiebedrag, importo, valor, montante, belopp, belob,
             belop, maara, summa, suma, kwota, castka, zauctovana castka, objem, brut, bruto, lordo,

@@ -378,6 +378,6 @@ final class ImportDepositsCommand implements Runnable {
                         + BankJournal.closing(file, account, unit)
                         + (account.isEmpty() ? "; a further account needs --bank-account NAME" : "")
                         + "; join journals with 'include', the club's first and the main account's last"
-                        + "; write it again if one of its rows is booked later");
+                        + "; write it again with --overwrite if one of its rows is booked later");
     }
 }

@@ -603,7 +603,8 @@ final class Reconciliation {
             return "it waits until the bookings by hand are explained, such as "
                     + match.names().get(0);
         }
-        return "is it " + booking + (isByHand ? ", booked by hand" : ", from another file") + "? If so, "
+        return "is it " + booking + (isByHand ? ", booked by hand" : ", from another file or with other columns")
+                + "? If so, "
                 + (match.finding() == Finding.CONTESTED ? "end one of the two with 'kindling request decline'" : same)
                 + (isByHand
                         ? "; if it is cash or a reversed mistake, --not-bank " + String.join(",", match.names())

@@ -67,7 +67,7 @@ final class TableDoubts {
     static Doubt noState(String column) {
         return new Doubt(
                 "nothing tells that it is completed, and the headings are unknown, such as that of " + column
-                        + "; name the column of states with --column status=NUMBER, or if there is none, add --column status=none",
+                        + "; name the column of states with --column status=NUMBER, or that of balances with balance=NUMBER; if there is neither, add --column status=none",
                 /* stopsScripts= */ false);
     }
 

@@ -52,7 +52,7 @@ final class BankHeadings {
             direction, in out, af bij, debet credit, credit debet, richtung, d k, segno, balance impact,
             auswirkung auf guthaben, typ, tipo""");
         add(Column.PAYER, """
-            source name, empfaenger auftraggeber,
+            source name, empfaenger auftraggeber, empfanger auftraggeber name,
             other party, debtor, auftraggeber in, auftraggebername, absender, sender empfanger,
             naam tegenpartij, naam omschrijving, tegenpartij, nom contrepartie, controparte, ordinante, avsandare,
             maksaja, saaja maksaja, nadawca odbiorca, nazev protiuctu, naam, namn, navn, nome, tegenrekeninghouder,

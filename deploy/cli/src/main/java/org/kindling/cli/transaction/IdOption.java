@@ -148,7 +148,7 @@ public final class IdOption {
                                     && request.equals(Request.of(actor.account(), booking, request.serial())))) {
                 String request = Dispatch.shortId(begun.get(0).id());
                 throw reused("the id " + id().text() + " belongs to request " + request
-                        + ", which has another recipient, amount or purpose; nothing was signed; give this payment an id of its own, or end that one: kindling request decline WALLET "
+                        + ", which has another recipient, amount or purpose; nothing was signed; only if both are to be paid, give this one an id of its own; to replace that one, first run: kindling request decline WALLET "
                         + request);
             }
             dispatch.book(actor, booking, club);

@@ -12,7 +12,7 @@ public final class IdReusedException extends IOException implements Outcome.Stat
     public IdReusedException(String id, Hash first) {
         super(
                 "the id " + id + " belongs to transaction " + first.hex()
-                        + ", which has another recipient, amount or purpose; nothing was paid; give this payment an id of its own");
+                        + ", which has another recipient, amount or purpose; nothing was paid; only if both are to be paid, give this one an id of its own");
         this.first = first;
     }
 

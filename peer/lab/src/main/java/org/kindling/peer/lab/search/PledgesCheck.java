@@ -163,7 +163,11 @@ final class PledgesCheck {
         isChecked |= sides.size() == 1
                 && Feature.CHECKED_CHILDREN.isIn(club.founding().version());
         trade(isChecked ? Founding.Kind.CHECKED_CHILD : Founding.Kind.CHILD, machine);
-        home.place(machine).filter(any -> isChecked && machine % 2 == 1).ifPresent(at -> leave(at, anyOf(CAMPERS)));
+        home.place(machine).filter(any -> isChecked && machine % 2 == 1).ifPresent(at -> {
+            KeyPair camper = anyOf(CAMPERS);
+            sides.stream().skip(1).forEach(child -> child.club().leavers().add(camper.publicKey()));
+            leave(at, camper);
+        });
     }
 
     private void leave(LabPeer at, KeyPair account) {

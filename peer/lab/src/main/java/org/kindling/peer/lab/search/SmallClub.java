@@ -43,6 +43,7 @@ final class SmallClub {
     private static final Duration WEEKS = Duration.ofDays(21);
 
     private final Founding founding;
+    private final Set<PublicKey> leavers = new HashSet<>();
     private final NetworkSpec spec;
     private final Simulation simulation;
     private final InvariantChecker invariants;
@@ -348,5 +349,10 @@ final class SmallClub {
 
     List<String> log() {
         return log;
+    }
+
+    /** Of a checked child: the accounts whose owners have asked its parent for their whole balances. */
+    Set<PublicKey> leavers() {
+        return leavers;
     }
 }

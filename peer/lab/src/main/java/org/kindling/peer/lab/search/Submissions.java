@@ -153,6 +153,10 @@ final class Submissions implements StepListener {
                     case CONFLICTING_TRANSACTION -> body.nonce() != next || isExpired || isOvertaken(one);
                     case TRANSACTION_EXPIRED -> isExpired;
                     case CHILD_ENDED -> true;
+                    // Leaving a checked child withdraws the balance, also ahead of a waiting payment.
+                    case BALANCE_TOO_LOW ->
+                        !Payloads.isTransfer(one.transaction())
+                                || club.leavers().contains(body.sender());
                     default -> !Payloads.isTransfer(one.transaction());
                 })
                 .orElseGet(() -> view.waiting(one.transaction().id()).isPresent()

@@ -165,6 +165,12 @@ final class SmallClubsStory {
     }
 
     @Test
+    @Tag("processes")
+    void aPaymentMayFailBecauseItsPayerLeavesTheChild() {
+        expectNoFinding(Stream.of(ClubSearch.random(12, List.of(1, 2, 3, 4), RULES, 8_200_241)));
+    }
+
+    @Test
     void aMemberThatABranchHasRemovedGetsOnlyTheEvidenceOfAConflict() {
         expectNoFinding(Stream.of(history(3, Voting.Stall.WAIT, 1, "sleep:3 split remove:3 exclude")));
     }

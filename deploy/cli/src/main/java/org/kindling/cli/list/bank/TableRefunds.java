@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
 import org.kindling.cli.list.bank.BankFile.Doubt;
 import org.kindling.cli.list.csv.Table;
 
-/** Finds the credits of a table that may give back what the club has paid, and so are nobody's deposit. */
+/** Finds the credits of a table that may give back what the club has paid, and would then be no deposits. */
 final class TableRefunds {
     private static final int DAYS_MAX = 60;
     private static final Pattern CARD_NUMBER = Pattern.compile("\\d{4}[\\d -]{0,4}[*xX][*xX -]{4,12}\\d{4}");

@@ -419,14 +419,16 @@ public final class MoveCommand implements Runnable {
                                                 validators.stream()
                                                         .map(roster::label)
                                                         .toList())));
+        String data =
+                peer.directory().map(own -> " --data " + ShellWord.of(own)).orElse("");
         printer.message("The keys of the administrators are still only here. For commands that need them, start this"
-                + " peer again: kindling peer"
-                + peer.directory().map(data -> " --data " + ShellWord.of(data)).orElse(""));
+                + " peer again: kindling peer" + data);
         WalletsAnswer wallets = peer.read(PeerRoutes.WALLETS);
         if (!wallets.urls().isEmpty()) {
             printer.message("Wallets are served at " + String.join(", ", wallets.urls())
-                    + ". A page of this computer opens only while it is on; docs/server.md tells how members move"
-                    + " their wallets.");
+                    + ". A page of this computer opens only while it is on, so members move their wallets: More, Move"
+                    + " this wallet. Afterwards, to end that page with the next start of this peer: kindling options --forget public-listen"
+                    + data);
         }
     }
 

@@ -144,7 +144,7 @@ public final class Kindling implements AutoCloseable {
     }
 
     /** Waits until the command ends. */
-    Said end() throws Exception {
+    public Said end() throws Exception {
         if (!process.waitFor(PATIENCE_SECONDS, TimeUnit.SECONDS)) {
             process.destroyForcibly().waitFor();
             throw new IOException("'" + line + "' did not end; it said: " + Files.readString(err));

@@ -29,7 +29,7 @@ import picocli.CommandLine.Model.OptionSpec;
  * What equal commands have in common: their name, their signers, and the arguments that say what is to be done.
  *
  * @param wallet the file of the first key among the arguments
- * @param isKnown false if what is to be sent comes through a pipe
+ * @param isKnown false if what is to be sent comes through a pipe, and the command is no {@link PipeReader}
  */
 record Meaning(Hash hash, Optional<Path> wallet, boolean isKnown) {
     /** Arguments whose content says what is sent. Sending the same content again pays nothing twice. */
@@ -83,7 +83,10 @@ record Meaning(Hash hash, Optional<Path> wallet, boolean isKnown) {
             boolean isPath = List.of(argument.auxiliaryTypes()).contains(Path.class);
             for (String value : values(argument, command)) {
                 if (CONTENT.matcher(command.qualifiedName() + " " + name).matches()) {
-                    Optional<String> content = content(value, name.equals("--notarize") || name.equals("--notarise"));
+                    Optional<String> content = content(value, name.equals("--notarize") || name.equals("--notarise"))
+                            .or(() -> command.userObject() instanceof PipeReader reader
+                                    ? reader.readPipe().map(Hash::hex)
+                                    : Optional.empty());
                     contents.add(content);
                     text.append('\0').append(name).append('=').append(content.orElse(""));
                 } else {

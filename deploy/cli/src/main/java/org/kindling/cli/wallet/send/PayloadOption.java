@@ -50,6 +50,11 @@ final class PayloadOption {
 
     private @Nullable Payload fromFile;
 
+    private @Nullable Hash fileHash;
+
+    /** Of {@link #readAhead}: a pipe would fail differently the second time. */
+    private @Nullable CommandFailed failure;
+
     /** After {@link #readFile}. */
     Optional<Payload> fromFile() {
         return Optional.ofNullable(fromFile);
@@ -74,14 +79,33 @@ final class PayloadOption {
      * locked, because a file may be invalid or take minutes.
      */
     void readFile(Optional<String> reference) {
+        if (failure != null) {
+            throw failure;
+        }
+        if (fromFile != null) {
+            return;
+        }
         if (reference.isPresent() && (inscribed != null || notarized != null)) {
             throw new CommandFailed(ExitCode.USAGE, "--reference says what a payment is for; use it with --to");
         }
         if (inscribed != null) {
-            fromFile = new Payload.Inscription(Bytes.wrap(read(inscribed)));
+            byte[] content = read(inscribed);
+            fileHash = Hash.sha256(content);
+            fromFile = new Payload.Inscription(Bytes.wrap(content));
         } else if (notarized != null) {
-            fromFile = new Payload.Notarisation(TransactionArgument.hashOf(notarized));
+            fileHash = TransactionArgument.hashOf(notarized);
+            fromFile = new Payload.Notarisation(fileHash);
         }
+    }
+
+    /** Returns the hash of the file, and leaves a failure to {@link #readFile}. */
+    Optional<Hash> readAhead(Optional<String> reference) {
+        try {
+            readFile(reference);
+        } catch (CommandFailed e) {
+            failure = e;
+        }
+        return Optional.ofNullable(fileHash);
     }
 
     /**

@@ -134,7 +134,7 @@ public final class WalletCosignCommand implements Runnable {
     }
 
     /** Files that are begun together have one nonce. A cancellation names what it replaces. */
-    private static boolean hasRival(PeerClient client, TransactionBody body) throws IOException {
+    static boolean hasRival(PeerClient client, TransactionBody body) throws IOException {
         AccountAnswer account = client.account(Address.of(body.sender()));
         return account.nonce() <= body.nonce()
                 && body.nonce() < account.nextNonce()

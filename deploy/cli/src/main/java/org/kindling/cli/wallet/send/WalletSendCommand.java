@@ -32,6 +32,7 @@ import org.kindling.cli.transaction.IdOption;
 import org.kindling.cli.transaction.PurposeOption;
 import org.kindling.cli.transaction.Sender;
 import org.kindling.cli.transaction.Sending;
+import org.kindling.cli.transaction.journal.PipeReader;
 import org.kindling.client.PeerClient;
 import org.kindling.client.Receipt;
 import org.kindling.client.TransactionSigner;
@@ -76,7 +77,7 @@ import picocli.CommandLine.Option;
             "  kindling wallet send alice.wallet --inscribe note.txt --data me",
             "  kindling wallet send me --notarize a.pdf --data me      in a private network: signed by the peer itself"
         })
-public final class WalletSendCommand implements Runnable, IgnoredOption.Source {
+public final class WalletSendCommand implements Runnable, IgnoredOption.Source, PipeReader {
     @Mixin
     private ActorOption actor;
 
@@ -152,11 +153,16 @@ public final class WalletSendCommand implements Runnable, IgnoredOption.Source {
             sendApart(plan);
             return;
         }
-        // A large file or a pipe may have another content than in the first run.
+        // A file may have changed since its journal was sought.
         Payload payload = content.fromFile().orElse(plan.get(0));
         if (!cosign.passesOn(sender(UnaryOperator.identity()), payload, dispatch.printer())) {
             send(payload);
         }
+    }
+
+    @Override
+    public Optional<Hash> readPipe() {
+        return content.readAhead(reference.text());
     }
 
     private Wallet payer() {

@@ -66,7 +66,16 @@ public final class WalletSubmitCommand implements Runnable {
 
     private Receipt submit(SignedFile signed) {
         try {
-            return Sender.submit(peer.query(client -> choose(signed, client)), peer);
+            SignedPayload chosen = peer.query(client -> choose(signed, client));
+            boolean hasRival = peer.query(client ->
+                    WalletCosignCommand.hasRival(client, chosen.transaction().body()));
+            Receipt receipt = Sender.submit(chosen, peer);
+            if (hasRival) {
+                printer.message("warning: this replaces a waiting transaction with the nonce "
+                        + chosen.transaction().body().nonce()
+                        + "; only one of them becomes final, as 'kindling wallet history' will show");
+            }
+            return receipt;
         } catch (CommandFailed e) {
             if (Sending.refusal(e)
                     .filter(refused -> WRONG_EXPIRY.contains(refused.fault()))

@@ -116,6 +116,30 @@ final class ContinuationIT {
         assertPaid(3);
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"--notarize", "--inscribe"})
+    @Tag("processes")
+    void aPipeIsKnownByItsContent(String option) throws Exception {
+        Kindling.Said lost =
+                piped("minutes", option, gateway.with(Fate.ANSWER_LOST).options());
+        String first = gateway.forwarded().iterator().next().hex();
+        assertThat(lost.err()).contains("the same command continues this one");
+
+        assertThat(piped("agenda", option, " --data me").out().strip())
+                .hasSize(64)
+                .isNotEqualTo(first);
+        assertThat(piped("minutes", option, " --data me").out().strip()).isEqualTo(first);
+        assertPaid(0);
+    }
+
+    private Kindling.Said piped(String text, String option, String peer) throws Exception {
+        String line = "wallet send anna.wallet " + option + " /dev/stdin" + peer.replace("~/", "");
+        List<String> shell = List.of("bash", "-c", "echo " + text + " | \"$@\"", "bash");
+        try (Kindling process = Kindling.start(shell, club.directory(), line.split(" ", -1))) {
+            return process.end();
+        }
+    }
+
     @Test
     void onlyACommandWithoutAnEarlierRunIsNotMade() throws IOException {
         String first = interrupted(Fate.ANSWER_LOST, "");
@@ -463,7 +487,28 @@ final class ContinuationIT {
                     lost$ wallet cancel ~/anna.wallet %s --account treasury --save ~/third
                     lost$ wallet cosign ~/ben.wallet ~/third
                     """, forced);
+            assertASignedFileSaysThatItReplaces(other);
         }
+    }
+
+    private static void assertASignedFileSaysThatItReplaces(TestNetwork stalled) throws IOException {
+        String sign = "wallet sign ~/cleo.wallet --network ~/club --nonce "
+                + stalled.peer("lost")
+                        .run("wallet balance Cleo --json")
+                        .json()
+                        .path("nextNonce")
+                        .asLong();
+        stalled.run(sign + " --notarize ~/first --valid-for 2d --save ~/first.tx")
+                .text();
+        stalled.run(sign + " --notarize ~/second --valid-for 1d --save ~/second.tx")
+                .text();
+
+        assertThat(Stream.of("first", "first", "second"))
+                .map(name -> stalled.peer("lost")
+                        .run("wallet submit ~/" + name + ".tx")
+                        .err()
+                        .contains("this replaces"))
+                .containsExactly(false, false, true);
     }
 
     private static void assertCancellingEndsACallWithAnId(TestNetwork stalled) throws IOException {

@@ -43,7 +43,7 @@ final class ClubGuideIT {
                 .replace("prove contract.pdf", "prove contract.pdf --proof contract.pdf.proof")
                 .placeholder("LINK", "(http://\\S+#\\S+)")
                 .placeholder("ID", "\\b([0-9a-f]{64})\\b")
-                .placeholder("REQUEST", "(?m)(?:^|request (?:pay \\S+ )?)([0-9a-f]{8,})\\b")
+                .placeholder("REQUEST", "(?m)(?:^|order |request (?:pay \\S+ )?)([0-9a-f]{8,})\\b")
                 .placeholder("FINGERPRINT", "fingerprint\\W+([0-9a-f]{64})")
                 .placeholder("CHEQUE", "(?m)^(\\S{80,})$")
                 .placeholder("TEXT", "(?m)^(\\S{80,})$")
@@ -81,6 +81,10 @@ final class ClubGuideIT {
         manual.play("files.md", "Remove");
         manual.play("members.md", "Listing, renaming and removing", "Appointing validators");
         manual.stop("dora");
+        manual.play("members.md", "A new secret");
+        admit("Finn", "club", "");
+        manual.run("treasury deposit club/founder.wallet --to Finn=8 --reference cash");
+        manual.play("books.md", "Standing orders", "A member leaves");
         admit("Bar", "club", "");
         manual.play("tabs.md");
     }
@@ -94,7 +98,6 @@ final class ClubGuideIT {
                         () -> Patience.until("both sides are open", () -> isOpen("") && isOpen(" --data boathouse")))
                 .before("--to Ben=8", () -> admit("Ben", "camp", " --data camp/data"))
                 .play("partners.md");
-        manual.run("child end camp club/founder.wallet --wait final");
         manual.stop("boathouse");
         manual.stop("camp/data");
     }

@@ -20,7 +20,7 @@ import java.util.stream.Stream;
  *
  * @param outputLine index of the page's line after the command
  */
-record ManualStep(String command, List<String> output, int outputLine, int indent) {
+public record ManualStep(String command, List<String> output, int outputLine, int indent) {
     static final Path DOCS = Path.of("../../docs");
 
     private static final Pattern EXIT_CODE = Pattern.compile("#.*exit code (\\d)");
@@ -33,7 +33,7 @@ record ManualStep(String command, List<String> output, int outputLine, int inden
             "\\d+(?= deep)"));
 
     /** The first command of a page that contains this text, for a test that runs it in its own way. */
-    static ManualStep find(String page, String text) throws IOException {
+    public static ManualStep find(String page, String text) throws IOException {
         return read(page).stream()
                 .filter(step -> step.command().contains(text))
                 .findFirst()
@@ -78,7 +78,7 @@ record ManualStep(String command, List<String> output, int outputLine, int inden
         return comment.find() ? Integer.parseInt(comment.group(1)) : 0;
     }
 
-    void assertPrinted(String printed) {
+    public void assertPrinted(String printed) {
         assertThat(missingIn(printed))
                 .as("lines of the manual that '%s' has not printed; it printed%n%s", command, printed)
                 .isEmpty();

@@ -50,6 +50,20 @@ final class NetworkGuideIT {
     }
 
     @Test
+    void anUpgradeAndThenTheLossOfAnAdministratorsKey() throws Exception {
+        manual.run("init club --unit EUR --rules 3");
+        manual.play("rules.md", "Upgrading a network");
+        manual.play("members.md", "Several administrators");
+    }
+
+    @Test
+    void theRecordsOfASeed() throws Exception {
+        manual.run("network create village --idle 1h --out village");
+        manual.run("peer --network village");
+        manual.play("seeds.md");
+    }
+
+    @Test
     void theTasksOfOperatorsAndProgrammers() throws Exception {
         String anna = foundWithAnna();
         String refund = InJvm.run(
@@ -65,7 +79,7 @@ final class NetworkGuideIT {
                 .replace("wallet balance", "wallet balance --data me");
         manual.play("tutorials.md", "A club with phones");
         requestsOfTheApi(anna, refund);
-        manual.play("once.md");
+        manual.play("once.md", "Payment ids");
         manual.play("topics.md");
         manual.play("configuration.md");
         manual.inProcess("tracker --data")

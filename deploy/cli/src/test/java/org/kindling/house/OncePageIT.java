@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.kindling.cli.ManualStep;
 import org.kindling.client.KindlingClient;
 import org.kindling.client.wallet.Wallet;
 import org.kindling.client.wallet.WalletFile;
@@ -80,6 +81,7 @@ final class OncePageIT {
             client.awaitFinal(client.pay(network.wallet(0), address, 1).id());
 
             assertThat(receipts).hasSize(1_000).startsWith(firstReceipt);
+            ManualStep.find("once.md", " Payout ").assertPrinted(String.join("\n", receipts));
             assertThat(client.balance(address)).isEqualTo(2_001);
             assertThat(java("Shop", data, address)
                             .inputReader(StandardCharsets.UTF_8)

@@ -18,6 +18,7 @@ import org.kindling.cli.transaction.journal.Continuation;
 import org.kindling.client.PeerClient;
 import org.kindling.client.Receipt;
 import org.kindling.client.SignedPayload;
+import org.kindling.client.http.ProblemException;
 import org.kindling.files.TextFile;
 import org.kindling.protocol.Fault;
 import org.kindling.protocol.MalformedException;
@@ -67,8 +68,7 @@ public final class WalletSubmitCommand implements Runnable {
     private Receipt submit(SignedFile signed) {
         try {
             SignedPayload chosen = peer.query(client -> choose(signed, client));
-            boolean hasRival = peer.query(client ->
-                    WalletCosignCommand.hasRival(client, chosen.transaction().body()));
+            boolean hasRival = peer.query(client -> hasKnownRival(client, chosen));
             Receipt receipt = Sender.submit(chosen, peer);
             if (hasRival) {
                 printer.message("warning: this replaces a waiting transaction with the nonce "
@@ -87,6 +87,15 @@ public final class WalletSubmitCommand implements Runnable {
                         e);
             }
             throw e;
+        }
+    }
+
+    /** A peer takes transactions before it tells of accounts, such as the inheritance of a fork. */
+    private static boolean hasKnownRival(PeerClient client, SignedPayload signed) throws IOException {
+        try {
+            return WalletCosignCommand.hasRival(client, signed.transaction().body());
+        } catch (ProblemException untold) {
+            return false;
         }
     }
 

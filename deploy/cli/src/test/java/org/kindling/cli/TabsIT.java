@@ -453,6 +453,9 @@ final class TabsIT {
                 """);
         club.shell("mv new.wallet.till newer.wallet.till");
         club.play("""
+                me$ tab settle ~/nils.wallet
+                exit: 4
+                err: has a till already … newer.wallet.till
                 me$ tab settle ~/newer.wallet --without-key
                 exit: 4
                 err: free-claims-used-up
@@ -463,6 +466,40 @@ final class TabsIT {
                 me$ wallet balance Nils
                 out: -1.00 EUR
                 """);
+    }
+
+    @Test
+    @Tag("processes")
+    void aTillIsFoundInAnotherFolderAndItsSuccessorTakesNoSettledCheque() throws Exception {
+        admit("Wanda", "Xaver=20");
+        club.shell("mkdir counter && cp -p wanda.wallet counter");
+        club.play("me$ tab open ~/xaver.wallet --with Wanda=10 --until %s", until);
+        assertThat(settleWithHome("counter/wanda.wallet").exitCode()).isZero();
+        String cheque = pay("xaver", "Wanda", "3");
+
+        club.play("""
+                $ tab accept ~/counter/wanda.wallet %s
+                $ wallet new ~/heir.wallet
+                me$ wallet set-keys ~/wanda.wallet --signer ~/heir.wallet --wait final
+                """, cheque);
+        assertThat(settleWithHome("heir.wallet").err()).contains("has a till already", "counter/wanda.wallet.till");
+        club.play("""
+                me$ tab settle ~/heir.wallet --store ~/elsewhere
+                err: settle it for the last time, and repeat this command
+                me$ tab settle ~/counter/wanda.wallet
+                out: received 3.00 EUR
+                me$ tab settle ~/heir.wallet --store ~/elsewhere
+                $ tab accept ~/heir.wallet %s --store ~/elsewhere
+                exit: 4
+                $ tab accept ~/heir.wallet %s --store ~/elsewhere
+                """, cheque, pay("xaver", "Wanda", "1"));
+    }
+
+    /** The commands of a transcript have no data directory of the user. */
+    private static Kindling.Said settleWithHome(String wallet) throws Exception {
+        try (Kindling command = InJvm.start(directory, "tab", "settle", wallet, "--data", "me")) {
+            return command.end();
+        }
     }
 
     @Test
@@ -484,7 +521,11 @@ final class TabsIT {
                     .ok();
         }
 
+        club.shell("cp -p rolf.wallet rolf-next.wallet");
         club.play("""
+                fork$ tab settle ~/rolf-next.wallet --without-key
+                exit: 4
+                err: has a till already
                 fork$ tab settle ~/rolf.wallet --without-key
                 out: received 2.00 EUR from Pia
                 $ tab accept ~/rolf.wallet %s

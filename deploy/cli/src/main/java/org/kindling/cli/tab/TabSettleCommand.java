@@ -190,15 +190,14 @@ final class TabSettleCommand implements Runnable {
         }
         Optional<Till> existing = wallet.existingTill();
         PublicKey payee = account.firstKey(club, wallet, existing);
-        boolean hasOtherKey = !payee.equals(wallet.publicKey());
-        if (existing.isEmpty() && hasOtherKey) {
-            wallet.requireNoOtherTill(Address.of(payee), club.network().id());
+        if (existing.isEmpty()) {
+            wallet.requireNoOtherTill(Address.of(payee), club.network(), peer);
         }
         Till till = wallet.till(Address.of(payee)).withUnsettledMax(age);
         if (existing.isEmpty()) {
             printer.message("the till of " + club.name(payee) + " is '" + wallet.tillFile() + "'; use no second till"
                     + " for this account, not even on a phone: each would accept the same cheque"
-                    + (hasOtherKey ? "; if an earlier wallet has one, put its file in the place of this one" : ""));
+                    + "; if there is one, settle it for the last time, and repeat this command before the first sale");
         }
         TabWords.refresh(till, club, peer);
         Tabs keyless = TabAccount.tabs(peer).withTimeout(Duration.ofSeconds(timeoutSeconds));

@@ -2,19 +2,22 @@ package org.kindling.cli.tab;
 
 import java.io.IOException;
 import java.nio.channels.FileChannel;
-import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.Comparator;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.kindling.api.chain.NetworkAnswer;
+import org.kindling.cli.option.PeerOption;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.ExitCode;
 import org.kindling.cli.support.ShellWord;
 import org.kindling.client.tab.ChequeBook;
 import org.kindling.client.tab.ChequeRefused;
+import org.kindling.client.tab.HeldTab;
 import org.kindling.client.tab.Till;
 import org.kindling.client.wallet.NodeKey;
 import org.kindling.client.wallet.WalletFile;
@@ -23,8 +26,11 @@ import org.kindling.files.NodeKeyFile;
 import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.identity.NetworkId;
 import org.kindling.protocol.ledger.Address;
+import org.kindling.protocol.proof.Charter;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
 
 /** A wallet with its cheque book and its till, which lie beside its file. */
 final class TabWallet {
@@ -41,6 +47,9 @@ final class TabWallet {
             paramLabel = "PATH",
             description = "The cheque book is PATH.cheques, and the till PATH.till (default: the wallet file).")
     private @Nullable Path store;
+
+    @Spec(Spec.Target.MIXEE)
+    private CommandSpec command;
 
     /** Work with a store. */
     interface Work<T> {
@@ -90,7 +99,9 @@ final class TabWallet {
     }
 
     Optional<Till> existingTill() {
-        return existing(() -> Till.open(path(TILL)));
+        Optional<Till> till = existing(() -> Till.open(path(TILL)));
+        till.ifPresent(any -> new TillFolders(command).remember(tillFile()));
+        return till;
     }
 
     private static <T> Optional<T> existing(Work<T> opening) {
@@ -128,40 +139,43 @@ final class TabWallet {
 
     Till till(Address payee) {
         requireOf(existingTill().map(Till::account).orElse(payee), payee);
+        new TillFolders(command).remember(tillFile());
         return stored(() -> Till.open(path(TILL), payee));
     }
 
     /**
-     * Refuses a new till beside one that another wallet has for this account, as after a change of keys. Rationale: it
-     * would accept the unsettled cheques of that one again.
+     * Refuses a new till if another wallet has one for this account, as after a change of keys. Rationale: it would
+     * accept the unsettled cheques of that one again.
      */
-    void requireNoOtherTill(Address payee, NetworkId network) {
-        Optional<Path> other = store != null
-                ? Optional.empty()
-                : stored(() -> {
-                    try (Stream<Path> beside = Files.list(tillFile().resolveSibling("."))) {
-                        return beside.filter(each -> each.toString().endsWith(TILL) && isOf(each, payee, network))
-                                .map(Path::normalize)
-                                .sorted()
-                                .findFirst();
-                    }
-                });
+    void requireNoOtherTill(Address payee, NetworkAnswer network, PeerOption peer) {
+        if (store != null) {
+            return;
+        }
+        Stream<Path> near = Stream.concat(
+                Stream.of(TillFolders.of(tillFile()), Path.of("").toAbsolutePath()), peer.directory().stream());
+        Optional<Path> other = new TillFolders(command)
+                .find(near, TILL)
+                .filter(each -> isOf(each, payee, network))
+                .max(Comparator.comparingLong(each -> each.toFile().lastModified()));
         if (other.isPresent()) {
             throw new CommandFailed(
                             ExitCode.REFUSED,
-                            "the account has a till already, and a second one would accept its cheques again; stop the commands that use it, and run: mv "
+                            "the account has a till already, and a second one would accept its cheques again; use the"
+                                    + " wallet of that till, or stop the commands that use it, and run: mv "
                                     + ShellWord.of(other.get()) + " " + ShellWord.of(tillFile()))
                     .because(SECOND_TILL);
         }
     }
 
-    private static boolean isOf(Path file, Address payee, NetworkId network) {
+    /** The cheques of open tabs stay good in a fork. */
+    private static boolean isOf(Path file, Address payee, NetworkAnswer network) {
         try {
             Till till = Till.open(file);
-            return till.account().equals(payee)
-                    && till.charter()
-                            .filter(own -> own.network().equals(network))
-                            .isPresent();
+            Optional<NetworkId> own = till.charter().map(Charter::network);
+            boolean isInherited = own.isPresent()
+                    && own.equals(network.forkOf().map(origin -> origin.network()))
+                    && till.tabs().stream().anyMatch(HeldTab::isOpen);
+            return till.account().equals(payee) && (isInherited || own.equals(Optional.of(network.id())));
         } catch (IOException unreadable) {
             return false;
         }

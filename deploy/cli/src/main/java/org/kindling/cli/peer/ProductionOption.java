@@ -259,7 +259,7 @@ public final class ProductionOption {
         if (validator == null && rules.membership().isOn()) {
             return "validator "
                     + (status.stake().isZero()
-                            ? "no; administrators appoint validators: kindling member promote"
+                            ? "no, as far as this peer has the ledger; administrators appoint validators: kindling member promote"
                             : "yes, appointed by the administrators");
         }
         if (validator == null) {

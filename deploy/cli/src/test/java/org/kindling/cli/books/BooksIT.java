@@ -100,6 +100,7 @@ final class BooksIT {
         club.play("""
                 me$ dues list
                 out: Ben … not agreed … 12.00 EUR … Cleo … not paid … 8.00 EUR … Anna … agreed … 20.00 EUR are due from 2
+                err: agreed dues wait for money
                 me$ dues remind
                 out: Hello Ben … 12.00 EUR are due … Please agree … Hello Cleo … 8.00 EUR are due … pay some in
                 no out: Anna

@@ -18,7 +18,7 @@ public final class SpecUnavailableException extends Exception {
     private static final String ASK_AN_ADMINISTRATOR =
             "either none of them is up, or the invitation is used up, expired or withdrawn, or older than the"
                     + " network's latest secret, or lacks approvals, as after a change of rules or signers;"
-                    + " ask an administrator for a new invitation";
+                    + " ask an administrator for a new invitation, or, if this key was removed, for: kindling member promote";
 
     /** What suggests that the peers are behind NAT. */
     enum Nat {

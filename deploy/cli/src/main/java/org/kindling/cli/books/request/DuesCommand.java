@@ -52,6 +52,8 @@ public final class DuesCommand {
             footerHeading = "%nExample:%n",
             footer = "  kindling dues list --data me")
     static final class ListDues implements Runnable {
+        private static final String NOT_PAID = "not paid";
+
         @Mixin
         private Printer printer;
 
@@ -94,6 +96,12 @@ public final class DuesCommand {
                     late == 0
                             ? "no dues are in arrears"
                             : club.text(arrears) + " are due from " + Count.of(late, "member"));
+            if (rows.stream()
+                    .flatMap(row -> row.dues().stream())
+                    .anyMatch(order -> order.months() > 0 && state(order).equals(NOT_PAID))) {
+                printer.message("agreed dues wait for money, and for up to three days while a member's computer is"
+                        + " off, because it may hold a stop");
+            }
         }
 
         private static Row row(Dues dues, PublicKey payer) {
@@ -145,8 +153,8 @@ public final class DuesCommand {
 
         private static String state(RequestAnswer order) {
             return switch (order.state()) {
-                case OPEN, OVERDUE -> order.months() > 0 ? "not agreed" : "not paid";
-                case ACTIVE -> order.isPayable() ? "needs consent" : order.arrears() > 0 ? "not paid" : "agreed";
+                case OPEN, OVERDUE -> order.months() > 0 ? "not agreed" : NOT_PAID;
+                case ACTIVE -> order.isPayable() ? "needs consent" : order.arrears() > 0 ? NOT_PAID : "agreed";
                 case STOPPED, PAID, DECLINED, WITHDRAWN, UNKNOWN -> Slug.of(order.state());
             };
         }

@@ -61,6 +61,8 @@
     <mapdb.version>3.1.0</mapdb.version>
     <micrometer.version>1.18.1</micrometer.version>
     <micronaut.version>4.10.26</micronaut.version>
+    <!-- The one that this Micronaut uses. -->
+    <reactor.version>3.7.12</reactor.version>
     <netty.version>4.2.22.Final</netty.version>
     <picocli.version>4.7.7</picocli.version>
     <protobuf.version>4.36.2</protobuf.version>

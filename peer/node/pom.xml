@@ -89,6 +89,12 @@
       <artifactId>micronaut-http-client</artifactId>
     </dependency>
     <dependency>
+      <!-- Micronaut brings it only for running; javac 25 needs it to read the annotations of the client. -->
+      <groupId>io.projectreactor</groupId>
+      <artifactId>reactor-core</artifactId>
+      <version>${reactor.version}</version>
+    </dependency>
+    <dependency>
       <groupId>org.jmdns</groupId>
       <artifactId>jmdns</artifactId>
     </dependency>

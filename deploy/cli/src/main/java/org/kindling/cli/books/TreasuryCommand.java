@@ -90,7 +90,7 @@ public final class TreasuryCommand implements Runnable {
                 .filter(key ->
                         club.isBarred(key, treasury.key()) && !club.state().isReplaced(key))
                 .forEach(key -> printer.message("warning: " + club.names(List.of(key)) + " cannot sign, because that"
-                        + " key belongs to a removed member; to admit it: kindling member promote "
+                        + " key belongs to a removed member; unless it is lost or stolen, admit it: kindling member promote "
                         + barring(club, key).hex()
                         + " --role member --admin-key FILE"));
         if (printer.isJson()) {

@@ -141,7 +141,10 @@ final class PayloadOption {
             if (content.length == 0 || content.length > Payload.Inscription.BYTES_MAX) {
                 throw new CommandFailed(
                         ExitCode.USAGE,
-                        "'" + file + "' has " + (content.length == 0 ? 0 : Math.max(content.length, Files.size(file)))
+                        "'" + file + "' has "
+                                + (content.length == 0 || Files.isRegularFile(file)
+                                        ? Files.size(file)
+                                        : "at least " + content.length)
                                 + " bytes; an inscription has 1 to " + Payload.Inscription.BYTES_MAX
                                 + ". For a larger file, store its hash with --notarize");
             }

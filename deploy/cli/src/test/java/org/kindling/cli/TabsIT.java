@@ -470,7 +470,7 @@ final class TabsIT {
 
     @Test
     @Tag("processes")
-    void aTillIsFoundInAnotherFolderAndItsSuccessorTakesNoSettledCheque() throws Exception {
+    void aTillIsFoundInAnotherFolderAndNoChequeBuysTwice() throws Exception {
         admit("Wanda", "Xaver=20");
         club.shell("mkdir counter && cp -p wanda.wallet counter");
         club.play("me$ tab open ~/xaver.wallet --with Wanda=10 --until %s", until);
@@ -480,12 +480,13 @@ final class TabsIT {
         club.play("""
                 $ tab accept ~/counter/wanda.wallet %s
                 $ wallet new ~/heir.wallet
-                me$ wallet set-keys ~/wanda.wallet --signer ~/heir.wallet --wait final
+                me$ wallet set-keys ~/counter/wanda.wallet --signer ~/heir.wallet --wait final
+                err: this wallet has the till
                 """, cheque);
         assertThat(settleWithHome("heir.wallet").err()).contains("has a till already", "counter/wanda.wallet.till");
         club.play("""
                 me$ tab settle ~/heir.wallet --store ~/elsewhere
-                err: settle it for the last time, and repeat this command
+                err: settle and delete it, and repeat this command
                 me$ tab settle ~/counter/wanda.wallet
                 out: received 3.00 EUR
                 me$ tab settle ~/heir.wallet --store ~/elsewhere
@@ -493,6 +494,14 @@ final class TabsIT {
                 exit: 4
                 $ tab accept ~/heir.wallet %s --store ~/elsewhere
                 """, cheque, pay("xaver", "Wanda", "1"));
+
+        club.shell("cp -p counter/wanda.wallet.till .");
+        String third = pay("xaver", "Wanda", "2");
+        club.play("""
+                $ tab accept ~/heir.wallet %s --store ~/elsewhere
+                $ tab accept ~/wanda.wallet %s
+                exit: 4
+                """, third, third);
     }
 
     /** The commands of a transcript have no data directory of the user. */

@@ -197,7 +197,7 @@ final class TabSettleCommand implements Runnable {
         if (existing.isEmpty()) {
             printer.message("the till of " + club.name(payee) + " is '" + wallet.tillFile() + "'; use no second till"
                     + " for this account, not even on a phone: each would accept the same cheque"
-                    + "; if there is one, settle it for the last time, and repeat this command before the first sale");
+                    + "; if there is one, settle and delete it, and repeat this command before the first sale");
         }
         TabWords.refresh(till, club, peer);
         Tabs keyless = TabAccount.tabs(peer).withTimeout(Duration.ofSeconds(timeoutSeconds));

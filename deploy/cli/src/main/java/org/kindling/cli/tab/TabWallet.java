@@ -6,6 +6,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -15,6 +16,7 @@ import org.kindling.cli.option.PeerOption;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.ExitCode;
 import org.kindling.cli.support.ShellWord;
+import org.kindling.cli.wallet.send.TillFolders;
 import org.kindling.client.tab.ChequeBook;
 import org.kindling.client.tab.ChequeRefused;
 import org.kindling.client.tab.HeldTab;
@@ -37,7 +39,7 @@ final class TabWallet {
     static final String SECOND_TILL = "second-till";
 
     private static final String CHEQUE_BOOK = ".cheques";
-    private static final String TILL = ".till";
+    private static final String TILL = TillFolders.SUFFIX;
 
     @Parameters(index = "0", paramLabel = "WALLET", description = "Wallet file, or the data directory of a peer.")
     private Path file;
@@ -154,14 +156,14 @@ final class TabWallet {
         Stream<Path> near = Stream.concat(
                 Stream.of(TillFolders.of(tillFile()), Path.of("").toAbsolutePath()), peer.directory().stream());
         Optional<Path> other = new TillFolders(command)
-                .find(near, TILL)
+                .find(near)
                 .filter(each -> isOf(each, payee, network))
                 .max(Comparator.comparingLong(each -> each.toFile().lastModified()));
         if (other.isPresent()) {
             throw new CommandFailed(
                             ExitCode.REFUSED,
                             "the account has a till already, and a second one would accept its cheques again; use the"
-                                    + " wallet of that till, or stop the commands that use it, and run: mv "
+                                    + " wallet of that till, or stop the commands that use it, move it, and repeat this command before the next sale: mv "
                                     + ShellWord.of(other.get()) + " " + ShellWord.of(tillFile()))
                     .because(SECOND_TILL);
         }
@@ -176,6 +178,24 @@ final class TabWallet {
                     && own.equals(network.forkOf().map(origin -> origin.network()))
                     && till.tabs().stream().anyMatch(HeldTab::isOpen);
             return till.account().equals(payee) && (isInherited || own.equals(Optional.of(network.id())));
+        } catch (IOException unreadable) {
+            return false;
+        }
+    }
+
+    /** The other files of this user that are tills of the same account and network, such as copies. */
+    List<Path> twinsOf(Till till) {
+        Path own = tillFile().toAbsolutePath().normalize();
+        return new TillFolders(command)
+                .find(Stream.of(TillFolders.of(own)))
+                .filter(each -> !each.equals(own) && isTwin(each, till))
+                .toList();
+    }
+
+    private static boolean isTwin(Path file, Till till) {
+        try {
+            Till other = Till.open(file);
+            return other.account().equals(till.account()) && other.charter().equals(till.charter());
         } catch (IOException unreadable) {
             return false;
         }

@@ -135,6 +135,10 @@ final class KeyChange {
         Printer printer = dispatch.printer();
         AccountKeys chosen = payload.keys();
         Sender sender = dispatch.sender(actor.wallet().file(), signer);
+        new TillFolders(dispatch.peer().command())
+                .rememberOf(actor.wallet().file())
+                .ifPresent(till -> printer.message("this wallet has the till '" + till
+                        + "'; if another wallet is to accept the cheques, move that file to WALLET.till"));
         if (!cosign.passesOn(sender, payload, printer)) {
             Receipt receipt = sender.send(payload);
             printer.message(

@@ -1,4 +1,4 @@
-package org.kindling.cli.tab;
+package org.kindling.cli.wallet.send;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -8,23 +8,26 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.kindling.cli.settings.Settings;
+import org.kindling.client.wallet.NodeKey;
 import org.kindling.files.PrivateFiles;
 import org.kindling.protocol.crypto.Hash;
 import picocli.CommandLine.Model.CommandSpec;
 
 /** The folders in which this user has used a till, so that another wallet of its account finds it. One file each. */
-final class TillFolders {
+public final class TillFolders {
+    public static final String SUFFIX = ".till";
+
     private final Optional<Path> home;
 
-    TillFolders(CommandSpec command) {
+    public TillFolders(CommandSpec command) {
         home = Settings.of(command).defaultDirectory().map(peer -> peer.resolveSibling("tills"));
     }
 
-    static Path of(Path file) {
+    public static Path of(Path file) {
         return file.toAbsolutePath().resolveSibling(".").normalize();
     }
 
-    void remember(Path till) {
+    public void remember(Path till) {
         if (home.isEmpty()) {
             return;
         }
@@ -40,12 +43,24 @@ final class TillFolders {
         }
     }
 
-    /** The files with this suffix in these folders, and then in the remembered ones. */
-    Stream<Path> find(Stream<Path> folders, String suffix) {
+    /** Remembers the till of a wallet, if it has one. */
+    Optional<Path> rememberOf(Path wallet) {
+        try {
+            Optional<Path> till = Optional.of(Path.of(NodeKey.file(wallet).toRealPath() + SUFFIX))
+                    .filter(Files::exists);
+            till.ifPresent(this::remember);
+            return till;
+        } catch (IOException noFile) {
+            return Optional.empty();
+        }
+    }
+
+    /** The tills in these folders, and then in the remembered ones. */
+    public Stream<Path> find(Stream<Path> folders) {
         return Stream.concat(folders, home.stream().flatMap(TillFolders::list).flatMap(TillFolders::target))
                 .distinct()
                 .flatMap(TillFolders::list)
-                .filter(file -> file.toString().endsWith(suffix) && Files.isRegularFile(file));
+                .filter(file -> file.toString().endsWith(SUFFIX) && Files.isRegularFile(file));
     }
 
     private static Stream<Path> target(Path pointer) {

@@ -18,6 +18,7 @@ import org.kindling.peer.boundary.PeerView;
 import org.kindling.peer.boundary.Remedy;
 import org.kindling.peer.boundary.Voter;
 import org.kindling.peer.core.chain.entry.StateView;
+import org.kindling.peer.core.voting.Rejoining;
 import org.kindling.peer.lab.engine.LabPeer;
 import org.kindling.protocol.Slug;
 import org.kindling.protocol.crypto.PublicKey;
@@ -315,17 +316,19 @@ final class ClubOperator {
         return view.ownValidator().silentUntilMillis() == 0 && !(isBeyond && finals.hasDiverged());
     }
 
-    /** The side with more machines goes on. */
+    /** The side with more machines goes on, unless the command refuses that. */
     private Outcome rejoin() {
         if (!finals.hasDiverged()) {
             club.fail(ClubProperty.CONFLICT_REPORTED, "a peer reports a conflict that does not exist");
         }
         LabPeer kept = Collections.min(
                 club.machines(),
-                Comparator.comparingInt(
-                        (LabPeer machine) -> opponentsOf(machine).isEmpty()
-                                ? Integer.MAX_VALUE
-                                : opponentsOf(machine).size()));
+                Comparator.comparing((LabPeer machine) -> opponentsOf(machine).isEmpty())
+                        .thenComparing(this::isRejoinRefused)
+                        .thenComparingInt(machine -> opponentsOf(machine).size()));
+        if (isRejoinRefused(kept)) {
+            club.fail(ClubProperty.ADVICE, "'network rejoin' refuses every direction");
+        }
         List<LabPeer> others = opponentsOf(kept);
         List<Block> blocks = SmallClub.blocksOf(view(kept));
         Checkpoint last = view(kept).finalInBlocks();
@@ -339,6 +342,13 @@ final class ClubOperator {
         }
         club.heal();
         return Outcome.DONE;
+    }
+
+    private boolean isRejoinRefused(LabPeer kept) {
+        return opponentsOf(kept).stream()
+                .map(machine -> view(machine))
+                .anyMatch(here -> Rejoining.wouldStall(
+                        here.ownValidator().key(), here.ownValidator().signed(), here, view(kept)));
     }
 
     /** Only the first of these machines has rejoined, and the other side is off. */

@@ -3,6 +3,7 @@ package org.kindling.peer.lab.search;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -12,6 +13,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.kindling.peer.boundary.Instruction;
+import org.kindling.peer.boundary.PeerView;
+import org.kindling.peer.core.voting.Rejoining;
 import org.kindling.peer.lab.engine.LabPeer;
 import org.kindling.peer.lab.engine.Simulation;
 import org.kindling.peer.lab.engine.StepListener;
@@ -168,6 +171,36 @@ final class SmallClubsStory {
     @Tag("processes")
     void aPaymentMayFailBecauseItsPayerLeavesTheChild() {
         expectNoFinding(Stream.of(ClubSearch.random(12, List.of(1, 2, 3, 4), RULES, 8_200_241)));
+    }
+
+    @Test
+    @Tag("processes")
+    void validatorsRejoinNoSideThatNeedsVotesFromAnEarlierSource() {
+        expectNoFinding(Stream.of(ClubSearch.random(12, List.of(1, 2, 3, 4), RULES, 8_201_041)));
+    }
+
+    /** The ledger of a machine that sleeps stands for a side that has fallen behind. */
+    @Test
+    void validatorsWithAQuarterEachAreNeededTogether() {
+        HistoryRun run = new HistoryRun(history(4, Voting.Stall.WAIT, 1, "sleep:1 pay pay"));
+        List<LabPeer> peers = run.club().simulation().peers();
+        List<Boolean> answers = new ArrayList<>();
+        run.club().simulation().addListener(new StepListener() {
+            @Override
+            public void stepped(ObservedStep step) {
+                for (LabPeer asleep :
+                        peers.stream().filter(LabPeer::isSuspended).toList()) {
+                    PeerView here = step.peer().view().orElseThrow();
+                    PeerView there = asleep.view().orElseThrow();
+                    answers.add(Rejoining.wouldStall(
+                            here.ownValidator().key(), here.ownValidator().signed(), here, there));
+                }
+            }
+        });
+
+        run.execute();
+
+        assertThat(answers).startsWith(false).contains(true);
     }
 
     @Test

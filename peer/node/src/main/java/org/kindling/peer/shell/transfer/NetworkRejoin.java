@@ -8,8 +8,8 @@ import java.util.Optional;
 import org.kindling.files.Draft;
 import org.kindling.peer.boundary.LastSigned;
 import org.kindling.peer.boundary.PeerView;
-import org.kindling.peer.boundary.Voter;
 import org.kindling.peer.boundary.storage.StoredEntry;
+import org.kindling.peer.core.voting.Rejoining;
 import org.kindling.peer.shell.disk.store.LedgerSwap;
 import org.kindling.peer.shell.disk.store.PeerFiles;
 import org.kindling.peer.shell.disk.store.SigningKeyFile;
@@ -50,7 +50,7 @@ public record NetworkRejoin(Path data, Path other) {
                         LedgerComparison found = LedgerCopy.open(other, imported, there -> {
                             LedgerComparison sides = LedgerComparison.of(here, there);
                             if (sides.isConflict()) {
-                                requireProgress(here.recovered().lastSigned(), there.view());
+                                requireProgress(here, there.view());
                             }
                             return sides;
                         });
@@ -65,13 +65,10 @@ public record NetworkRejoin(Path data, Path other) {
         }
     }
 
-    /** A key never votes from an earlier source again, so the other validators must get beyond that without it. */
-    private void requireProgress(LastSigned signed, PeerView there) throws IOException {
+    private void requireProgress(LedgerCopy here, PeerView there) throws IOException {
+        LastSigned signed = here.recovered().lastSigned();
         Optional<PublicKey> own = SigningKeyFile.in(data).map(SigningKeyFile::key);
-        long all = there.voters().stream().mapToLong(Voter::stake).sum();
-        boolean isNeeded = there.voters().stream()
-                .anyMatch(voter -> own.equals(Optional.of(voter.key())) && 3 * voter.stake() >= all);
-        if (isNeeded && signed.source().isAfter(there.finality().justified().slot())) {
+        if (own.isPresent() && Rejoining.wouldStall(own.get(), signed, here.view(), there)) {
             throw new LedgerComparison.Mismatch(
                     "the other side needs the votes of this validator, which would contradict those that it has cast here;"
                             + " nothing was changed. Let the peers of that side rejoin this one, and resend their payments with 'kindling network conflict --resend';"

@@ -285,8 +285,9 @@ final class TabsIT {
                 .matches(done -> done.paid() == 200 && done.tab().isOpen());
 
         club.run("tab accept ~/emil.wallet %s", pay("dora", "Emil", "30")).ok();
+        club.shell("mkdir other-device");
         club.play("""
-                me$ tab settle ~/emil.wallet --store ~/second --close --without-cheque
+                me$ tab settle ~/emil.wallet --store ~/other-device/second --close --without-cheque
                 me$ tab settle ~/emil.wallet
                 err: cheques of Dora for 30.00 EUR were accepted, but will not be paid
                 me$ tab list ~/emil.wallet
@@ -501,7 +502,13 @@ final class TabsIT {
                 $ tab accept ~/heir.wallet %s --store ~/elsewhere
                 $ tab accept ~/wanda.wallet %s
                 exit: 4
-                """, third, third);
+                $ tab accept ~/wanda.wallet %s
+                me$ tab settle ~/heir.wallet --store ~/elsewhere --close
+                out: received 4.00 EUR … 3.00 EUR have returned
+                $ tab accept ~/wanda.wallet %s
+                exit: 4
+                err: the payer needs a new tab
+                """, third, third, pay("xaver", "Wanda", "1"), pay("xaver", "Wanda", "1"));
     }
 
     /** The commands of a transcript have no data directory of the user. */

@@ -1,9 +1,6 @@
 package org.kindling.cli.tab;
 
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
@@ -21,7 +18,6 @@ import org.kindling.files.FileFailure;
 import org.kindling.files.TextFile;
 import org.kindling.protocol.MalformedException;
 import org.kindling.protocol.Slug;
-import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.ledger.Cheque;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -61,8 +57,6 @@ final class TabAcceptCommand implements Runnable {
     @Mixin
     private Printer printer;
 
-    private List<Path> twins = List.of();
-
     /** @param earlier purchases that this till had not seen, which the cheque also pays */
     private record Accepted(boolean accepted, long amount, long earlier, TabLine tab) {}
 
@@ -77,7 +71,6 @@ final class TabAcceptCommand implements Runnable {
         OptionalLong wanted = price == null
                 ? OptionalLong.empty()
                 : OptionalLong.of(words.ledger().amount(price).units());
-        twins = wallet.twinsOf(till);
         warnOfEnds(till, words);
         if (text != null) {
             take(text, wanted, till, words).ifPresent(refusal -> {
@@ -136,7 +129,7 @@ final class TabAcceptCommand implements Runnable {
                                     + words.text(tab.left()) + " left");
                 } else {
                     Cheque cheque = Cheque.parse(given);
-                    catchUp(till, cheque.tab());
+                    wallet.catchUp(till);
                     print(till.accept(cheque, wanted.orElse(cheque.amount().units())), words);
                 }
                 return Optional.empty();
@@ -146,17 +139,6 @@ final class TabAcceptCommand implements Runnable {
                 return refuse(e.reason(), e.getMessage() + "; " + remedy(e), e.latest());
             }
         });
-    }
-
-    /** Takes over what another till of the account has accepted, so that no cheque buys twice. */
-    private void catchUp(Till till, Hash tab) throws IOException {
-        for (Path twin : twins) {
-            Optional<Cheque> latest =
-                    Files.exists(twin) ? Till.open(twin).tab(tab).flatMap(HeldTab::latest) : Optional.empty();
-            if (latest.isPresent()) {
-                till.resume(latest.get());
-            }
-        }
     }
 
     private void print(Till.Sale sale, TabWords words) {

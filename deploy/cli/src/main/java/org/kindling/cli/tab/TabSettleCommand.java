@@ -200,6 +200,7 @@ final class TabSettleCommand implements Runnable {
                     + "; if there is one, settle and delete it, and repeat this command before the first sale");
         }
         TabWords.refresh(till, club, peer);
+        wallet.catchUp(till);
         Tabs keyless = TabAccount.tabs(peer).withTimeout(Duration.ofSeconds(timeoutSeconds));
         if (closes) {
             close(till, Actor.of(club, wallet.file(), Objects.requireNonNull(key), payee), keyless, club);

@@ -2,6 +2,7 @@ package org.kindling.cli.tab;
 
 import java.io.IOException;
 import java.nio.channels.FileChannel;
+import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -183,21 +184,36 @@ final class TabWallet {
         }
     }
 
-    /** The other files of this user that are tills of the same account and network, such as copies. */
-    List<Path> twinsOf(Till till) {
+    /** Tells a till what this user's other tills of its account know, so that no cheque buys twice or is left out. */
+    void catchUp(Till till) {
         Path own = tillFile().toAbsolutePath().normalize();
-        return new TillFolders(command)
+        List<Path> others = new TillFolders(command)
                 .find(Stream.of(TillFolders.of(own)))
-                .filter(each -> !each.equals(own) && isTwin(each, till))
+                .filter(each -> !each.equals(own) && hasOneOwner(each, own))
                 .toList();
+        for (Path other : others) {
+            readable(other)
+                    .ifPresent(found -> stored(() -> {
+                        till.catchUp(found);
+                        return till;
+                    }));
+        }
     }
 
-    private static boolean isTwin(Path file, Till till) {
+    /** Rationale: a file that another user has put into a shared folder must not close tabs. */
+    private static boolean hasOneOwner(Path one, Path other) {
         try {
-            Till other = Till.open(file);
-            return other.account().equals(till.account()) && other.charter().equals(till.charter());
-        } catch (IOException unreadable) {
+            return Files.getOwner(one).equals(Files.getOwner(other));
+        } catch (IOException gone) {
             return false;
+        }
+    }
+
+    private static Optional<Till> readable(Path file) {
+        try {
+            return Optional.of(Till.open(file));
+        } catch (IOException noTill) {
+            return Optional.empty();
         }
     }
 

@@ -117,6 +117,36 @@ public final class Till extends TabStore {
     }
 
     /**
+     * Takes over the later cheques of another till, such as a copy, and sells no more on tabs that it has begun to
+     * close. One of another account or network changes nothing.
+     */
+    public void catchUp(Till other) throws IOException {
+        if (!other.account().equals(account()) || !other.charter().equals(charter())) {
+            return;
+        }
+        List<HeldTab> theirs = other.tabs();
+        journal.apply(() -> {
+            for (HeldTab seen : theirs) {
+                Optional<HeldTab> own = find(seen.id()).filter(HeldTab::isOpen);
+                if (own.isPresent()) {
+                    merge(own.get(), seen);
+                }
+            }
+            return theirs;
+        });
+    }
+
+    private void merge(HeldTab own, HeldTab seen) throws IOException {
+        Optional<Cheque> later = seen.latest().filter(own.running()::isRaisedBy);
+        HeldTab raised = later.isPresent() ? verified(later.get()).with(later.get(), seen.sinceMillis()) : own;
+        boolean hasEnded = seen.isClosing() || seen.status().stage() == Tab.Stage.CLOSED;
+        HeldTab merged = hasEnded ? raised.closing() : raised;
+        if (!merged.equals(own)) {
+            store(merged);
+        }
+    }
+
+    /**
      * Learns of a tab from its payer. That needs one earlier {@link Tabs#refresh}, which tells the till its validators.
      *
      * @throws ChequeRefused with the reason

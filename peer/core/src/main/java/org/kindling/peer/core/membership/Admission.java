@@ -294,11 +294,19 @@ public final class Admission {
         return sessions.find(link)
                 .filter(session -> !ledger.mayBeOld(nowMillis)
                         || chain.isOnBestChain(session.tip().block())
-                        || nowMillis
-                                >= Math.max(session.sinceMillis(), session.usefulAtMillis())
-                                        + (isRemoved ? REMOVED_IDLE_MILLIS : UNPROVEN_IDLE_MILLIS)
+                        || nowMillis >= deadlineMillis(session, isRemoved)
                         || fault(remote).isEmpty())
                 .map(session -> reasonToEnd(remote));
+    }
+
+    /** Rationale: a removed validator makes new blocks until it is told, so only a backlog of them gives it time. */
+    private long deadlineMillis(Session session, boolean isRemoved) {
+        long activeMillis = Math.max(session.sinceMillis(), session.usefulAtMillis());
+        if (!isRemoved) {
+            return activeMillis + UNPROVEN_IDLE_MILLIS;
+        }
+        boolean hasBacklog = chain.stateAfter(session.tip().block()).isEmpty();
+        return (hasBacklog ? activeMillis : session.sinceMillis()) + REMOVED_IDLE_MILLIS;
     }
 
     /** The key of the remote end, if it is answered in a private network. */

@@ -113,10 +113,12 @@ final class ClubOperator {
                 .isPresent();
     }
 
-    /** No tracker introduces two sides that have each renewed the secret (docs/conflicts.md). */
+    /** No tracker introduces sides with their own secrets, or a removed machine that missed one (decision 36). */
     private void linkSidesWithOwnSecrets(LabPeer machine) {
         for (LabPeer other : club.running()) {
-            if (lacksSecretOf(machine, other) && lacksSecretOf(other, machine)) {
+            boolean hasGoneOnAlone =
+                    finals.contradict(machine, other) && isRemoved(view(other), SmallClub.validatorOf(machine));
+            if (lacksSecretOf(machine, other) && (lacksSecretOf(other, machine) || hasGoneOnAlone)) {
                 club.count("linked-by-hand");
                 club.simulation()
                         .instruct(machine, new Instruction.Befriend(other.plan().endpoint()));

@@ -179,6 +179,12 @@ final class SmallClubsStory {
         expectNoFinding(Stream.of(ClubSearch.random(12, List.of(1, 2, 3, 4), RULES, 8_201_041)));
     }
 
+    @Test
+    @Tag("processes")
+    void aRemovedValidatorIsToldAlthoughItKeepsMakingBlocks() {
+        expectNoFinding(Stream.of(ClubSearch.random(12, List.of(1, 2, 3, 4), RULES, 8_201_173)));
+    }
+
     /** The ledger of a machine that sleeps stands for a side that has fallen behind. */
     @Test
     void validatorsWithAQuarterEachAreNeededTogether() {

@@ -17,6 +17,7 @@ import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.kindling.peer.core.chain.entry.StateView;
@@ -568,9 +569,9 @@ final class PledgesCheck {
             return;
         }
         if (other.isChild()) {
-            Hash root = SimulatedLedger.state(home.best().orElseThrow())
-                    .partner(pledge)
-                    .root();
+            StoredPartner stored =
+                    SimulatedLedger.state(home.best().orElseThrow()).partner(pledge);
+            Hash root = stored.root();
             int decided = blocks.stream()
                             .map(block -> block.header().stateRoot())
                             .toList()
@@ -582,8 +583,10 @@ final class PledgesCheck {
             // A child that lives on after its parent has decided has nothing left to pay with.
             blocks = isExitAhead ? blocks : blocks.subList(0, decided);
             List<PublicKey> accounts = Founding.sorted(other.club().people());
-            if (!ours.wronglyRepaid(accounts, other.auditUpTo(Height.of(blocks.size()))::balance)
-                    .isEmpty()) {
+            // A pledge that never had a deposit ends without any state of the child, and must pay nothing.
+            ToLongFunction<Address> due =
+                    decided == 0 && stored.sent() == 0 ? any -> 0 : other.auditUpTo(Height.of(blocks.size()))::balance;
+            if (!ours.wronglyRepaid(accounts, due).isEmpty()) {
                 club.fail(ClubProperty.PLEDGES, "an account of the child is not repaid its last balance");
             }
         }

@@ -185,6 +185,12 @@ final class SmallClubsStory {
         expectNoFinding(Stream.of(ClubSearch.random(12, List.of(1, 2, 3, 4), RULES, 8_201_173)));
     }
 
+    @Test
+    @Tag("processes")
+    void aForkFromBeforeTheFirstDepositOwesItsChildNothing() {
+        expectNoFinding(Stream.of(ClubSearch.random(12, List.of(1, 2, 3, 4), RULES, 8_201_641)));
+    }
+
     /** The ledger of a machine that sleeps stands for a side that has fallen behind. */
     @Test
     void validatorsWithAQuarterEachAreNeededTogether() {

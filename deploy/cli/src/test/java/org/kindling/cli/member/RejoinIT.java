@@ -5,9 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.LocalDate;
+import java.time.ZoneId;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -127,6 +130,47 @@ final class RejoinIT {
             assertThat(club.peer(peer).finality().path("validatorCount").asInt())
                     .isEqualTo(2);
         }
+    }
+
+    @Test
+    void aTillCollectsAgainWhatItHasSettledOnTheAbandonedSide() throws IOException {
+        found();
+        LocalDate until = LocalDate.now(ZoneId.systemDefault()).plusDays(30);
+        club.play("Anna$ tab open ~/dora.wallet --with Anna=40 --until %s", until);
+        awaitRest("me");
+        awaitRest("Anna");
+        club.peer("Anna").stop();
+        pay("me", "Anna=1");
+        exclude("me", "Anna");
+        awaitRest("me");
+        club.me().stop();
+        start("Anna");
+        pay("Anna", "Anna=20");
+        exclude("Anna", "me");
+        club.play("""
+                Anna$ tab settle ~/Anna
+                $ tab accept ~/Anna %s
+                Anna$ tab settle ~/Anna --close
+                out: received 9 EUR
+                Anna$ tab open ~/dora.wallet --with Anna=30 --another --until %s
+                Anna$ tab settle ~/Anna
+                err: 1 open tab
+                """, club.run("tab pay ~/dora.wallet Anna=9").text(), until);
+        String worthless = club.run("tab pay ~/dora.wallet Anna=5").text();
+        awaitRest("Anna");
+        club.peer("Anna").stop();
+        rejoin("Anna", "me");
+        start("me");
+
+        club.play("""
+                me$ wallet send ~/dora.wallet --to Anna=100 --wait final
+                me$ tab settle ~/Anna
+                out: received 9 EUR
+                me$ wallet balance Anna
+                out: 110 EUR
+                $ tab accept ~/Anna %s
+                exit: 4
+                """, worthless);
     }
 
     private void found() throws IOException {

@@ -125,7 +125,10 @@ public abstract sealed class TabStore permits Till, ChequeBook {
     /** The {@link HeldTab#sinceMillis} of a new tab, or after a settlement. */
     abstract long sinceSettlement(HeldTab tab);
 
-    /** Within one network, a state that is older than the known one changes nothing. */
+    /**
+     * Within one network, a state that is older than the known one changes nothing. A later one can undo acts, since a
+     * ledger gives up final blocks after a conflict or with an old backup.
+     */
     void learn(Trust.Proven first, List<Seen> tabs) throws IOException {
         journal.apply(() -> {
             Charter charter = first.next().charter();
@@ -145,11 +148,13 @@ public abstract sealed class TabStore permits Till, ChequeBook {
                             .isEmpty()) {
                 journal.put(TRUST, encoded(first));
             }
+            boolean isLater = known.filter(trust -> first.next().slot().isAfter(trust.slot()))
+                    .isPresent();
             for (Seen seen : tabs) {
                 HeldTab before = held.get(seen.terms().id());
                 if (before == null
                         ? rank(seen.status()) > 0
-                        : !isSame || rank(seen.status()) >= rank(before.status())) {
+                        : !isSame || isLater || rank(seen.status()) >= rank(before.status())) {
                     update(
                             before == null ? HeldTab.of(seen.terms(), seen.status()) : before,
                             seen,
@@ -169,12 +174,17 @@ public abstract sealed class TabStore permits Till, ChequeBook {
     private void update(HeldTab tab, Seen seen, boolean isSameNetwork, boolean isNew) {
         // A till reports lost cheques from the time at which it learns of the loss.
         boolean hasEnded = tab.isOpen() && seen.status().stage() != Tab.Stage.OPEN;
-        store(tab.proven(
-                seen.status(),
-                seen.isUnderNotice() || (isSameNetwork && tab.isUnderNotice()),
-                isNew || hasEnded || seen.status().paid() > tab.status().paid()
-                        ? sinceSettlement(tab)
-                        : tab.sinceMillis()));
+        // A peer that lags must not open a closed tab for further sales.
+        boolean isReopened = isSameNetwork
+                && tab.status().stage() == Tab.Stage.CLOSED
+                && seen.status().stage() != Tab.Stage.CLOSED;
+        store((isReopened ? tab.closing() : tab)
+                .proven(
+                        seen.status(),
+                        seen.isUnderNotice() || (isSameNetwork && tab.isUnderNotice()),
+                        isNew || hasEnded || seen.status().paid() > tab.status().paid()
+                                ? sinceSettlement(tab)
+                                : tab.sinceMillis()));
     }
 
     /** Rises with each act of a tab. */

@@ -121,7 +121,8 @@ record SideReport(Height finalHeight, Instant finalTime, List<Line> transactions
                 .forEach(fate -> printer.line(advice(fate, resend)));
         if (transactions.stream().anyMatch(line -> line.to().isEmpty())) {
             printer.line(
-                    "The other transactions do not count either: repeat removals, new keys and names that are still wanted.");
+                    "The other transactions do not count either: repeat removals, new keys and names that are still wanted."
+                            + " Pay nothing by hand for a tab: its till collects again with 'kindling tab settle'.");
         }
     }
 

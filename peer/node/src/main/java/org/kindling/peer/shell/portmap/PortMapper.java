@@ -110,8 +110,10 @@ public final class PortMapper implements AutoCloseable {
         } catch (InterruptedException closed) {
             // The mappings are removed below.
         } finally {
-            // An interrupt that is still pending would end the requests.
-            Thread.interrupted();
+            // An interrupt that is pending would end the requests, and on Java 25 one that close() is still delivering.
+            synchronized (this) {
+                Thread.interrupted();
+            }
             leases.values().forEach(MappingLease::release);
         }
     }

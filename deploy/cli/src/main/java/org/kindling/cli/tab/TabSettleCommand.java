@@ -42,6 +42,7 @@ import org.kindling.protocol.crypto.KeyPair;
 import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Cheque;
+import org.kindling.protocol.ledger.Slot;
 import org.kindling.protocol.ledger.Tab;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -201,6 +202,13 @@ final class TabSettleCommand implements Runnable {
         }
         TabWords.refresh(till, club, peer);
         wallet.catchUp(till);
+        if (!keepsRunning
+                && peer.query(client ->
+                        till.isAheadOf(Slot.of(client.finality().finalised().slot())))) {
+            printer.message(
+                    "warning: the till has seen later blocks than this peer; if the ledger has lost them, as with"
+                            + " an old backup, make any payment, and repeat this command before the next sale");
+        }
         Tabs keyless = TabAccount.tabs(peer).withTimeout(Duration.ofSeconds(timeoutSeconds));
         if (closes) {
             close(till, Actor.of(club, wallet.file(), Objects.requireNonNull(key), payee), keyless, club);

@@ -94,8 +94,9 @@ final class TabWords {
                 + " were accepted, but will not be paid: tab " + Dispatch.shortId(tab.id())
                 + (tab.status().stage() == Tab.Stage.CLOSED
                         ? " was closed before they were settled"
-                        : " does not exist in this network")
-                + "; ask the payer for that amount";
+                        : " does not exist in this network. After a conflict it can return until 'kindling network"
+                                + " conflict' calls its opening void")
+                + "; once that is certain, ask the payer for that amount";
     }
 
     /** The payer for a till, and the payee for a cheque book. */

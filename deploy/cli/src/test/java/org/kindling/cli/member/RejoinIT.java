@@ -160,8 +160,16 @@ final class RejoinIT {
         awaitRest("Anna");
         club.peer("Anna").stop();
         rejoin("Anna", "me");
+        start("Anna");
+        club.play("""
+                Anna$ tab settle ~/Anna
+                err: the till has seen later blocks
+                """);
         start("me");
 
+        assertThat(club.peer("Anna").run("network conflict").ok().out())
+                .contains("opens tab")
+                .doesNotContain("EUR to kd1");
         club.play("""
                 me$ wallet send ~/dora.wallet --to Anna=100 --wait final
                 me$ tab settle ~/Anna
@@ -171,6 +179,33 @@ final class RejoinIT {
                 $ tab accept ~/Anna %s
                 exit: 4
                 """, worthless);
+    }
+
+    @Test
+    void aPeerThatOnlyLagsTakesNoTabFromATill() throws IOException {
+        club = Networks.club(directory, "--idle 1h --unit EUR --decimals 0");
+        club.join("Anna");
+        club.play("""
+                Anna$ wallet send ~/club/founder.wallet --to Anna=1 --wait final
+                Anna$ tab settle ~/Anna
+                Anna$ wallet send ~/club/founder.wallet --to Anna=2 --wait final
+                """);
+        awaitRest("Anna");
+        club.peer("Anna").stop();
+        club.play(
+                "me$ tab open ~/club/founder.wallet --with Anna=40 --until %s",
+                LocalDate.now(ZoneId.systemDefault()).plusDays(30));
+        club.run(
+                        "tab accept ~/Anna %s",
+                        club.run("tab proof ~/club/founder.wallet Anna").text())
+                .ok();
+        club.me().stop();
+        start("Anna");
+
+        club.play("""
+                Anna$ tab settle ~/Anna
+                err: 1 open tab
+                """);
     }
 
     private void found() throws IOException {

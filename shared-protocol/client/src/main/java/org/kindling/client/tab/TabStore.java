@@ -101,6 +101,13 @@ public abstract sealed class TabStore permits Till, ChequeBook {
         return journal.apply(this::trust).map(Trust::charter);
     }
 
+    /** Whether this store has seen a final state after this slot, and so ignores what a peer there lacks. */
+    public boolean isAheadOf(Slot slot) throws IOException {
+        return journal.apply(this::trust)
+                .filter(trust -> trust.slot().isAfter(slot))
+                .isPresent();
+    }
+
     /** Keeps the names of accounts for the time without a connection. */
     public void remember(Map<Address, String> names) throws IOException {
         journal.apply(() -> {
@@ -154,7 +161,9 @@ public abstract sealed class TabStore permits Till, ChequeBook {
                 HeldTab before = held.get(seen.terms().id());
                 if (before == null
                         ? rank(seen.status()) > 0
-                        : !isSame || isLater || rank(seen.status()) >= rank(before.status())) {
+                        : !isSame
+                                || (isLater && !mayPrecede(first, seen, before))
+                                || rank(seen.status()) >= rank(before.status())) {
                     update(
                             before == null ? HeldTab.of(seen.terms(), seen.status()) : before,
                             seen,
@@ -169,6 +178,11 @@ public abstract sealed class TabStore permits Till, ChequeBook {
                             .forEach(kind -> journal.put(kind.concat(tab.id().bytes()), Bytes.EMPTY)));
             return tabs;
         });
+    }
+
+    /** A payer's proof shows a tab before the trust gets that far, so a peer that lags may not have it yet. */
+    private static boolean mayPrecede(Trust.Proven state, Seen seen, HeldTab held) {
+        return rank(seen.status()) == 0 && state.header().timeMillis() <= held.sinceMillis();
     }
 
     private void update(HeldTab tab, Seen seen, boolean isSameNetwork, boolean isNew) {

@@ -61,9 +61,11 @@ record SideReport(Height finalHeight, Instant finalTime, List<Line> transactions
 
     private static Line line(ConflictSide.Entry entry, SideNames names) {
         Transaction transaction = entry.transaction();
-        Optional<Address> to = entry.payment().map(Payment::to);
-        Payload payload = entry.payment()
-                .<Payload>map(one -> new Payload.Transfer(List.of(one)))
+        // What goes into a pledge must not look like a transfer: no key could spend one to that address.
+        Optional<Payment> plain = entry.payment()
+                .filter(any -> Payloads.pledgeAct(transaction.body().payload()).isEmpty());
+        Optional<Address> to = plain.map(Payment::to);
+        Payload payload = plain.<Payload>map(one -> new Payload.Transfer(List.of(one)))
                 .orElse(transaction.body().payload());
         return new Line(
                 transaction.id(),
@@ -114,7 +116,8 @@ record SideReport(Height finalHeight, Instant finalTime, List<Line> transactions
         printer.line("");
         printer.line("This holds only if 'kindling status' says that the peer has caught up.");
         transactions.stream()
-                .filter(line -> line.to().isPresent())
+                .filter(line ->
+                        line.to().isPresent() || (line.amount().isPresent() && line.fate() == ConflictSide.Fate.OPEN))
                 .map(Line::fate)
                 .distinct()
                 .sorted()

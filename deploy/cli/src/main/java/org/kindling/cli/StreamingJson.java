@@ -34,7 +34,7 @@ public final class StreamingJson implements JsonFactory, JsonCodec {
 
     @Override
     public <T> T fromValue(Object json, Class<T> type) {
-        return JacksonFactory.CODEC.fromValue(json, type);
+        return usual().fromValue(json, type);
     }
 
     @Override
@@ -47,11 +47,17 @@ public final class StreamingJson implements JsonFactory, JsonCodec {
         return convert(codec -> codec.toBuffer(value, isPretty));
     }
 
+    /** Rationale: the field that holds it has another type in the classes that Vert.x has for Java 21 and later. */
+    private static JsonCodec usual() {
+        JsonFactory factory = JacksonFactory.INSTANCE;
+        return factory.codec();
+    }
+
     private <T> T convert(Function<JsonCodec, T> conversion) {
         try {
             return conversion.apply(streaming);
         } catch (RuntimeException notPlain) {
-            return conversion.apply(JacksonFactory.CODEC);
+            return conversion.apply(usual());
         }
     }
 }

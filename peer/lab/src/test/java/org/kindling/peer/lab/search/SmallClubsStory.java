@@ -167,28 +167,16 @@ final class SmallClubsStory {
                 all.events().stream().limit(events).toList())));
     }
 
-    @Test
+    @ParameterizedTest(name = "{0}")
     @Tag("processes")
-    void aPaymentMayFailBecauseItsPayerLeavesTheChild() {
-        expectNoFinding(Stream.of(ClubSearch.random(12, List.of(1, 2, 3, 4), RULES, 8_200_241)));
-    }
-
-    @Test
-    @Tag("processes")
-    void validatorsRejoinNoSideThatNeedsVotesFromAnEarlierSource() {
-        expectNoFinding(Stream.of(ClubSearch.random(12, List.of(1, 2, 3, 4), RULES, 8_201_041)));
-    }
-
-    @Test
-    @Tag("processes")
-    void aRemovedValidatorIsToldAlthoughItKeepsMakingBlocks() {
-        expectNoFinding(Stream.of(ClubSearch.random(12, List.of(1, 2, 3, 4), RULES, 8_201_173)));
-    }
-
-    @Test
-    @Tag("processes")
-    void aForkFromBeforeTheFirstDepositOwesItsChildNothing() {
-        expectNoFinding(Stream.of(ClubSearch.random(12, List.of(1, 2, 3, 4), RULES, 8_201_641)));
+    @CsvSource({
+        "a payment may fail because its payer leaves the child, 8200241",
+        "validators rejoin no side that needs votes from an earlier source, 8201041",
+        "a removed validator is told although it keeps making blocks, 8201173",
+        "a fork from before the first deposit owes its child nothing, 8201641"
+    })
+    void aRandomHistoryKeepsAllProperties(String promise, long seed) {
+        expectNoFinding(Stream.of(ClubSearch.random(12, List.of(1, 2, 3, 4), RULES, seed)));
     }
 
     /** The ledger of a machine that sleeps stands for a side that has fallen behind. */

@@ -138,7 +138,7 @@ final class KeyChange {
         new TillFolders(dispatch.peer().command())
                 .rememberOf(actor.wallet().file())
                 .ifPresent(till -> printer.message("this wallet has the till '" + till
-                        + "'; if another wallet is to accept the cheques, move that file to WALLET.till"));
+                        + "'; 'kindling tab settle' with a new wallet says how that one takes it over"));
         if (!cosign.passesOn(sender, payload, printer)) {
             Receipt receipt = sender.send(payload);
             printer.message(

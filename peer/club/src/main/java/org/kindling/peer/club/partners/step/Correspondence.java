@@ -327,7 +327,11 @@ final class Correspondence {
         if (claim.isEmpty()) {
             inbox.exhausted(around.timerMillis(), kept);
         }
-        if (claim.isEmpty() || inbox.isPaced(around.timerMillis(), claim.get())) {
+        if (claim.isEmpty()
+                || inbox.isPaced(
+                        around.timerMillis(),
+                        claim.get(),
+                        inbox.delayMillis(around.view().node()))) {
             return Pending.of(kept);
         }
         Transaction signed = PledgeClaims.next(around.view(), claim.get(), around.now())

@@ -13,6 +13,7 @@ import org.kindling.peer.core.pledge.Courier;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.crypto.SignatureRule;
+import org.kindling.protocol.identity.NodeId;
 import org.kindling.protocol.ledger.Inheritance;
 import org.kindling.protocol.ledger.Partnership;
 import org.kindling.protocol.ledger.PledgeAct;
@@ -31,6 +32,9 @@ final class Inbox {
     private static final long EXIT_RETRY_MILLIS = 5_000;
 
     private static final long RETRY_MILLIS = 400;
+
+    /** Together they are shorter than an interval of the pace, so the rate of claims stays. */
+    private static final int TURNS = 8;
 
     private final Map<Place, Kept> letters = new EnumMap<>(Place.class);
     private final Pace pace = new Pace();
@@ -120,12 +124,21 @@ final class Inbox {
         letters.remove(Place.RUNNING, kept);
     }
 
+    /**
+     * How long a peer waits after the pace allows the next claim. Rationale: otherwise all validators send it at
+     * the same moment, and each receives it from all others.
+     */
+    long delayMillis(NodeId node) {
+        Hash lot = Hash.sha256(node.bytes().toArray(), new byte[] {(byte) nonce});
+        return Math.floorMod(lot.toArray()[0], TURNS) * Post.TICK_MILLIS;
+    }
+
     /** Whether this claim has to wait. */
-    boolean isPaced(long now, PledgeAct claim) {
+    boolean isPaced(long now, PledgeAct claim, long delayMillis) {
         return claim instanceof PledgeAct.Report report
                 && claim.payouts().size() < LARGE_PAYMENTS
                 && report.evidence().size() < Transaction.BYTES_MAX / 2
-                && !pace.allows(now);
+                && !pace.allows(now, delayMillis);
     }
 
     void accepted(Kept kept) {

@@ -26,6 +26,11 @@ final class Pace {
 
     /** Also after the clock was set back. */
     boolean allows(long nowMillis) {
-        return nowMillis >= nextMillis || nextMillis - nowMillis > MILLIS_MAX;
+        return allows(nowMillis, 0);
+    }
+
+    /** The same for a peer that leaves others a head start. */
+    boolean allows(long nowMillis, long delayMillis) {
+        return nowMillis >= nextMillis + delayMillis || nextMillis - nowMillis > MILLIS_MAX;
     }
 }

@@ -168,8 +168,9 @@ final class InboxTest {
         assertThat(inbox.next(NOW, Standings.of("", nonce), open)).isEmpty();
         assertThat(inbox.next(NOW, Standings.of("", nonce + claims), open)).isEmpty();
 
-        assertThat(inbox.isPaced(NOW + laterMillis, claim)).isEqualTo(waits);
-        assertThat(inbox.isPaced(NOW, new PledgeAct.End(one.pledge()))).isFalse();
+        assertThat(inbox.isPaced(NOW + laterMillis, claim, 0)).isEqualTo(waits);
+        assertThat(inbox.isPaced(NOW + laterMillis + 500, claim, 500)).isEqualTo(waits);
+        assertThat(inbox.isPaced(NOW, new PledgeAct.End(one.pledge()), 0)).isFalse();
     }
 
     @Test

@@ -35,7 +35,7 @@ final class OwnValidatorAnswers {
                         + " peer again with --take-over"),
         HISTORY_ARRIVES(
                 "its data directory does not know what the key has signed, and earlier votes may still arrive",
-                "wait about ten checkpoints; it then continues by itself"),
+                "wait about ten checkpoints, and a minute more without a link; it then continues by itself"),
         HISTORY_UNKNOWN(
                 "its data directory has no block, and nothing shows that this key has never signed",
                 "if the network has run before, start its data directory or a backup of it, or link to a member's peer"

@@ -277,6 +277,32 @@ test('a till that comes back long after a tab was closed still shows what it has
   assert.deepEqual((await till.sync()).map(tab => [tab.isClosed, tab.unsettled]), [[true, 10]]);
 });
 
+for (const isPrivate of [false, true]) {
+  for (const isClosed of [false, true]) {
+    test(`a till sees that a tab is lost, and returns; closed: ${isClosed}, private: ${isPrivate}`, async context => {
+      const {club, id, book, till} = await atTheBar(context);
+      const synced = async () => (await till.sync()).map(tab => [tab.isClosed, tab.unsettled]);
+      await till.accept(await book.pay(id, 10));
+      club.setTab(id, 10, isClosed);
+      assert.deepEqual(await synced(), [[isClosed, 0]]);
+
+      const [terms, entry] = [club.tabs.pop(), entries.tab(pledges.pledgeAddress(id))];
+      const text = club.client(BAR).addressText(entry);
+      club.ledger.entries.delete(hex(entry));
+      club.routes['/v1/proof'] = url =>
+        isPrivate && url.search.includes(text) && Response.json({reason: 'private-debts'}, {status: 403});
+      club.produce();
+      assert.deepEqual(await synced(), [[true, 10]]);
+      await assert.rejects(till.accept(await book.pay(id, 1)), {code: 'tab-closed'});
+
+      delete club.routes['/v1/proof'];
+      club.tabs.push(terms);
+      club.setTab(id, 10, true);
+      assert.deepEqual(await synced(), [[true, 0]]);
+    });
+  }
+}
+
 test('cheques are taken back from the latest on, down to one that the till has', async context => {
   const {id, book, till} = await atTheBar(context);
   const [first, second] = [await book.pay(id, 3), await book.pay(id, 3)];

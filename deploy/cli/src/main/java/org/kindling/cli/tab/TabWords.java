@@ -94,9 +94,11 @@ final class TabWords {
                 + " were accepted, but will not be paid: tab " + Dispatch.shortId(tab.id())
                 + (tab.status().stage() == Tab.Stage.CLOSED
                         ? " was closed before they were settled"
-                        : " does not exist in this network. After a conflict it can return until 'kindling network"
-                                + " conflict' calls its opening void")
-                + "; once that is certain, ask the payer for that amount";
+                        : " does not exist in this network")
+                + "; ask the payer for that amount"
+                + (tab.status().stage() == Tab.Stage.CLOSED
+                        ? ""
+                        : ". If the ledger had a conflict, first wait until 'kindling network conflict' calls the opening void");
     }
 
     /** The payer for a till, and the payee for a cheque book. */

@@ -42,6 +42,12 @@ public abstract sealed class TabStore permits Till, ChequeBook {
     private static final Bytes PROOF = Bytes.of((byte) 'p');
     private static final Bytes EARLIER = Bytes.of((byte) 'e');
 
+    /** The network that has last shown a tab as closed or missing. */
+    private static final Bytes ENDED_IN = Bytes.of((byte) 'w');
+
+    /** The slot of the payer's proof from which a till knows a tab, until a peer has told of that tab. */
+    private static final Bytes SHOWN_IN = Bytes.of((byte) 's');
+
     final Journal journal;
     final Clock clock;
     private final Address account;
@@ -103,9 +109,14 @@ public abstract sealed class TabStore permits Till, ChequeBook {
 
     /** Whether this store has seen a final state after this slot, and so ignores what a peer there lacks. */
     public boolean isAheadOf(Slot slot) throws IOException {
-        return journal.apply(this::trust)
-                .filter(trust -> trust.slot().isAfter(slot))
-                .isPresent();
+        return journal.apply(() -> {
+            for (HeldTab tab : all()) {
+                if (isShownAfter(tab, slot)) {
+                    return true;
+                }
+            }
+            return trust().filter(trust -> trust.slot().isAfter(slot)).isPresent();
+        });
     }
 
     /** Keeps the names of accounts for the time without a connection. */
@@ -132,6 +143,18 @@ public abstract sealed class TabStore permits Till, ChequeBook {
     /** The {@link HeldTab#sinceMillis} of a new tab, or after a settlement. */
     abstract long sinceSettlement(HeldTab tab);
 
+    /** The open tabs, and the used ones that have ended in this network, because it can lose that end. */
+    List<Tab> watched(Charter charter) throws IOException {
+        Optional<Bytes> here = Optional.of(charter.fingerprint().bytes());
+        return journal.apply(() -> all().stream()
+                .filter(tab -> tab.isOpen()
+                        || (tab.total() > 0
+                                && journal.value(ENDED_IN.concat(tab.id().bytes()))
+                                        .equals(here)))
+                .map(HeldTab::terms)
+                .toList());
+    }
+
     /**
      * Within one network, a state that is older than the known one changes nothing. A later one can undo acts, since a
      * ledger gives up final blocks after a conflict or with an old backup.
@@ -143,51 +166,67 @@ public abstract sealed class TabStore permits Till, ChequeBook {
             Map<Hash, HeldTab> held = new HashMap<>();
             all().forEach(tab -> held.put(tab.id(), tab));
             boolean isSame = known.map(trust -> trust.charter().equals(charter)).orElse(true);
-            if (!isSame
-                    && held.values().stream().anyMatch(HeldTab::isOpen)
-                    && tabs.stream()
-                            .noneMatch(seen -> held.containsKey(seen.terms().id()) && rank(seen.status()) > 0)) {
-                throw new IOException("the peer's network " + charter.rules().name() + " has none of the tabs in this"
-                        + " store; use a peer of their network, or another store for this one");
+            if (!isSame) {
+                requireInherited(held, tabs, charter);
             }
-            if (!isSame
-                    || known.filter(trust -> trust.slot().isAfter(first.next().slot()))
-                            .isEmpty()) {
+            Slot slot = first.next().slot();
+            Slot knownSlot = known.map(Trust::slot).orElse(slot);
+            if (!isSame || !knownSlot.isAfter(slot)) {
                 journal.put(TRUST, encoded(first));
             }
-            boolean isLater = known.filter(trust -> first.next().slot().isAfter(trust.slot()))
-                    .isPresent();
             for (Seen seen : tabs) {
                 HeldTab before = held.get(seen.terms().id());
-                if (before == null
-                        ? rank(seen.status()) > 0
-                        : !isSame
-                                || (isLater && !mayPrecede(first, seen, before))
-                                || rank(seen.status()) >= rank(before.status())) {
-                    update(
-                            before == null ? HeldTab.of(seen.terms(), seen.status()) : before,
-                            seen,
-                            isSame,
-                            before == null);
+                if (before == null) {
+                    if (rank(seen.status()) > 0) {
+                        update(HeldTab.of(seen.terms(), seen.status()), seen, charter, isSame, /* isNew= */ true);
+                    }
+                } else if (!isSame
+                        || rank(seen.status()) >= rank(before.status())
+                        || (slot.isAfter(knownSlot) && !isShownAfter(before, slot))) {
+                    update(before, seen, charter, isSame, /* isNew= */ false);
                 }
             }
-            held.values().stream()
-                    .filter(tab -> !tab.isOpen()
-                            && clock.millis() - Math.max(tab.terms().untilMillis(), tab.sinceMillis()) > KEPT_MILLIS)
-                    .forEach(tab -> List.of(TAB, PROOF, EARLIER)
-                            .forEach(kind -> journal.put(kind.concat(tab.id().bytes()), Bytes.EMPTY)));
+            forgetOld(held);
             return tabs;
         });
     }
 
-    /** A payer's proof shows a tab before the trust gets that far, so a peer that lags may not have it yet. */
-    private static boolean mayPrecede(Trust.Proven state, Seen seen, HeldTab held) {
-        return rank(seen.status()) == 0 && state.header().timeMillis() <= held.sinceMillis();
+    private static void requireInherited(Map<Hash, HeldTab> held, List<Seen> tabs, Charter other) throws IOException {
+        if (held.values().stream().anyMatch(HeldTab::isOpen)
+                && tabs.stream().noneMatch(seen -> held.containsKey(seen.terms().id()) && rank(seen.status()) > 0)) {
+            throw new IOException("the peer's network " + other.rules().name() + " has none of the tabs in this"
+                    + " store; use a peer of their network, or another store for this one");
+        }
     }
 
-    private void update(HeldTab tab, Seen seen, boolean isSameNetwork, boolean isNew) {
+    private void forgetOld(Map<Hash, HeldTab> before) throws IOException {
+        all().stream()
+                .filter(tab -> tab.equals(before.get(tab.id())))
+                .filter(tab -> !tab.isOpen()
+                        && clock.millis() - Math.max(tab.terms().untilMillis(), tab.sinceMillis()) > KEPT_MILLIS)
+                .forEach(tab -> List.of(TAB, PROOF, EARLIER, ENDED_IN)
+                        .forEach(kind -> journal.put(kind.concat(tab.id().bytes()), Bytes.EMPTY)));
+    }
+
+    /** A payer's proof shows a tab before the trust gets that far, so a peer that lags may not have it yet. */
+    private boolean isShownAfter(HeldTab tab, Slot slot) throws IOException {
+        return read(SHOWN_IN.concat(tab.id().bytes()), Fields.Reader::number).orElse(0L) > slot.value();
+    }
+
+    final void noteShown(HeldTab tab, Slot slot) {
+        journal.put(
+                SHOWN_IN.concat(tab.id().bytes()),
+                new Fields().add(slot.value()).bytes());
+    }
+
+    private void update(HeldTab tab, Seen seen, Charter charter, boolean isSameNetwork, boolean isNew) {
+        boolean isOpen = seen.status().stage() == Tab.Stage.OPEN;
+        journal.put(SHOWN_IN.concat(tab.id().bytes()), Bytes.EMPTY);
+        if (!isOpen) {
+            journal.put(ENDED_IN.concat(tab.id().bytes()), charter.fingerprint().bytes());
+        }
         // A till reports lost cheques from the time at which it learns of the loss.
-        boolean hasEnded = tab.isOpen() && seen.status().stage() != Tab.Stage.OPEN;
+        boolean hasEnded = !isOpen && seen.status().stage() != tab.status().stage();
         // A peer that lags must not open a closed tab for further sales.
         boolean isReopened = isSameNetwork
                 && tab.status().stage() == Tab.Stage.CLOSED

@@ -13,12 +13,14 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.kindling.api.ApiRoute;
 import org.kindling.api.PeerRoutes;
 import org.kindling.api.pledge.TabAnswer;
 import org.kindling.api.pledge.TabsAnswer;
+import org.kindling.client.http.ProblemException;
 import org.kindling.client.internal.LedgerAccess;
 import org.kindling.club.rent.RentPlan;
 import org.kindling.protocol.Check;
@@ -171,13 +173,13 @@ public final class Tabs {
     private Trust refreshed(TabStore store) throws IOException {
         Trust.Proven first = peer.prove(List.of());
         Charter charter = first.next().charter();
-        Set<Tab> wanted = new LinkedHashSet<>();
-        store.tabs().stream().filter(HeldTab::isOpen).forEach(tab -> wanted.add(tab.terms()));
+        Set<Tab> wanted = new LinkedHashSet<>(store.watched(charter));
+        String account = store.account().text(charter.rules().addressPrefix());
         try {
-            for (TabAnswer tab : list(store.account().text(charter.rules().addressPrefix()), /* isOnlyAlive= */ true)) {
+            for (TabAnswer tab : list(account, /* isOnlyAlive= */ true)) {
                 Optional.of(tab.terms()).filter(store::holds).ifPresent(wanted::add);
             }
-            store.learn(first, seen(List.copyOf(wanted)));
+            store.learn(first, seenOrMissing(account, List.copyOf(wanted)));
             if (store instanceof ChequeBook book) {
                 for (HeldTab tab : book.tabs()) {
                     if (tab.isUsable(book.clock.millis())) {
@@ -203,6 +205,32 @@ public final class Tabs {
                         .with(
                                 "accounts",
                                 TabProof.entry(tab).text(charter.rules().addressPrefix())))));
+    }
+
+    /**
+     * Under private debts, a peer refuses to prove that it lacks a tab, since that would show a neighbouring account.
+     * Believing it only stops sales: the cheques stay, and each refresh asks again.
+     */
+    private List<TabStore.Seen> seenOrMissing(String account, List<Tab> tabs) throws IOException {
+        try {
+            return seen(tabs);
+        } catch (ProblemException refused) {
+            if (!refused.fault().equals("private-debts")) {
+                throw refused;
+            }
+            Set<Hash> listed = list(account, /* isOnlyAlive= */ false).stream()
+                    .map(TabAnswer::id)
+                    .collect(Collectors.toSet());
+            return Stream.concat(
+                            seen(tabs.stream()
+                                            .filter(tab -> listed.contains(tab.id()))
+                                            .toList())
+                                    .stream(),
+                            tabs.stream()
+                                    .filter(tab -> !listed.contains(tab.id()))
+                                    .map(tab -> new TabStore.Seen(tab, Tab.Status.of(0), /* isUnderNotice= */ false)))
+                    .toList();
+        }
     }
 
     List<TabStore.Seen> seen(List<Tab> tabs) throws IOException {

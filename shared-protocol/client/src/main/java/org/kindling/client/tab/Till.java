@@ -118,10 +118,10 @@ public final class Till extends TabStore {
 
     /**
      * Takes over the later cheques of another till, such as a copy, and sells no more on tabs that it has begun to
-     * close. One of another account or network changes nothing.
+     * close. It may be on the other side of a fork. One of another account changes nothing.
      */
     public void catchUp(Till other) throws IOException {
-        if (!other.account().equals(account()) || !other.charter().equals(charter())) {
+        if (!other.account().equals(account())) {
             return;
         }
         List<HeldTab> theirs = other.tabs();
@@ -161,6 +161,9 @@ public final class Till extends TabStore {
                     ? known.get()
                     : proven(known.orElse(HeldTab.of(terms, Tab.Status.of(0))), proof);
             requireUsable(tab);
+            if (!known.equals(Optional.of(tab))) {
+                proof.proof().finality().ifPresent(certified -> noteShown(tab, certified.slot()));
+            }
             return store(tab);
         });
     }

@@ -29,6 +29,7 @@ import {stateOf} from './state.js';
  * @property {number} noticeMillis
  * @property {number} noticeEndsMillis from when on the rest returns to the payer; 0 without a notice
  * @property {boolean} isClosed
+ * @property {string} [endedIn] the fingerprint of the network that has last shown it as closed or missing
  * @property {number} provenMillis as of when all this holds
  */
 /** @typedef {{tab: string, total: number, amount: number, signature: Uint8Array}} Cheque */
@@ -82,22 +83,24 @@ export const giveNotice = tab => ({pledging: {act: {notice: termsOf(tab)}, free:
  * @type {(client: Client, terms: Fields<'Tab'>, proven: Proven) => Tab}
  */
 function tabIn(client, terms, proven) {
-  const id = tabId(terms);
-  const {stage, total} = stateOf(proven).status(entries.tab(pledgeAddress(id)));
+  const {stage, total: paid} = stateOf(proven).status(entries.tab(pledgeAddress(tabId(terms))));
+  return tabOf(client, terms, {paid, isClosed: stage !== OPEN || !proven.isFinal, provenMillis: proven.timeMillis});
+}
+
+/** @type {(client: Client, terms: Fields<'Tab'>, state: Pick<Tab, 'paid' | 'isClosed' | 'provenMillis'>) => Tab} */
+function tabOf(client, terms, state) {
   return {
-    id,
+    id: tabId(terms),
     terms: base64(encode('Tab', terms)),
     payer: client.addressText(addressOf(terms.payer)),
     payerKey: hex(terms.payer),
     payee: client.addressText(terms.payee),
     signer: hex(terms.signer),
     amount: terms.amount,
-    paid: total,
     untilMillis: terms.untilMillis,
     noticeMillis: terms.noticeMillis,
     noticeEndsMillis: 0,
-    isClosed: stage !== OPEN || !proven.isFinal,
-    provenMillis: proven.timeMillis
+    ...state
   };
 }
 
@@ -272,17 +275,34 @@ export function storeTabs(store, proven, merge) {
 }
 
 /**
+ * Under private debts, a peer refuses to prove that it lacks a tab, since that would show a neighbouring account.
+ * Believing it only stops sales: the cheques stay, and the next call asks again.
+ * @type {(client: Client, account: string, stored: Tab[]) => Promise<Tab[]>}
+ */
+async function listedOrMissing(client, account, stored) {
+  const {timeMillis: provenMillis} = await client.prove([]);
+  const listed = await listTabs(client, account, {alive: false});
+  const missing = {paid: 0, isClosed: true, provenMillis};
+  return stored.map(tab => listed.find(({id}) => id === tab.id) ?? tabOf(client, termsOf(tab), missing));
+}
+
+/**
  * The present state of an account's open tabs, and of the stored ones that a peer no longer lists.
  * @type {(client: Client, account: string, stored: Tab[]) => Promise<Tab[]>}
  */
 export async function presentTabs(client, account, stored) {
   const tabs = await listTabs(client, account);
-  for (const tab of stored.filter(({id, isClosed}) => !isClosed && !tabs.some(listed => listed.id === id))) {
-    // Under private debts, a fork does not prove a tab that it lacks.
-    const proven = await proveTabs(client, [termsOf(tab)], true).catch(error =>
-      error.code === 'private-debts' ? [] : Promise.reject(error)
-    );
-    tabs.push(...proven);
+  // A network can lose the end of a tab, with an old backup.
+  const watched = stored.filter(tab => !tab.isClosed || tab.endedIn === client.fingerprint);
+  const unlisted = watched.filter(({id}) => !tabs.some(listed => listed.id === id));
+  const proven = await proveTabs(client, unlisted.map(termsOf), true).catch(error =>
+    error.code === 'private-debts' ? listedOrMissing(client, account, unlisted) : Promise.reject(error)
+  );
+  for (const [index, tab] of proven.entries()) {
+    if (!tab.isClosed) tabs.push(tab);
+    else if (!unlisted[index].isClosed || unlisted[index].paid !== tab.paid) {
+      tabs.push({...tab, endedIn: client.fingerprint});
+    }
   }
   return tabs;
 }

@@ -348,6 +348,34 @@ final class TabsIT {
 
     @Test
     @Tag("processes")
+    void twoRunningCopiesOfATillAcceptEachChequeOnce() throws Exception {
+        admit("Yara", "Zeno=20");
+        String id = club.me()
+                .run("tab open ~/zeno.wallet --with Yara=10 --until %s", until)
+                .text();
+        club.me().run("tab settle ~/yara.wallet").ok();
+        club.shell("cp -p yara.wallet.till twin.till");
+        KeyPair zeno = club.keyPair("zeno.wallet");
+        Files.write(
+                directory.resolve("both"),
+                IntStream.rangeClosed(1, 200)
+                        .mapToObj(total -> Cheque.sign(Hash.fromHex(id), Amount.of(total), Amount.of(1), zeno)
+                                .text())
+                        .toList());
+
+        List<String> fed = List.of("sh", "-c", "exec \"$@\" <both", "sh");
+        try (Kindling one = Kindling.start(fed, directory, "tab", "accept", "yara.wallet");
+                Kindling other = Kindling.start(fed, directory, "tab", "accept", "yara.wallet", "--store", "twin")) {
+            assertThat((one.end().out() + other.end().out())
+                            .lines()
+                            .filter(line -> line.startsWith("accepted"))
+                            .count())
+                    .isEqualTo(200);
+        }
+    }
+
+    @Test
+    @Tag("processes")
     void aKilledTillHasEveryChequeThatItHasConfirmed() throws Exception {
         admit("Ivo", "Hana=200");
         String id = club.me()
@@ -529,7 +557,8 @@ final class TabsIT {
                 me$ tab settle ~/rolf.wallet --without-key
                 """, until);
         String before = pay("pia", "Rolf", "2");
-        club.run("tab accept ~/rolf.wallet %s", before).ok();
+        club.shell("cp -p rolf.wallet.till rolfs-copy.till");
+        club.run("tab accept ~/rolf.wallet %s --store ~/rolfs-copy", before).ok();
         club.play("me$ network fork next --out ~/next");
         TestPeer fork = club.peer("fork").start("--network ~/next --validator ~/next/validator-1.wallet");
         for (String part : Files.readAllLines(directory.resolve("next/inheritance.txs"))) {

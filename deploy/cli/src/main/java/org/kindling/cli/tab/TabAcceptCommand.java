@@ -129,8 +129,10 @@ final class TabAcceptCommand implements Runnable {
                                     + words.text(tab.left()) + " left");
                 } else {
                     Cheque cheque = Cheque.parse(given);
-                    wallet.catchUp(till);
-                    print(till.accept(cheque, wanted.orElse(cheque.amount().units())), words);
+                    print(
+                            wallet.sell(
+                                    till, cheque, wanted.orElse(cheque.amount().units())),
+                            words);
                 }
                 return Optional.empty();
             } catch (MalformedException e) {
@@ -183,11 +185,14 @@ final class TabAcceptCommand implements Runnable {
                                 + " connection, and pays again";
             case UNKNOWN_TAB ->
                 "accept its proof from 'kindling tab proof' and then the same cheque, or with a connection run: "
-                        + settle;
+                        + settle + "; if neither helps, the payer needs a new tab";
             case UNPROVEN -> "with a connection, run: " + settle;
             case SHORT_NOTICE -> "--min-notice allows it";
             case WRONG_PRICE -> "the payer runs 'kindling tab take-back', and pays again";
-            case OVER, CLOSED, OVERDRAWN -> "the payer needs a new tab";
+            case OVER ->
+                "the payer needs a new tab, unless this computer's time is wrong: "
+                        + TabWords.time(System.currentTimeMillis());
+            case CLOSED, OVERDRAWN -> "the payer needs a new tab";
             case UNREADABLE, FORGED, OTHER_PAYEE, OTHER_SIGNER, NOT_LATEST -> "nothing is paid";
         };
     }

@@ -1,5 +1,6 @@
 package org.kindling.cli.tab;
 
+import java.io.Closeable;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -29,6 +30,7 @@ import org.kindling.files.NodeKeyFile;
 import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.identity.NetworkId;
 import org.kindling.protocol.ledger.Address;
+import org.kindling.protocol.ledger.Cheque;
 import org.kindling.protocol.proof.Charter;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -41,6 +43,9 @@ final class TabWallet {
 
     private static final String CHEQUE_BOOK = ".cheques";
     private static final String TILL = TillFolders.SUFFIX;
+
+    /** The lock of a file does not separate threads. */
+    private static final Object SALE = new Object();
 
     @Parameters(index = "0", paramLabel = "WALLET", description = "Wallet file, or the data directory of a peer.")
     private Path file;
@@ -181,6 +186,17 @@ final class TabWallet {
             return till.account().equals(payee) && (isInherited || own.equals(Optional.of(network.id())));
         } catch (IOException unreadable) {
             return false;
+        }
+    }
+
+    /** Accepts a cheque while no other till of this user does, since a copy could take it at the same moment. */
+    Till.Sale sell(Till till, Cheque cheque, long price) throws IOException {
+        synchronized (SALE) {
+            Closeable turn = new TillFolders(command).lock();
+            try (turn) {
+                catchUp(till);
+                return till.accept(cheque, price);
+            }
         }
     }
 

@@ -1,14 +1,18 @@
 package org.kindling.cli.wallet.send;
 
+import java.io.Closeable;
 import java.io.IOException;
+import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.kindling.cli.settings.Settings;
 import org.kindling.client.wallet.NodeKey;
+import org.kindling.files.FileAccess;
 import org.kindling.files.PrivateFiles;
 import org.kindling.protocol.crypto.Hash;
 import picocli.CommandLine.Model.CommandSpec;
@@ -41,6 +45,29 @@ public final class TillFolders {
         } catch (IOException readOnly) {
             // A sale must not depend on this.
         }
+    }
+
+    /** Waits until no other process has this lock. Without a writable home there is none, and sales go on. */
+    public Closeable lock() throws IOException {
+        if (home.isEmpty()) {
+            return () -> {};
+        }
+        FileChannel channel;
+        try {
+            channel = FileAccess.open(
+                    home.get().resolveSibling("tills.lock"),
+                    "rw-------",
+                    StandardOpenOption.CREATE,
+                    StandardOpenOption.WRITE);
+        } catch (IOException readOnly) {
+            return () -> {};
+        }
+        try {
+            channel.lock();
+        } catch (IOException withoutLocks) {
+            channel.close();
+        }
+        return channel;
     }
 
     /** Remembers the till of a wallet, if it has one. */

@@ -3,12 +3,16 @@ package org.kindling.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneId;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -28,9 +32,11 @@ import org.kindling.protocol.ledger.Amount;
 import org.kindling.protocol.ledger.Cheque;
 import org.kindling.protocol.proof.WalletLink;
 
-/** The only validator continues from an old backup, and a till reaches it through the public listener. */
+/** A ledger continues from an old copy, which lacks tabs of a till. */
 @Tag("processes")
 final class LostTabsIT {
+    private final LocalDate nextMonth = LocalDate.now(ZoneId.systemDefault()).plusDays(30);
+
     @TempDir
     private Path directory;
 
@@ -84,6 +90,39 @@ final class LostTabsIT {
             assertThatThrownBy(() -> till.accept(Cheque.sign(open.id(), Amount.of(400), Amount.of(50), key)))
                     .isInstanceOf(ChequeRefused.class);
         }
+    }
+
+    @Test
+    void aForkFromAnOldCopyLacksOnlyTheLaterTabs() throws Exception {
+        try (TestNetwork club = Clubs.found(directory, "--idle 1h")) {
+            Clubs.admit(club);
+            club.play("me$ treasury deposit ~/club/founder.wallet --to Anna=50 --wait final");
+            buy(club, 1, "--close");
+            club.play("me$ network fork next --out ~/next");
+            buy(club, 2, "--close");
+            buy(club, 3, "");
+            TestPeer fork = club.peer("fork").start("--network ~/next --validator ~/next/validator-1.wallet");
+            assertThat(fork.run("tab settle ~/ben.wallet").err()).doesNotContain("will not be paid");
+            for (String part : Files.readAllLines(directory.resolve("next/inheritance.txs"))) {
+                fork.run("wallet submit %s --wait final", Files.writeString(directory.resolve("part"), part))
+                        .ok();
+            }
+
+            assertThat(fork.run("tab settle ~/ben.wallet").ok().err())
+                    .contains("for 2.00 EUR were accepted, but", "for 3.00 EUR were accepted, but", "0 open tabs")
+                    .doesNotContain("1.00 EUR");
+            fork.run("tab open ~/anna.wallet --with Ben=5 --until %s", nextMonth)
+                    .ok();
+        }
+    }
+
+    private void buy(TestNetwork club, int price, String options) {
+        club.play("me$ tab open ~/anna.wallet --with Ben=%s --until %s", 10 + price, nextMonth);
+        club.play("me$ tab settle ~/ben.wallet");
+        club.play(
+                "$ tab accept ~/ben.wallet %s",
+                club.run("tab pay ~/anna.wallet Ben=%s", price).text());
+        club.play(("me$ tab settle ~/ben.wallet " + options).strip());
     }
 
     private static WalletLink link(TestNetwork club) throws Exception {

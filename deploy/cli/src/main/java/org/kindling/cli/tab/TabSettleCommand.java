@@ -131,6 +131,7 @@ final class TabSettleCommand implements Runnable {
     private Printer printer;
 
     private @Nullable KeyPair key;
+    private boolean isAhead;
 
     private final Set<Hash> warned = new HashSet<>();
 
@@ -202,9 +203,10 @@ final class TabSettleCommand implements Runnable {
         }
         TabWords.refresh(till, club, peer);
         wallet.catchUp(till);
-        if (!keepsRunning
-                && peer.query(client ->
-                        till.isAheadOf(Slot.of(client.finality().finalised().slot())))) {
+        boolean wasAhead = isAhead;
+        isAhead = peer.query(
+                client -> till.isAheadOf(Slot.of(client.finality().finalised().slot())));
+        if (isAhead && !wasAhead) {
             printer.message(
                     "warning: the till has seen later blocks than this peer; if the ledger has lost them, as with"
                             + " an old backup, make any payment, and repeat this command before the next sale");
@@ -363,7 +365,7 @@ final class TabSettleCommand implements Runnable {
         }
         if (!reasons.isEmpty()) {
             throw new CommandFailed(
-                    code, String.join("\n", reasons) + "; nothing is lost, and the next run tries again");
+                    code, String.join("\n", reasons) + "; the till keeps its cheques, and the next run tries again");
         }
     }
 

@@ -95,7 +95,7 @@ final class TabWords {
                 + (tab.status().stage() == Tab.Stage.CLOSED
                         ? " was closed before they were settled"
                         : " does not exist in this network")
-                + "; ask the payer for that amount"
+                + "; ask the payer for that amount, unless someone has"
                 + (tab.status().stage() == Tab.Stage.CLOSED
                         ? ""
                         : ". If the ledger had a conflict, first wait until 'kindling network conflict' calls the opening void");

@@ -225,7 +225,10 @@ final class Journal {
         }
         if (isNew || length > end) {
             end += replay(read(data, end, (int) (length - end)), isNew);
-            data.setLength(end);
+            // Reading leaves the time of the file, which tells the newest of several copies.
+            if (length != end) {
+                data.setLength(end);
+            }
             data.getFD().sync();
         }
         if (isNew) {

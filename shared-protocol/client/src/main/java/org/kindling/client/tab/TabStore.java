@@ -159,14 +159,14 @@ public abstract sealed class TabStore permits Till, ChequeBook {
      * Within one network, a state that is older than the known one changes nothing. A later one can undo acts, since a
      * ledger gives up final blocks after a conflict or with an old backup.
      */
-    void learn(Trust.Proven first, List<Seen> tabs) throws IOException {
+    void learn(Trust.Proven first, List<Seen> tabs, boolean isFork) throws IOException {
         journal.apply(() -> {
             Charter charter = first.next().charter();
             Optional<Trust> known = trust();
             Map<Hash, HeldTab> held = new HashMap<>();
             all().forEach(tab -> held.put(tab.id(), tab));
             boolean isSame = known.map(trust -> trust.charter().equals(charter)).orElse(true);
-            if (!isSame) {
+            if (!isSame && !isFork) {
                 requireInherited(held, tabs, charter);
             }
             Slot slot = first.next().slot();

@@ -4,40 +4,24 @@ import java.io.IOException;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Collection;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
-import java.util.Optional;
-import java.util.Set;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.kindling.api.ApiRoute;
 import org.kindling.api.PeerRoutes;
 import org.kindling.api.pledge.TabAnswer;
-import org.kindling.api.pledge.TabsAnswer;
-import org.kindling.client.http.ProblemException;
 import org.kindling.client.internal.LedgerAccess;
 import org.kindling.club.rent.RentPlan;
 import org.kindling.protocol.Check;
-import org.kindling.protocol.MalformedException;
 import org.kindling.protocol.crypto.Hash;
-import org.kindling.protocol.internal.EntryKind;
 import org.kindling.protocol.internal.Wait;
-import org.kindling.protocol.ledger.Account;
 import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Amount;
 import org.kindling.protocol.ledger.Payload;
 import org.kindling.protocol.ledger.PledgeAct;
 import org.kindling.protocol.ledger.Tab;
 import org.kindling.protocol.ledger.Transaction;
-import org.kindling.protocol.proof.Charter;
-import org.kindling.protocol.proof.LedgerProof;
-import org.kindling.protocol.proof.ProofCodec;
 import org.kindling.protocol.proof.Trust;
 
 /**
@@ -49,15 +33,9 @@ import org.kindling.protocol.proof.Trust;
 public final class Tabs {
     private static final SecureRandom RANDOM = new SecureRandom();
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
-    private static final int PAGE = 500;
-
-    /** Rationale: a peer that invents tabs must not keep a client reading. */
-    private static final int PAGES_MAX = 200;
-
-    /** Each tab has two entries, and one of each proof tells whether that is current. */
-    private static final int TABS_IN_PROOF = (LedgerProof.ACCOUNTS_MAX - 1) / 2;
 
     private final LedgerAccess peer;
+    private final TabReader reader;
     private final @Nullable TabSender sender;
     private final Duration timeout;
 
@@ -89,6 +67,7 @@ public final class Tabs {
 
     private Tabs(LedgerAccess peer, @Nullable TabSender sender, Duration timeout) {
         this.peer = peer;
+        this.reader = new TabReader(peer);
         this.sender = sender;
         this.timeout = timeout;
     }
@@ -127,14 +106,15 @@ public final class Tabs {
     public HeldTab open(ChequeBook book, Tab terms) throws IOException {
         Check.argument(book.holds(terms), "the cheque book is of another account");
         Check.argument(terms.untilMillis() > book.clock.millis(), "the end of the tab has passed");
-        String payer = book.account().text(refreshed(book).charter().rules().addressPrefix());
+        String payer =
+                book.account().text(reader.refreshed(book).charter().rules().addressPrefix());
         Hash id = requireSender().send().of(Payload.Pledging.of(new PledgeAct.OpenTab(terms)));
         // Where debts are private, a peer proves only the tabs that it lists.
         Wait.upTo(timeout)
                 .until(() -> list(payer, /* isOnlyAlive= */ true).stream()
                                 .anyMatch(tab -> tab.id().equals(terms.id()))
-                        && seen(List.of(terms)).get(0).status().stage() != Tab.Stage.UNKNOWN);
-        refreshed(book);
+                        && reader.seen(List.of(terms)).get(0).status().stage() != Tab.Stage.UNKNOWN);
+        reader.refreshed(book);
         return book.tab(terms.id()).orElseThrow(() -> notFinal(id));
     }
 
@@ -149,109 +129,13 @@ public final class Tabs {
      * @param isOnlyAlive whether to leave out the closed ones
      */
     public List<TabAnswer> list(String account, boolean isOnlyAlive) throws IOException {
-        ApiRoute.Target<Void, TabsAnswer> first = PeerRoutes.TABS
-                .at()
-                .with("account", account)
-                .with("alive", isOnlyAlive)
-                .with("count", PAGE);
-        TabsAnswer page = peer.read(first);
-        List<TabAnswer> found = new ArrayList<>(page.tabs());
-        for (int pages = 1; page.next().isPresent() && pages < PAGES_MAX; pages++) {
-            page = peer.read(first.with("before", page.next().get().hex()));
-            found.addAll(page.tabs());
-        }
-        return found;
+        return reader.list(account, isOnlyAlive);
     }
 
     /** Brings a till or a cheque book up to the final state, also an empty or a restored one, and returns its tabs. */
     public List<HeldTab> refresh(TabStore store) throws IOException {
-        refreshed(store);
+        reader.refreshed(store);
         return store.tabs();
-    }
-
-    /** The trust is older than the list. Rationale: a till refuses the proofs of tabs that are older than its trust. */
-    private Trust refreshed(TabStore store) throws IOException {
-        Trust.Proven first = peer.prove(List.of());
-        Charter charter = first.next().charter();
-        Set<Tab> wanted = new LinkedHashSet<>(store.watched(charter));
-        String account = store.account().text(charter.rules().addressPrefix());
-        try {
-            for (TabAnswer tab : list(account, /* isOnlyAlive= */ true)) {
-                Optional.of(tab.terms()).filter(store::holds).ifPresent(wanted::add);
-            }
-            store.learn(first, seenOrMissing(account, List.copyOf(wanted)));
-            if (store instanceof ChequeBook book) {
-                for (HeldTab tab : book.tabs()) {
-                    if (tab.isUsable(book.clock.millis())) {
-                        book.keep(proof(tab.terms(), charter));
-                    }
-                }
-            }
-        } catch (MalformedException e) {
-            throw new IOException("the peer has sent a damaged tab: " + e.getMessage(), e);
-        }
-        return first.next();
-    }
-
-    /** With the steps from the founders on, since the trust of the till is not known. */
-    private TabProof proof(Tab tab, Charter charter) throws IOException, MalformedException {
-        return new TabProof(
-                tab,
-                ProofCodec.decode(peer.read(PeerRoutes.PROOF
-                        .at()
-                        .with(
-                                "electorate",
-                                Trust.inFounders(charter).electorate().hex())
-                        .with(
-                                "accounts",
-                                TabProof.entry(tab).text(charter.rules().addressPrefix())))));
-    }
-
-    /**
-     * Under private debts, a peer refuses to prove that it lacks a tab, since that would show a neighbouring account.
-     * Believing it only stops sales: the cheques stay, and each refresh asks again.
-     */
-    private List<TabStore.Seen> seenOrMissing(String account, List<Tab> tabs) throws IOException {
-        try {
-            return seen(tabs);
-        } catch (ProblemException refused) {
-            if (!refused.fault().equals("private-debts")) {
-                throw refused;
-            }
-            Set<Hash> listed = list(account, /* isOnlyAlive= */ false).stream()
-                    .map(TabAnswer::id)
-                    .collect(Collectors.toSet());
-            return Stream.concat(
-                            seen(tabs.stream()
-                                            .filter(tab -> listed.contains(tab.id()))
-                                            .toList())
-                                    .stream(),
-                            tabs.stream()
-                                    .filter(tab -> !listed.contains(tab.id()))
-                                    .map(tab -> new TabStore.Seen(tab, Tab.Status.of(0), /* isUnderNotice= */ false)))
-                    .toList();
-        }
-    }
-
-    List<TabStore.Seen> seen(List<Tab> tabs) throws IOException {
-        List<TabStore.Seen> seen = new ArrayList<>();
-        for (int from = 0; from < tabs.size(); from += TABS_IN_PROOF) {
-            List<Tab> part = tabs.subList(from, Math.min(tabs.size(), from + TABS_IN_PROOF));
-            Map<Address, Account> proven = peer.prove(part.stream()
-                            .flatMap(tab -> Stream.of(TabProof.entry(tab), notice(tab)))
-                            .toList())
-                    .accounts();
-            part.forEach(tab -> seen.add(new TabStore.Seen(
-                    tab,
-                    Tab.Status.of(Objects.requireNonNull(proven.get(TabProof.entry(tab)))
-                            .nonce()),
-                    Objects.requireNonNull(proven.get(notice(tab))).nonce() > 0)));
-        }
-        return seen;
-    }
-
-    private static Address notice(Tab tab) {
-        return EntryKind.PLEDGE_DUE.at(tab.pledge().address(), 0);
     }
 
     /** Refreshes a till, settles all its cheques, and waits until that is final. It closes as {@link #settleDue}. */
@@ -300,7 +184,7 @@ public final class Tabs {
     }
 
     private List<Settlement> settle(Till till, Predicate<HeldTab> isDue) throws IOException {
-        Trust proven = refreshed(till);
+        Trust proven = reader.refreshed(till);
         SettlementRound round = new SettlementRound(peer, sender, proven.charter());
         for (HeldTab tab : till.tabs()) {
             if (!tab.isOpen()) {
@@ -313,7 +197,7 @@ public final class Tabs {
             }
         }
         if (!round.awaited().isEmpty()) {
-            Wait.upTo(timeout).until(() -> seen(round.awaited()).stream().allMatch(round::isDone));
+            Wait.upTo(timeout).until(() -> reader.seen(round.awaited()).stream().allMatch(round::isDone));
             refresh(till);
         }
         return round.results(till);

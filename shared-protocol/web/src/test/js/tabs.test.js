@@ -303,6 +303,27 @@ for (const isPrivate of [false, true]) {
   }
 }
 
+test('a closed tab counts as lost only in a complete fork of its network', async context => {
+  const {club, id, book, till, store} = await atTheBar(context);
+  await till.accept(await book.pay(id, 10));
+  club.setTab(id, 10, true);
+  await till.sync();
+  await store.update(all => all.map(each => (each.id ? {...each, endedIn: 'origin'} : each)));
+  club.tabs.pop();
+  club.ledger.entries.delete(hex(entries.tab(pledges.pledgeAddress(id))));
+  club.produce();
+
+  for (const [forkOf, lost] of [
+    [undefined, 0],
+    [{network: 'other', partsMissing: 0}, 0],
+    [{network: 'origin', partsMissing: 1}, 0],
+    [{network: 'origin', partsMissing: 0}, 10]
+  ]) {
+    club.routes['/v1/network'] = () => ({forkOf});
+    assert.equal((await till.sync())[0].unsettled, lost);
+  }
+});
+
 test('cheques are taken back from the latest on, down to one that the till has', async context => {
   const {id, book, till} = await atTheBar(context);
   const [first, second] = [await book.pay(id, 3), await book.pay(id, 3)];

@@ -101,6 +101,10 @@ final class LostTabsIT {
             club.play("me$ network fork next --out ~/next");
             buy(club, 2, "--close");
             buy(club, 3, "");
+            club.shell("cp -p ben.wallet.till copy.till");
+            club.play(
+                    "$ tab accept ~/ben.wallet %s --store ~/copy",
+                    club.run("tab pay ~/anna.wallet Ben=4").text());
             TestPeer fork = club.peer("fork").start("--network ~/next --validator ~/next/validator-1.wallet");
             assertThat(fork.run("tab settle ~/ben.wallet").err()).doesNotContain("will not be paid");
             for (String part : Files.readAllLines(directory.resolve("next/inheritance.txs"))) {
@@ -109,8 +113,11 @@ final class LostTabsIT {
             }
 
             assertThat(fork.run("tab settle ~/ben.wallet").ok().err())
-                    .contains("for 2.00 EUR were accepted, but", "for 3.00 EUR were accepted, but", "0 open tabs")
+                    .contains("for 2.00 EUR were accepted, but", "for 7.00 EUR were accepted, but", "0 open tabs")
                     .doesNotContain("1.00 EUR");
+            assertThat(club.me().run("tab settle ~/ben.wallet").ok().err())
+                    .as("back in the first network")
+                    .doesNotContain("will not be paid");
             fork.run("tab open ~/anna.wallet --with Ben=5 --until %s", nextMonth)
                     .ok();
         }

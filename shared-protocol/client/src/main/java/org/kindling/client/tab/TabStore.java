@@ -42,8 +42,8 @@ public abstract sealed class TabStore permits Till, ChequeBook {
     private static final Bytes PROOF = Bytes.of((byte) 'p');
     private static final Bytes EARLIER = Bytes.of((byte) 'e');
 
-    /** The network that has last shown a tab as closed or missing. */
-    private static final Bytes ENDED_IN = Bytes.of((byte) 'w');
+    /** The network that has last shown a tab as closed. */
+    private static final Bytes CLOSED_IN = Bytes.of((byte) 'w');
 
     /** The slot of the payer's proof from which a till knows a tab, until a peer has told of that tab. */
     private static final Bytes SHOWN_IN = Bytes.of((byte) 's');
@@ -143,14 +143,17 @@ public abstract sealed class TabStore permits Till, ChequeBook {
     /** The {@link HeldTab#sinceMillis} of a new tab, or after a settlement. */
     abstract long sinceSettlement(HeldTab tab);
 
-    /** The open tabs, and the used ones that have ended in this network, because it can lose that end. */
+    /** The open and the missing tabs, and those that were closed in this network, because it can lose that block. */
     List<Tab> watched(Charter charter) throws IOException {
         Optional<Bytes> here = Optional.of(charter.fingerprint().bytes());
         return journal.apply(() -> all().stream()
-                .filter(tab -> tab.isOpen()
-                        || (tab.total() > 0
-                                && journal.value(ENDED_IN.concat(tab.id().bytes()))
-                                        .equals(here)))
+                .filter(tab -> switch (tab.status().stage()) {
+                    case OPEN, UNKNOWN -> true;
+                    case CLOSED ->
+                        tab.total() > 0
+                                && journal.value(CLOSED_IN.concat(tab.id().bytes()))
+                                        .equals(here);
+                })
                 .map(HeldTab::terms)
                 .toList());
     }
@@ -194,8 +197,9 @@ public abstract sealed class TabStore permits Till, ChequeBook {
     private static void requireInherited(Map<Hash, HeldTab> held, List<Seen> tabs, Charter other) throws IOException {
         if (held.values().stream().anyMatch(HeldTab::isOpen)
                 && tabs.stream().noneMatch(seen -> held.containsKey(seen.terms().id()) && rank(seen.status()) > 0)) {
-            throw new IOException("the peer's network " + other.rules().name() + " has none of the tabs in this"
-                    + " store; use a peer of their network, or another store for this one");
+            throw new IOException(
+                    "the peer's network " + other.rules().name() + " has none of the tabs in this"
+                            + " store; use a peer of their network, or another store for this one; if theirs is gone, the cheques that this store lists as not settled will not be paid");
         }
     }
 
@@ -204,7 +208,7 @@ public abstract sealed class TabStore permits Till, ChequeBook {
                 .filter(tab -> tab.equals(before.get(tab.id())))
                 .filter(tab -> !tab.isOpen()
                         && clock.millis() - Math.max(tab.terms().untilMillis(), tab.sinceMillis()) > KEPT_MILLIS)
-                .forEach(tab -> List.of(TAB, PROOF, EARLIER, ENDED_IN)
+                .forEach(tab -> List.of(TAB, PROOF, EARLIER, CLOSED_IN)
                         .forEach(kind -> journal.put(kind.concat(tab.id().bytes()), Bytes.EMPTY)));
     }
 
@@ -220,13 +224,14 @@ public abstract sealed class TabStore permits Till, ChequeBook {
     }
 
     private void update(HeldTab tab, Seen seen, Charter charter, boolean isSameNetwork, boolean isNew) {
-        boolean isOpen = seen.status().stage() == Tab.Stage.OPEN;
         journal.put(SHOWN_IN.concat(tab.id().bytes()), Bytes.EMPTY);
-        if (!isOpen) {
-            journal.put(ENDED_IN.concat(tab.id().bytes()), charter.fingerprint().bytes());
+        if (seen.status().stage() == Tab.Stage.CLOSED) {
+            journal.put(
+                    CLOSED_IN.concat(tab.id().bytes()), charter.fingerprint().bytes());
         }
         // A till reports lost cheques from the time at which it learns of the loss.
-        boolean hasEnded = !isOpen && seen.status().stage() != tab.status().stage();
+        boolean hasEnded = seen.status().stage() != Tab.Stage.OPEN
+                && seen.status().stage() != tab.status().stage();
         // A peer that lags must not open a closed tab for further sales.
         boolean isReopened = isSameNetwork
                 && tab.status().stage() == Tab.Stage.CLOSED

@@ -127,7 +127,7 @@ public final class Till extends TabStore {
         List<HeldTab> theirs = other.tabs();
         journal.apply(() -> {
             for (HeldTab seen : theirs) {
-                Optional<HeldTab> own = find(seen.id()).filter(HeldTab::isOpen);
+                Optional<HeldTab> own = find(seen.id());
                 if (own.isPresent()) {
                     merge(own.get(), seen);
                 }
@@ -136,9 +136,13 @@ public final class Till extends TabStore {
         });
     }
 
-    private void merge(HeldTab own, HeldTab seen) throws IOException {
-        Optional<Cheque> later = seen.latest().filter(own.running()::isRaisedBy);
-        HeldTab raised = later.isPresent() ? verified(later.get()).with(later.get(), seen.sinceMillis()) : own;
+    private void merge(HeldTab own, HeldTab seen) {
+        HeldTab raised = seen.latest()
+                .filter(own.running()::isRaisedBy)
+                .filter(own.running()::covers)
+                .filter(own.running()::isSigned)
+                .map(later -> own.with(later, seen.sinceMillis()))
+                .orElse(own);
         boolean hasEnded = seen.isClosing() || seen.status().stage() == Tab.Stage.CLOSED;
         HeldTab merged = hasEnded ? raised.closing() : raised;
         if (!merged.equals(own)) {

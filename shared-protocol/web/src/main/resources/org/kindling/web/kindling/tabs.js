@@ -29,7 +29,7 @@ import {stateOf} from './state.js';
  * @property {number} noticeMillis
  * @property {number} noticeEndsMillis from when on the rest returns to the payer; 0 without a notice
  * @property {boolean} isClosed
- * @property {string} [endedIn] the fingerprint of the network that has last shown it as closed or missing
+ * @property {string} [endedIn] the id of the network in which it was closed, or went missing
  * @property {number} provenMillis as of when all this holds
  */
 /** @typedef {{tab: string, total: number, amount: number, signature: Uint8Array}} Cheque */
@@ -287,22 +287,38 @@ async function listedOrMissing(client, account, stored) {
 }
 
 /**
- * The present state of an account's open tabs, and of the stored ones that a peer no longer lists.
- * @type {(client: Client, account: string, stored: Tab[]) => Promise<Tab[]>}
+ * The present state of the tabs that were closed in the network of which this one is a fork. Under private debts a
+ * fork proves none of them, because it does not know whose they were.
+ * @type {(client: Client, closed: Tab[]) => Promise<Tab[]>}
+ */
+async function inheritedTabs(client, closed) {
+  if (!closed.length) return [];
+  const {forkOf} = await client.ask(peer => peer.json('/v1/network'));
+  const inherited = closed.filter(tab => tab.endedIn === forkOf?.network && !forkOf.partsMissing);
+  return proveTabs(client, inherited.map(termsOf), true).catch(error =>
+    error.code === 'private-debts' ? [] : Promise.reject(error)
+  );
+}
+
+/**
+ * The present state of an account's open tabs, and of the stored ones that a peer no longer lists. A closed one is
+ * included if it has changed, as with an old backup.
+ * @type {(client: Client, account: string, stored: (Tab & {cheque?: string})[]) => Promise<Tab[]>}
  */
 export async function presentTabs(client, account, stored) {
   const tabs = await listTabs(client, account);
-  // A network can lose the end of a tab, with an old backup.
-  const watched = stored.filter(tab => !tab.isClosed || tab.endedIn === client.fingerprint);
-  const unlisted = watched.filter(({id}) => !tabs.some(listed => listed.id === id));
-  const proven = await proveTabs(client, unlisted.map(termsOf), true).catch(error =>
-    error.code === 'private-debts' ? listedOrMissing(client, account, unlisted) : Promise.reject(error)
+  const here = hex(client.charter.network);
+  const unlisted = stored.filter(tab => (!tab.isClosed || tab.cheque) && !tabs.some(({id}) => id === tab.id));
+  const own = unlisted.filter(tab => !tab.isClosed || !tab.paid || tab.endedIn === here);
+  const proven = await proveTabs(client, own.map(termsOf), true).catch(error =>
+    error.code === 'private-debts' ? listedOrMissing(client, account, own) : Promise.reject(error)
   );
-  for (const [index, tab] of proven.entries()) {
+  const others = unlisted.filter(tab => tab.endedIn && !own.includes(tab));
+  for (const tab of [...proven, ...(await inheritedTabs(client, others))]) {
+    const before = stored.find(({id}) => id === tab.id);
     if (!tab.isClosed) tabs.push(tab);
-    else if (!unlisted[index].isClosed || unlisted[index].paid !== tab.paid) {
-      tabs.push({...tab, endedIn: client.fingerprint});
-    }
+    else if (!before?.isClosed) tabs.push({...tab, endedIn: here});
+    else if (before.paid !== tab.paid) tabs.push(tab);
   }
   return tabs;
 }

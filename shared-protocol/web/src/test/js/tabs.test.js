@@ -324,6 +324,32 @@ test('a closed tab counts as lost only in a complete fork of its network', async
   }
 });
 
+test('an older state counts only if it is that of another network', async context => {
+  const {club, id, till, store} = await atTheBar(context);
+  const change = fields => store.update(all => all.map(each => (each.id ? {...each, ...fields} : each)));
+  club.setTab(id, 0, true);
+
+  await change({provenMillis: Date.now() + DAY});
+  assert.equal((await till.sync())[0].isClosed, false);
+  for (const network of ['origin', undefined]) {
+    await change({network, isClosed: false, provenMillis: Date.now() + DAY});
+    assert.equal((await till.sync())[0].isClosed, true);
+  }
+});
+
+test('a tab that release 0.4 has closed is watched, too', async context => {
+  const {club, id, book, till, store} = await atTheBar(context);
+  await till.accept(await book.pay(id, 10));
+  club.setTab(id, 10, true);
+  await till.sync();
+  await store.update(all => all.map(each => ({...each, endedIn: undefined, network: undefined})));
+  await till.sync();
+
+  club.ledger.entries.delete(hex(entries.tab(pledges.pledgeAddress(id))));
+  club.produce();
+  assert.equal((await till.sync())[0].unsettled, 10);
+});
+
 test('cheques are taken back from the latest on, down to one that the till has', async context => {
   const {id, book, till} = await atTheBar(context);
   const [first, second] = [await book.pay(id, 3), await book.pay(id, 3)];

@@ -491,7 +491,10 @@ final class TabsIT {
                 me$ tab settle ~/newer.wallet
                 out: received 4.00 EUR from Mia
                 me$ tab settle ~/mia.wallet --close --save ~/close.txt
-                me$ wallet cosign ~/olga.wallet ~/close.txt --wait final
+                me$ tab settle ~/mia.wallet
+                err: takes no cheques, but is not closed yet
+                me$ tab settle ~/mia.wallet --close --save ~/again.txt
+                me$ wallet cosign ~/olga.wallet ~/again.txt --wait final
                 me$ wallet balance Nils
                 out: -1.00 EUR
                 """);

@@ -346,6 +346,12 @@ final class TabSettleCommand implements Runnable {
         if (!keepsRunning) {
             printer.message(
                     (round.isEmpty() ? "nothing to settle; " : "") + "the till has " + Count.of(open, "open tab"));
+            TabWallet.stored(till::tabs).stream()
+                    .filter(tab -> tab.isOpen() && tab.isClosing())
+                    .map(tab -> Dispatch.shortId(tab.id()))
+                    .forEach(id -> printer.message("tab " + id
+                            + " takes no cheques, but is not closed yet; to begin that anew: kindling tab settle "
+                            + wallet.word() + " " + id + " --close"));
         }
         requireDone(round, words);
     }

@@ -127,7 +127,8 @@ final class TabWallet {
                 .orElseThrow(() -> new CommandFailed(
                                 ExitCode.REFUSED,
                                 "'" + file + "' has no cheque book; with a connection, open a tab with 'kindling tab"
-                                        + " open', or fetch those that it has: kindling tab list " + word())
+                                        + " open', or fetch those that this very wallet has opened: kindling tab list "
+                                        + word())
                         .because("no-cheque-book"));
     }
 

@@ -73,6 +73,11 @@ final class TabReader {
             for (TabAnswer tab : list(account, /* isOnlyAlive= */ true)) {
                 Optional.of(tab.terms()).filter(store::holds).ifPresent(wanted::add);
             }
+            List<Tab> unplaced = store.unplaced();
+            if (!unplaced.isEmpty()) {
+                Set<Hash> listed = listed(account);
+                unplaced.stream().filter(tab -> listed.contains(tab.id())).forEach(wanted::add);
+            }
             List<TabStore.Seen> seen = new ArrayList<>(seenOrMissing(account, List.copyOf(wanted)));
             inherited.stream().filter(tab -> !wanted.contains(tab.terms())).forEach(seen::add);
             store.learn(first, seen, isFork);
@@ -152,9 +157,7 @@ final class TabReader {
             return seen(tabs);
         } catch (ProblemException refused) {
             requirePrivate(refused);
-            Set<Hash> listed = list(account, /* isOnlyAlive= */ false).stream()
-                    .map(TabAnswer::id)
-                    .collect(Collectors.toSet());
+            Set<Hash> listed = listed(account);
             return Stream.concat(
                             seen(tabs.stream()
                                             .filter(tab -> listed.contains(tab.id()))
@@ -165,6 +168,12 @@ final class TabReader {
                                     .map(tab -> new TabStore.Seen(tab, Tab.Status.of(0), /* isUnderNotice= */ false)))
                     .toList();
         }
+    }
+
+    private Set<Hash> listed(String account) throws IOException {
+        return list(account, /* isOnlyAlive= */ false).stream()
+                .map(TabAnswer::id)
+                .collect(Collectors.toSet());
     }
 
     List<TabStore.Seen> seen(List<Tab> tabs) throws IOException {

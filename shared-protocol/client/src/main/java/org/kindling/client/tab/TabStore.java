@@ -158,6 +158,15 @@ public abstract sealed class TabStore permits Till, ChequeBook {
                 .toList());
     }
 
+    /** The used tabs that release 0.4 has closed, which did not store in which network. */
+    List<Tab> unplaced() throws IOException {
+        return journal.apply(() -> all().stream()
+                .filter(tab -> tab.status().stage() == Tab.Stage.CLOSED && tab.total() > 0)
+                .filter(tab -> journal.value(CLOSED_IN.concat(tab.id().bytes())).isEmpty())
+                .map(HeldTab::terms)
+                .toList());
+    }
+
     /**
      * Within one network, a state that is older than the known one changes nothing. A later one can undo acts, since a
      * ledger gives up final blocks after a conflict or with an old backup.

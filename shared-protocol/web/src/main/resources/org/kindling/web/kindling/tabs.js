@@ -29,6 +29,7 @@ import {stateOf} from './state.js';
  * @property {number} noticeMillis
  * @property {number} noticeEndsMillis from when on the rest returns to the payer; 0 without a notice
  * @property {boolean} isClosed
+ * @property {string} [network] the id of the network that has proven it
  * @property {string} [endedIn] the id of the network in which it was closed, or went missing
  * @property {number} provenMillis as of when all this holds
  */
@@ -91,6 +92,7 @@ function tabIn(client, terms, proven) {
 function tabOf(client, terms, state) {
   return {
     id: tabId(terms),
+    network: hex(client.charter.network),
     terms: base64(encode('Tab', terms)),
     payer: client.addressText(addressOf(terms.payer)),
     payerKey: hex(terms.payer),
@@ -266,7 +268,9 @@ export function storeTabs(store, proven, merge) {
     const tabs = new Map(all.map(tab => [tab.id, tab]));
     for (const tab of proven) {
       const before = tabs.get(tab.id);
-      if (tab.provenMillis >= (before?.provenMillis ?? 0)) tabs.set(tab.id, merge(tab, before));
+      // The last block of a resting fork can be older than that of its origin.
+      const hasMoved = before?.network !== tab.network;
+      if (hasMoved || tab.provenMillis >= (before?.provenMillis ?? 0)) tabs.set(tab.id, merge(tab, before));
     }
     // A till reports lost cheques from the time at which it learns of the loss.
     const oldest = Date.now() - KEPT_MILLIS;
@@ -320,7 +324,10 @@ export async function presentTabs(client, account, stored) {
     else if (!before?.isClosed) tabs.push({...tab, endedIn: here});
     else if (before.paid !== tab.paid) tabs.push(tab);
   }
-  return tabs;
+  // Release 0.4 did not store where a tab was closed.
+  const unplaced = unlisted.filter(tab => tab.endedIn === undefined && !own.includes(tab));
+  const all = unplaced.length ? await listTabs(client, account, {alive: false}) : [];
+  return [...tabs, ...unplaced.map(tab => ({...tab, endedIn: all.some(({id}) => id === tab.id) ? here : ''}))];
 }
 
 /** Fails unless cheques of a tab count now. @type {(tab: Tab & {isClosing?: boolean}) => void} */

@@ -24,6 +24,7 @@ import org.kindling.api.ledger.HistoryAnswer;
 import org.kindling.api.ledger.HistoryAnswer.Line;
 import org.kindling.api.ledger.PayloadSummary;
 import org.kindling.api.ledger.TransactionAnswer;
+import org.kindling.api.pledge.PledgeSummary;
 import org.kindling.cli.option.AccountArgument;
 import org.kindling.cli.option.LedgerWords;
 import org.kindling.cli.option.PeerOption;
@@ -205,7 +206,8 @@ final class WalletHistoryCommand implements Runnable {
     }
 
     private void printTable(List<Line> lines, LedgerWords words, HistoryNames names) {
-        boolean hasReferences = lines.stream().anyMatch(line -> !note(line).isEmpty());
+        boolean hasReferences = lines.stream()
+                .anyMatch(line -> !note(line, reference(line, words)).isEmpty());
         List<String> files = files(lines);
         boolean hasFiles = files.stream().anyMatch(cell -> !cell.isEmpty());
         List<String> columns = new ArrayList<>(TABLE_COLUMNS);
@@ -251,7 +253,7 @@ final class WalletHistoryCommand implements Runnable {
         boolean mayBeRecord = line.kind() == HistoryAnswer.Kind.TRANSACTION
                 && line.from().isEmpty()
                 && line.to().orElse(List.of()).isEmpty()
-                && note(line).isEmpty();
+                && note(line, line.reference()).isEmpty();
         return mayBeRecord
                 ? peer.query(client -> client.transaction(line.id()))
                         .flatMap(TransactionAnswer::transaction)
@@ -365,12 +367,28 @@ final class WalletHistoryCommand implements Runnable {
                 (line.sent() == 0 ? "" : "-") + words.unit().number(line.sent()),
                 counterparty(line, names),
                 line.id().hex()));
-        row.addAll(hasReferences ? List.of(note(line)) : List.of());
+        row.addAll(hasReferences ? List.of(note(line, reference(line, words))) : List.of());
         return row;
     }
 
-    private static String note(Line line) {
+    /** Payments of another ledger can arrive in one transaction; each is then named with its amount. */
+    private static Optional<String> reference(Line line, LedgerWords words) {
         return line.reference()
+                .or(() -> line.pledge()
+                        .map(PledgeSummary::moves)
+                        .filter(moves -> moves.size() > 1
+                                && moves.stream()
+                                        .anyMatch(move -> move.reference().isPresent()))
+                        .map(moves -> moves.stream()
+                                .map(move -> (words.unit().number(move.amount()) + " "
+                                                + move.reference().orElse(""))
+                                        .strip())
+                                .collect(Collectors.joining("; "))));
+    }
+
+    @SuppressWarnings("OptionalUsedAsFieldOrParameterType")
+    private static String note(Line line, Optional<String> reference) {
+        return reference
                 .or(() -> line.failed().map(id -> "not made: " + id.hex()))
                 .or(() -> line.notarised().map(hash -> "notarises " + hash.hex()))
                 .orElse("");
@@ -400,7 +418,7 @@ final class WalletHistoryCommand implements Runnable {
                 line.time().map(Instant::toString).orElse(""),
                 line.from().orElse(""),
                 String.join(" ", line.to().orElse(List.of())),
-                line.reference().orElse(""),
+                reference(line, words).orElse(""),
                 line.from().map(from -> names.of(from, line)).orElse(""),
                 line.to().orElse(List.of()).stream()
                         .map(to -> names.of(to, line))

@@ -33,12 +33,15 @@ class ChildrenIT {
                     me$ child create camp ~/club/founder.wallet --out ~/other
                     exit: 4
                     err: is in use
-                    me$ wallet send ~/anna.wallet --to Anna@camp=20 --wait final
+                    me$ wallet send ~/anna.wallet --to Anna@camp=12 --reference Tent
+                    me$ wallet send ~/anna.wallet --to Anna@camp=8 --reference Food --wait final
                     """);
             club.peer(CAMP).start(VALIDATOR);
             carry(club);
 
             club.play("""
+                    $ wallet history Anna --data ~/camp/data
+                    out: +20.00 … 12.00 Tent; 8.00 Food
                     $ wallet send ~/anna.wallet --to Ben=8 --to @club=5 --wait final --data ~/camp/data
                     me$ partner carry camp --in ~/there
                     exit: 4

@@ -350,6 +350,22 @@ test('a tab that release 0.4 has closed is watched, too', async context => {
   assert.equal((await till.sync())[0].unsettled, 10);
 });
 
+test('a tab of which a private fork tells nothing keeps what is paid, and is in doubt', async context => {
+  const {club, id, book, till, store} = await atTheBar(context);
+  await till.accept(await book.pay(id, 10));
+  club.setTab(id, 7);
+  await till.sync();
+  await store.update(all => all.map(each => ({...each, openIn: 'origin'})));
+  club.tabs.pop();
+  const entry = club.client(BAR).addressText(entries.tab(pledges.pledgeAddress(id)));
+  club.routes['/v1/proof'] = url =>
+    url.search.includes(entry) && Response.json({reason: 'private-debts'}, {status: 403});
+
+  await till.sync();
+  const [{paid, isClosed, isInDoubt}] = await till.sync();
+  assert.deepEqual([paid, isClosed, isInDoubt], [7, true, true]);
+});
+
 test('cheques are taken back from the latest on, down to one that the till has', async context => {
   const {id, book, till} = await atTheBar(context);
   const [first, second] = [await book.pay(id, 3), await book.pay(id, 3)];

@@ -53,7 +53,7 @@ final class LostTabsIT {
             Wallet ben = Wallet.open(directory.resolve("ben.wallet"));
             ChequeBook book = ChequeBook.open(directory.resolve("book"), anna.address());
             Till till = Till.open(directory.resolve("till"), ben.address());
-            WalletLink link = link(club);
+            WalletLink link = link(club.me());
             Tabs annas = VerifiedClient.connect(link, anna).tabs();
             Tabs bens = VerifiedClient.connect(link, ben).tabs();
             Instant until = Instant.now().plus(Duration.ofDays(30));
@@ -83,7 +83,7 @@ final class LostTabsIT {
             late.accept(Cheque.sign(shown.id(), Amount.of(50), Amount.of(50), key));
             late.accept(Cheque.sign(open.id(), Amount.of(350), Amount.of(50), key));
 
-            assertThat(VerifiedClient.connect(link(club), ben).tabs().settle(till))
+            assertThat(VerifiedClient.connect(link(club.me()), ben).tabs().settle(till))
                     .map(Settlement::paid)
                     .containsExactly(300L);
             assertThat(till.lost()).map(HeldTab::id).containsExactlyInAnyOrder(closed.id(), open.id(), shown.id());
@@ -107,10 +107,7 @@ final class LostTabsIT {
                     club.run("tab pay ~/anna.wallet Ben=4").text());
             TestPeer fork = club.peer("fork").start("--network ~/next --validator ~/next/validator-1.wallet");
             assertThat(fork.run("tab settle ~/ben.wallet").err()).doesNotContain("will not be paid");
-            for (String part : Files.readAllLines(directory.resolve("next/inheritance.txs"))) {
-                fork.run("wallet submit %s --wait final", Files.writeString(directory.resolve("part"), part))
-                        .ok();
-            }
+            inherit(fork);
 
             assertThat(fork.run("tab settle ~/ben.wallet").ok().err())
                     .contains("for 2.00 EUR were accepted, but", "for 7.00 EUR were accepted, but", "0 open tabs")
@@ -119,6 +116,38 @@ final class LostTabsIT {
                     .as("back in the first network")
                     .doesNotContain("will not be paid");
             fork.run("tab open ~/anna.wallet --with Ben=5 --until %s", nextMonth)
+                    .ok();
+        }
+    }
+
+    @Test
+    void aPrivateForkTakesATabThatWasClosedUnseenForNoLoss() throws Exception {
+        try (TestNetwork club = Clubs.found(directory, "--idle 1h")) {
+            Clubs.admit(club);
+            club.play("admin@me$ network set --private-debts on --wait final");
+            club.play("me$ treasury deposit ~/club/founder.wallet --to Anna=50 --wait final");
+            buy(club, 3, "");
+            club.shell("cp -p ben.wallet.till before");
+            String late = club.run("tab pay ~/anna.wallet Ben=1").text();
+            club.play("me$ tab settle ~/ben.wallet --close");
+            club.play("me$ network fork next --out ~/next");
+            TestPeer fork = club.peer("fork").start("--network ~/next --validator ~/next/validator-1.wallet");
+            inherit(fork);
+            Till till = Till.open(directory.resolve("before"));
+            Tabs tabs = VerifiedClient.connect(link(fork), Wallet.open(directory.resolve("ben.wallet")))
+                    .tabs();
+
+            tabs.settle(till);
+            tabs.settle(till);
+
+            assertThat(till.lost()).isEmpty();
+            assertThatThrownBy(() -> till.accept(late, 100)).isInstanceOf(ChequeRefused.class);
+        }
+    }
+
+    private void inherit(TestPeer fork) throws Exception {
+        for (String part : Files.readAllLines(directory.resolve("next/inheritance.txs"))) {
+            fork.run("wallet submit %s --wait final", Files.writeString(directory.resolve("part"), part))
                     .ok();
         }
     }
@@ -132,9 +161,9 @@ final class LostTabsIT {
         club.play(("me$ tab settle ~/ben.wallet " + options).strip());
     }
 
-    private static WalletLink link(TestNetwork club) throws Exception {
-        club.me().serveWallets();
-        return WalletLink.parse(KindlingClient.connect(club.me().directory())
+    private static WalletLink link(TestPeer peer) throws Exception {
+        peer.serveWallets();
+        return WalletLink.parse(KindlingClient.connect(peer.directory())
                 .peer()
                 .call(PeerRoutes.WALLETS.at())
                 .link()

@@ -78,9 +78,22 @@ final class TabReader {
                 Set<Hash> listed = listed(account);
                 unplaced.stream().filter(tab -> listed.contains(tab.id())).forEach(wanted::add);
             }
-            List<TabStore.Seen> seen = new ArrayList<>(seenOrMissing(account, List.copyOf(wanted)));
+            List<TabStore.Seen> seen = new ArrayList<>(provable(account, List.copyOf(wanted)));
             inherited.stream().filter(tab -> !wanted.contains(tab.terms())).forEach(seen::add);
+            seen.forEach(tab -> wanted.remove(tab.terms()));
+            List<Tab> doubtful = new ArrayList<>();
+            for (Tab unlisted : wanted) {
+                // A network lists each tab that was open in it. Others may have been paid and closed before a fork.
+                if (store.wasOpenIn(charter, unlisted)) {
+                    seen.add(new TabStore.Seen(unlisted, Tab.Status.of(0), /* isUnderNotice= */ false));
+                } else {
+                    doubtful.add(unlisted);
+                }
+            }
             store.learn(first, seen, isFork);
+            for (Tab tab : doubtful) {
+                store.suspend(tab);
+            }
             if (store instanceof ChequeBook book) {
                 for (HeldTab tab : book.tabs()) {
                     if (tab.isUsable(book.clock.millis())) {
@@ -148,25 +161,14 @@ final class TabReader {
                                 TabProof.entry(tab).text(charter.rules().addressPrefix())))));
     }
 
-    /**
-     * Under private debts, a peer refuses to prove that it lacks a tab, since that would show a neighbouring account.
-     * Believing it only stops sales: the cheques stay, and each refresh asks again.
-     */
-    private List<TabStore.Seen> seenOrMissing(String account, List<Tab> tabs) throws IOException {
+    /** Under private debts, a peer proves only the tabs that it lists: a proof of absence shows another account. */
+    private List<TabStore.Seen> provable(String account, List<Tab> tabs) throws IOException {
         try {
             return seen(tabs);
         } catch (ProblemException refused) {
             requirePrivate(refused);
             Set<Hash> listed = listed(account);
-            return Stream.concat(
-                            seen(tabs.stream()
-                                            .filter(tab -> listed.contains(tab.id()))
-                                            .toList())
-                                    .stream(),
-                            tabs.stream()
-                                    .filter(tab -> !listed.contains(tab.id()))
-                                    .map(tab -> new TabStore.Seen(tab, Tab.Status.of(0), /* isUnderNotice= */ false)))
-                    .toList();
+            return seen(tabs.stream().filter(tab -> listed.contains(tab.id())).toList());
         }
     }
 

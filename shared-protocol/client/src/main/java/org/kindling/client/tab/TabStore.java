@@ -45,6 +45,9 @@ public abstract sealed class TabStore permits Till, ChequeBook {
     /** The network that has last shown a tab as closed. */
     private static final Bytes CLOSED_IN = Bytes.of((byte) 'w');
 
+    /** The network that has last shown a tab as open. */
+    private static final Bytes OPEN_IN = Bytes.of((byte) 'a');
+
     /** The slot of the payer's proof from which a till knows a tab, until a peer has told of that tab. */
     private static final Bytes SHOWN_IN = Bytes.of((byte) 's');
 
@@ -158,6 +161,18 @@ public abstract sealed class TabStore permits Till, ChequeBook {
                 .toList());
     }
 
+    boolean wasOpenIn(Charter charter, Tab tab) throws IOException {
+        return journal.apply(() -> journal.value(OPEN_IN.concat(tab.id().bytes())))
+                .equals(Optional.of(charter.fingerprint().bytes()));
+    }
+
+    /** Ends the sales on a tab of which a network tells nothing, as a notice does. What is paid stays. */
+    void suspend(Tab terms) throws IOException {
+        journal.apply(() -> find(terms.id())
+                .filter(HeldTab::isOpen)
+                .map(tab -> store(tab.proven(tab.status(), /* hasNotice= */ true, tab.sinceMillis()))));
+    }
+
     /** The used tabs that release 0.4 has closed, which did not store in which network. */
     List<Tab> unplaced() throws IOException {
         return journal.apply(() -> all().stream()
@@ -217,7 +232,7 @@ public abstract sealed class TabStore permits Till, ChequeBook {
                 .filter(tab -> tab.equals(before.get(tab.id())))
                 .filter(tab -> !tab.isOpen()
                         && clock.millis() - Math.max(tab.terms().untilMillis(), tab.sinceMillis()) > KEPT_MILLIS)
-                .forEach(tab -> List.of(TAB, PROOF, EARLIER, CLOSED_IN)
+                .forEach(tab -> List.of(TAB, PROOF, EARLIER, OPEN_IN, CLOSED_IN)
                         .forEach(kind -> journal.put(kind.concat(tab.id().bytes()), Bytes.EMPTY)));
     }
 
@@ -226,7 +241,8 @@ public abstract sealed class TabStore permits Till, ChequeBook {
         return read(SHOWN_IN.concat(tab.id().bytes()), Fields.Reader::number).orElse(0L) > slot.value();
     }
 
-    final void noteShown(HeldTab tab, Slot slot) {
+    final void noteShown(HeldTab tab, Charter charter, Slot slot) {
+        journal.put(OPEN_IN.concat(tab.id().bytes()), charter.fingerprint().bytes());
         journal.put(
                 SHOWN_IN.concat(tab.id().bytes()),
                 new Fields().add(slot.value()).bytes());
@@ -234,9 +250,9 @@ public abstract sealed class TabStore permits Till, ChequeBook {
 
     private void update(HeldTab tab, Seen seen, Charter charter, boolean isSameNetwork, boolean isNew) {
         journal.put(SHOWN_IN.concat(tab.id().bytes()), Bytes.EMPTY);
-        if (seen.status().stage() == Tab.Stage.CLOSED) {
-            journal.put(
-                    CLOSED_IN.concat(tab.id().bytes()), charter.fingerprint().bytes());
+        if (seen.status().stage() != Tab.Stage.UNKNOWN) {
+            Bytes kind = seen.status().stage() == Tab.Stage.OPEN ? OPEN_IN : CLOSED_IN;
+            journal.put(kind.concat(tab.id().bytes()), charter.fingerprint().bytes());
         }
         // A till reports lost cheques from the time at which it learns of the loss.
         boolean hasEnded = seen.status().stage() != Tab.Stage.OPEN

@@ -13,6 +13,7 @@ import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Cheque;
 import org.kindling.protocol.ledger.Tab;
+import org.kindling.protocol.proof.Charter;
 import org.kindling.protocol.proof.ProofRefused;
 import org.kindling.protocol.proof.Trust;
 
@@ -166,7 +167,8 @@ public final class Till extends TabStore {
                     : proven(known.orElse(HeldTab.of(terms, Tab.Status.of(0))), proof);
             requireUsable(tab);
             if (!known.equals(Optional.of(tab))) {
-                proof.proof().finality().ifPresent(certified -> noteShown(tab, certified.slot()));
+                Charter charter = trust().orElseThrow().charter();
+                proof.proof().finality().ifPresent(certified -> noteShown(tab, charter, certified.slot()));
             }
             return store(tab);
         });

@@ -30,6 +30,8 @@ import {stateOf} from './state.js';
  * @property {number} noticeEndsMillis from when on the rest returns to the payer; 0 without a notice
  * @property {boolean} isClosed
  * @property {string} [network] the id of the network that has proven it
+ * @property {string} [openIn] the id of the network that has last proven it open
+ * @property {boolean} [isInDoubt] closed because a fork with private debts tells nothing of it; more may be paid
  * @property {string} [endedIn] the id of the network in which it was closed, or went missing
  * @property {number} provenMillis as of when all this holds
  */
@@ -102,6 +104,8 @@ function tabOf(client, terms, state) {
     untilMillis: terms.untilMillis,
     noticeMillis: terms.noticeMillis,
     noticeEndsMillis: 0,
+    isInDoubt: false,
+    ...(!state.isClosed && {openIn: hex(client.charter.network)}),
     ...state
   };
 }
@@ -280,14 +284,18 @@ export function storeTabs(store, proven, merge) {
 
 /**
  * Under private debts, a peer refuses to prove that it lacks a tab, since that would show a neighbouring account.
- * Believing it only stops sales: the cheques stay, and the next call asks again.
+ * It lists each tab that was open in its network. Others may have been paid and closed before a fork.
  * @type {(client: Client, account: string, stored: Tab[]) => Promise<Tab[]>}
  */
 async function listedOrMissing(client, account, stored) {
   const {timeMillis: provenMillis} = await client.prove([]);
   const listed = await listTabs(client, account, {alive: false});
-  const missing = {paid: 0, isClosed: true, provenMillis};
-  return stored.map(tab => listed.find(({id}) => id === tab.id) ?? tabOf(client, termsOf(tab), missing));
+  return stored.map(tab => {
+    const isLost = tab.openIn === hex(client.charter.network);
+    const gone = tabOf(client, termsOf(tab), {paid: isLost ? 0 : tab.paid, isClosed: true, provenMillis});
+    const isInDoubt = !isLost && (!tab.isClosed || Boolean(tab.isInDoubt));
+    return listed.find(({id}) => id === tab.id) ?? {...gone, isInDoubt};
+  });
 }
 
 /**
@@ -313,7 +321,7 @@ export async function presentTabs(client, account, stored) {
   const tabs = await listTabs(client, account);
   const here = hex(client.charter.network);
   const unlisted = stored.filter(tab => (!tab.isClosed || tab.cheque) && !tabs.some(({id}) => id === tab.id));
-  const own = unlisted.filter(tab => !tab.isClosed || !tab.paid || tab.endedIn === here);
+  const own = unlisted.filter(tab => !tab.isClosed || !tab.paid || tab.isInDoubt || tab.endedIn === here);
   const proven = await proveTabs(client, own.map(termsOf), true).catch(error =>
     error.code === 'private-debts' ? listedOrMissing(client, account, own) : Promise.reject(error)
   );
@@ -322,7 +330,7 @@ export async function presentTabs(client, account, stored) {
     const before = stored.find(({id}) => id === tab.id);
     if (!tab.isClosed) tabs.push(tab);
     else if (!before?.isClosed) tabs.push({...tab, endedIn: here});
-    else if (before.paid !== tab.paid) tabs.push(tab);
+    else if (before.paid !== tab.paid || Boolean(before.isInDoubt) !== tab.isInDoubt) tabs.push(tab);
   }
   // Release 0.4 did not store where a tab was closed.
   const unplaced = unlisted.filter(tab => tab.endedIn === undefined && !own.includes(tab));

@@ -160,7 +160,7 @@ function pledgeLines(wallet) {
       return button(label, async () => open((await childrenModule()).childScreen(wallet, child)));
     }),
     unsettled > 0 && p(t('unsettled', {amount: wallet.amount(unsettled)}), 'quiet'),
-    ...losses.map(loss => p(t('settledTooLate', loss), 'bad')),
+    ...losses.map(loss => p(loss, 'bad')),
     obstacle ? p(t(obstacle), 'bad') : isLetterDue && p(t('letterDue'), 'bad'),
     hasStopped && !obstacle && proven?.units !== 0 && notice(t('childStopped'), button(t('claim'), toClaim, 'main')),
     ...silent.map(({network}) => notice(`${network}: ${t('childSilent')}`, button(t('otherClubs'), toClubs)))

@@ -1,5 +1,6 @@
 // What the first screen knows of tabs, the till and other ledgers. Their code is loaded only where they are used.
 import {hex} from '../kindling/index.js';
+import {t} from './language.js';
 import {onDemand} from './modules.js';
 import {hasCode} from './refusals.js';
 import * as storage from './storage.js';
@@ -61,12 +62,16 @@ export class Pledges {
     return this.tillTabs.reduce((sum, tab) => sum + (tab.isClosed ? 0 : tab.unsettled), 0);
   }
 
-  /** Accepted cheques that the ledger will not pay, because their tab is closed or a fork lacks it. */
+  /** Sentences on cheques that the ledger will not pay, because their tab is closed or a fork lacks it. */
   get losses() {
     const wallet = this.#wallet;
     return this.tillTabs
       .filter(tab => tab.isClosed && tab.unsettled)
-      .map(tab => ({name: wallet.label(wallet.client.parseAddress(tab.payer)), amount: wallet.amount(tab.unsettled)}));
+      .map(tab => {
+        const name = wallet.label(wallet.client.parseAddress(tab.payer));
+        const values = {name, amount: wallet.amount(tab.unsettled)};
+        return tab.isInDoubt ? t('settledInDoubt', values) : t('settledTooLate', values);
+      });
   }
 
   /** The other ledgers whose partnership has not ended. */

@@ -202,7 +202,7 @@ function settlement(wallet) {
     !owing.length && p(t('allSettled'), 'good'),
     unsettled > 0 && p(t('unsettled', {amount: wallet.amount(unsettled)})),
     unsettled > 0 && p(t('onlineBy', {time: when(Math.min(...ends))})),
-    ...wallet.pledges.losses.map(loss => p(t('settledTooLate', loss), 'bad')),
+    ...wallet.pledges.losses.map(loss => p(loss, 'bad')),
     Boolean(failure) && p(sentence(failure), 'quiet')
   ];
 }

@@ -813,6 +813,7 @@ export default {
     'Verbindung offen, bis das geschehen ist.',
   forgetAnyway:
     'Trotzdem entfernen. Abgerechnet wird nur, wenn ich die Wallet rechtzeitig in diesem Browser wiederherstelle.',
+  settledInDoubt: 'Dieses Netz kann nicht sagen, ob {amount} von {name} bezahlt wurden. Frag den Kassenwart.',
   settledTooLate:
     '{amount} von {name} werden nicht bezahlt: Der Deckel wurde zu früh geschlossen oder fehlt in diesem Netz. ' +
     'Fordere das Geld an.',

@@ -57,6 +57,9 @@ public final class WalletFiles {
     private static final Pattern COMMENTS =
             Pattern.compile("(?m)^ *+(?://.*|/\\*\\*(?s:.*?)\\*/)|/\\*\\* @type \\{.*?} \\*/");
 
+    /** The key of a text, or a declaration, with which a line begins; the spaces outside its groups mean nothing. */
+    private static final Pattern FIRST_NAME = Pattern.compile("(?m)^(?:(\\w+:) (?=')|((?:const|let) \\w+) (=) )");
+
     private WalletFiles() {}
 
     /** @param path relative to the page */
@@ -89,7 +92,8 @@ public final class WalletFiles {
         }
         String script = COMMENTS.matcher(new String(read(path).toArray(), StandardCharsets.UTF_8))
                 .replaceAll(comment -> "\n".repeat((int) comment.group().lines().count() - 1));
-        return Bytes.wrap(script.replaceAll("(?m)^ +", "").getBytes(StandardCharsets.UTF_8));
+        String bare = FIRST_NAME.matcher(script.replaceAll("(?m)^ +", "")).replaceAll("$1$2$3");
+        return Bytes.wrap(bare.getBytes(StandardCharsets.UTF_8));
     }
 
     /** The service worker changes with any file, which makes browsers store them all anew. */

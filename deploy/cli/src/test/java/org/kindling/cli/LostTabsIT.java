@@ -141,6 +141,7 @@ final class LostTabsIT {
             tabs.settle(till);
 
             assertThat(till.lost()).isEmpty();
+            assertThat(till.inDoubt()).map(HeldTab::total).containsExactly(300L);
             assertThatThrownBy(() -> till.accept(late, 100)).isInstanceOf(ChequeRefused.class);
         }
     }

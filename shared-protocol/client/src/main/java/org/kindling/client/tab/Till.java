@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -215,6 +216,18 @@ public final class Till extends TabStore {
         return tabs().stream()
                 .filter(tab -> !tab.isOpen() && tab.unsettled() > 0)
                 .toList();
+    }
+
+    /** The used tabs of which a fork with private debts tells nothing. Only its operators see what they have paid. */
+    public List<HeldTab> inDoubt() throws IOException {
+        List<HeldTab> found = new ArrayList<>();
+        for (HeldTab tab : tabs()) {
+            boolean isStopped = tab.isOpen() && tab.isUnderNotice() && tab.total() > 0;
+            if (isStopped && !wasOpenIn(charter().orElseThrow(), tab.terms())) {
+                found.add(tab);
+            }
+        }
+        return found;
     }
 
     /** Accepts no further cheque of a tab, and returns it with the last one. */

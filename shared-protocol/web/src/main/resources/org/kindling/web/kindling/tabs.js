@@ -31,7 +31,7 @@ import {stateOf} from './state.js';
  * @property {boolean} isClosed
  * @property {string} [network] the id of the network that has proven it
  * @property {string} [openIn] the id of the network that has last proven it open
- * @property {boolean} [isInDoubt] closed because a fork with private debts tells nothing of it; more may be paid
+ * @property {boolean} [isInDoubt] closed because a fork with private debts tells nothing of it; `paid` may be wrong
  * @property {string} [endedIn] the id of the network in which it was closed, or went missing
  * @property {number} provenMillis as of when all this holds
  */

@@ -66,10 +66,10 @@ export class Pledges {
   get losses() {
     const wallet = this.#wallet;
     return this.tillTabs
-      .filter(tab => tab.isClosed && tab.unsettled)
+      .filter(tab => (tab.isInDoubt ? tab.total : tab.isClosed && tab.unsettled))
       .map(tab => {
         const name = wallet.label(wallet.client.parseAddress(tab.payer));
-        const values = {name, amount: wallet.amount(tab.unsettled)};
+        const values = {name, amount: wallet.amount(tab.isInDoubt ? tab.total : tab.unsettled)};
         return tab.isInDoubt ? t('settledInDoubt', values) : t('settledTooLate', values);
       });
   }

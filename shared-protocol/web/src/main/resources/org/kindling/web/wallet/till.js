@@ -199,7 +199,7 @@ function settlement(wallet) {
   const owing = tillTabs.filter(tab => tab.unsettled);
   const ends = owing.flatMap(tab => (tab.isClosed ? [] : tab.noticeEndsMillis || tab.untilMillis + tab.noticeMillis));
   return [
-    !owing.length && p(t('allSettled'), 'good'),
+    !owing.length && !wallet.pledges.losses.length && p(t('allSettled'), 'good'),
     unsettled > 0 && p(t('unsettled', {amount: wallet.amount(unsettled)})),
     unsettled > 0 && p(t('onlineBy', {time: when(Math.min(...ends))})),
     ...wallet.pledges.losses.map(loss => p(loss, 'bad')),

@@ -753,7 +753,21 @@ final class PrivateDebtsIT {
                 assertThat(ask(PeerRoutes.PROOF.at().with("accounts", entries), phone)
                                 .status())
                         .isEqualTo(status);
+                assertThat(ask(
+                                        PeerRoutes.PROOF
+                                                .at()
+                                                .with("accounts", entries)
+                                                .with(
+                                                        "tabs",
+                                                        Bytes.wrap(tab.encoded())
+                                                                .hex()),
+                                        phone)
+                                .status())
+                        .as("with its terms")
+                        .isEqualTo(status);
             }
+            assertThat(ask(PeerRoutes.PROOF.at().with("tabs", "00"), phone).status())
+                    .isEqualTo(400);
             assertThat(read(PeerRoutes.PARTNERS.at(), phone)).contains("[]");
             assertThat(ask(PeerRoutes.PARTNER.at("rowing"), phone).status()).isEqualTo(404);
             assertThat(ask(PeerRoutes.PARTNER_MEMBER.at("rowing").with("called", "Ben"), phone)

@@ -328,7 +328,8 @@ public final class PeerRoutes {
                     "with",
                     "time",
                     "marks",
-                    "topic")
+                    "topic",
+                    "tabs")
             .answering("application/octet-stream");
 
     public static final ApiRoute<Void, NotarisationsAnswer> NOTARISATIONS =

@@ -748,6 +748,7 @@ paths:
         - {name: with, in: query, description: "Separated by commas: `evidence` adds what proves an exclusion of validators, `books` the transactions of version 3 of the rules; clients of e06d6fb can read neither", schema: {type: string}}
         - {name: marks, in: query, description: "While debts are private: used marks of the reader, whose entries `accounts` may then name", schema: {type: string}}
         - {name: topic, in: query, description: "While debts are private: a topic with final posts, whose entries `accounts` may then name", schema: {type: string}}
+        - {name: tabs, in: query, description: "While debts are private: the `termsHex` of up to 8 tabs of the reader, separated by commas, whose entries `accounts` may then name", schema: {type: string}}
         - {name: time, in: query, description: "The client's clock in Unix milliseconds; at the public listener it confirms the time to a validator that was off", schema: {type: integer, minimum: 0}}
       responses:
         "200": {description: "ProofMessage of proof.proto", content: {application/octet-stream: {schema: {type: string, format: binary}}}}

@@ -5,6 +5,7 @@ import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.RoutingContext;
 import java.time.DateTimeException;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -23,12 +24,14 @@ import org.kindling.peer.boundary.MempoolPage;
 import org.kindling.peer.shell.disk.ChainPosition;
 import org.kindling.peer.shell.disk.HistoryFilter;
 import org.kindling.peer.shell.disk.HistoryLine;
+import org.kindling.protocol.Bytes;
 import org.kindling.protocol.MalformedException;
 import org.kindling.protocol.Slug;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.identity.Endpoint;
 import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Height;
+import org.kindling.protocol.ledger.Tab;
 
 /** Reads and validates request parameters; each method throws a {@link RequestRejected} that says what was expected. */
 public final class Parameters {
@@ -178,6 +181,19 @@ public final class Parameters {
         return items(context, name, max).stream()
                 .map(text -> hash(name, text, "a hash"))
                 .toList();
+    }
+
+    /** The encoded terms of tabs, in hex. */
+    public static List<Tab> tabs(RoutingContext context, String name, int max) {
+        List<Tab> tabs = new ArrayList<>();
+        for (String text : items(context, name, max)) {
+            try {
+                tabs.add(Tab.decode(Bytes.fromHex(text).toArray()));
+            } catch (MalformedException | IllegalArgumentException e) {
+                throw bad(name, name + " has the termsHex of tabs, separated by commas");
+            }
+        }
+        return tabs;
     }
 
     private static List<String> items(RoutingContext context, String name, int max) {

@@ -13,6 +13,7 @@ import java.util.Optional;
 import org.kindling.api.PeerRoutes;
 import org.kindling.api.books.MarksAnswer;
 import org.kindling.api.member.MemberAnswer;
+import org.kindling.api.pledge.TabsAnswer;
 import org.kindling.peer.shell.PeerAccess;
 import org.kindling.peer.shell.Services;
 import org.kindling.peer.shell.api.light.FinalStreams;
@@ -157,7 +158,8 @@ public final class LedgerRoutes {
                                     who.session().orElseThrow(ApiError.PRIVATE_DEBTS::rejection),
                                     proofs.accounts(context),
                                     Parameters.hashes(context, "marks", MarksAnswer.MARKS_MAX),
-                                    context.queryParam("topic"))
+                                    context.queryParam("topic"),
+                                    Parameters.tabs(context, "tabs", TabsAnswer.NAMED_MAX))
                             : Future.succeededFuture(true))
                     .compose(done -> proofs.proof(context, who.visibility()));
         });

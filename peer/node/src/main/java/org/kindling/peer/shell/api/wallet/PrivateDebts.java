@@ -28,6 +28,7 @@ import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Pledge;
+import org.kindling.protocol.ledger.Tab;
 import org.kindling.protocol.membership.Grant;
 
 /** Decides what a session may read, by the state at the head. Confined to one event loop. */
@@ -162,7 +163,7 @@ final class PrivateDebts {
 
     /** Fails unless the session may have a proof of each address. */
     Future<Boolean> requireProvable(
-            Requester.Session session, List<Address> asked, List<Hash> marks, List<String> topics) {
+            Requester.Session session, List<Address> asked, List<Hash> marks, List<String> topics, List<Tab> named) {
         record Known(
                 List<PublicKey> members,
                 List<RequestRegister.Entry> requests,
@@ -198,6 +199,9 @@ final class PrivateDebts {
                                             .flatMap(provable::ofRequest),
                                     known.value().partners().stream()
                                             .flatMap(partner -> provable.ofPartner(partner, visibility)),
+                                    named.stream()
+                                            .filter(visibility::shows)
+                                            .flatMap(tab -> ProvableAddresses.ofNamed(view, tab.pledge())),
                                     newestOwn(known.value().tabs(), visibility).flatMap(ProvableAddresses::ofTab))
                             .takeWhile(any -> !left.isEmpty())
                             .forEach(addresses ->

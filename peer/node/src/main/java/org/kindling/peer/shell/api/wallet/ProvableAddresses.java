@@ -2,6 +2,7 @@ package org.kindling.peer.shell.api.wallet;
 
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.kindling.peer.boundary.PeerView;
@@ -14,6 +15,7 @@ import org.kindling.peer.core.chain.entry.StoredPartner;
 import org.kindling.peer.core.chain.entry.StoredTabs;
 import org.kindling.peer.core.chain.entry.StoredTopics;
 import org.kindling.peer.core.chain.register.PledgeRegister;
+import org.kindling.peer.core.chain.trie.Masks;
 import org.kindling.peer.shell.api.request.Visibility;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.PublicKey;
@@ -23,6 +25,7 @@ import org.kindling.protocol.internal.TopicTree;
 import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Pledge;
 import org.kindling.protocol.ledger.Request;
+import org.kindling.protocol.ledger.Tab;
 
 /**
  * The addresses of the state that a member may have proven while debts are private.
@@ -103,11 +106,27 @@ record ProvableAddresses(StateView state) {
 
     /** None if the proven state lacks the topic; the directory then proves that. */
     static Stream<Address> ofTopic(PeerView view, String topic) {
-        boolean isPresent = view.prove(List.of())
-                .flatMap(proof -> view.stateAfter(proof.header().id()))
-                .filter(proven -> StoredTopics.size(proven::account, topic) > 0)
+        boolean isPresent = proven(view)
+                .filter(state -> StoredTopics.size(state, topic) > 0)
                 .isPresent();
         return isPresent || topic.equals(PostBatch.DIRECTORY) ? TopicTree.entries(topic).stream() : Stream.empty();
+    }
+
+    /**
+     * For a tab that no block has opened: it was closed before a fork, or the ledger has lost it. A reader can invent
+     * terms, so only a masked state proves that it lacks one.
+     */
+    static Stream<Address> ofNamed(PeerView view, Pledge tab) {
+        return proven(view)
+                .filter(state -> Masks.applyTo(state) || state.tab(tab).stage() != Tab.Stage.UNKNOWN)
+                .stream()
+                .flatMap(any -> ofTab(tab));
+    }
+
+    private static Optional<StateView> proven(PeerView view) {
+        return view.prove(List.of())
+                .flatMap(proof -> view.stateAfter(proof.header().id()))
+                .map(state -> StateView.of(state::account));
     }
 
     /** Its status, its notice and its accounts. */

@@ -290,7 +290,10 @@ for (const isPrivate of [false, true]) {
       const text = club.client(BAR).addressText(entry);
       club.ledger.entries.delete(hex(entry));
       club.routes['/v1/proof'] = url =>
-        isPrivate && url.search.includes(text) && Response.json({reason: 'private-debts'}, {status: 403});
+        isPrivate &&
+        url.search.includes(text) &&
+        url.searchParams.get('tabs') !== hex(encode('Tab', terms)) &&
+        Response.json({reason: 'private-debts'}, {status: 403});
       club.produce();
       assert.deepEqual(await synced(), [[true, 10]]);
       await assert.rejects(till.accept(await book.pay(id, 1)), {code: 'tab-closed'});
@@ -303,12 +306,12 @@ for (const isPrivate of [false, true]) {
   }
 }
 
-test('a closed tab counts as lost only in a complete fork of its network', async context => {
+test('a closed tab counts as lost only in a fork of its network, and is else in doubt', async context => {
   const {club, id, book, till, store} = await atTheBar(context);
   await till.accept(await book.pay(id, 10));
   club.setTab(id, 10, true);
   await till.sync();
-  await store.update(all => all.map(each => (each.id ? {...each, endedIn: 'origin'} : each)));
+  await store.update(all => all.map(each => (each.id ? {...each, network: 'origin'} : each)));
   club.tabs.pop();
   club.ledger.entries.delete(hex(entries.tab(pledges.pledgeAddress(id))));
   club.produce();
@@ -316,11 +319,11 @@ test('a closed tab counts as lost only in a complete fork of its network', async
   for (const [forkOf, lost] of [
     [undefined, 0],
     [{network: 'other', partsMissing: 0}, 0],
-    [{network: 'origin', partsMissing: 1}, 0],
     [{network: 'origin', partsMissing: 0}, 10]
   ]) {
     club.routes['/v1/network'] = () => ({forkOf});
-    assert.equal((await till.sync())[0].unsettled, lost);
+    const [{unsettled, isInDoubt}] = await till.sync();
+    assert.deepEqual([unsettled, isInDoubt], [lost, !lost]);
   }
 });
 
@@ -342,7 +345,7 @@ test('a tab that release 0.4 has closed is watched, too', async context => {
   await till.accept(await book.pay(id, 10));
   club.setTab(id, 10, true);
   await till.sync();
-  await store.update(all => all.map(each => ({...each, endedIn: undefined, network: undefined})));
+  await store.update(all => all.map(each => ({...each, network: undefined})));
   await till.sync();
 
   club.ledger.entries.delete(hex(entries.tab(pledges.pledgeAddress(id))));
@@ -350,12 +353,11 @@ test('a tab that release 0.4 has closed is watched, too', async context => {
   assert.equal((await till.sync())[0].unsettled, 10);
 });
 
-test('a tab of which a private fork tells nothing keeps what is paid, and is in doubt', async context => {
-  const {club, id, book, till, store} = await atTheBar(context);
+test('a tab whose proof is refused keeps what is paid, and is in doubt until one comes', async context => {
+  const {club, id, book, till} = await atTheBar(context);
   await till.accept(await book.pay(id, 10));
   club.setTab(id, 7);
   await till.sync();
-  await store.update(all => all.map(each => ({...each, openIn: 'origin'})));
   club.tabs.pop();
   const entry = club.client(BAR).addressText(entries.tab(pledges.pledgeAddress(id)));
   club.routes['/v1/proof'] = url =>
@@ -364,6 +366,10 @@ test('a tab of which a private fork tells nothing keeps what is paid, and is in 
   await till.sync();
   const [{paid, isClosed, isInDoubt}] = await till.sync();
   assert.deepEqual([paid, isClosed, isInDoubt], [7, true, true]);
+
+  delete club.routes['/v1/proof'];
+  assert.equal((await till.sync())[0].isInDoubt, false);
+  assert.equal((await till.accept(await book.pay(id, 1))).total, 11);
 });
 
 test('cheques are taken back from the latest on, down to one that the till has', async context => {

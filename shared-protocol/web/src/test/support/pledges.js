@@ -23,6 +23,7 @@ export class Club extends Network {
   tabs = [];
   /** Further answers, by path. @type {Record<string, (url: URL, body: any) => object>} */
   routes = {
+    '/v1/network': () => ({}),
     '/v1/tabs': () => ({tabs: this.tabs.map(terms => ({termsHex: hex(encode('Tab', terms))}))})
   };
   isOffline = false;

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.kindling.api.PeerRoutes;
 import org.kindling.cli.books.Clubs;
 import org.kindling.client.KindlingClient;
@@ -41,9 +41,9 @@ final class LostTabsIT {
     private Path directory;
 
     @ParameterizedTest
-    @ValueSource(booleans = {true, false})
-    void aTillReportsItsLostTabsAndSettlesTheOthers(boolean arePrivate) throws Exception {
-        try (TestNetwork club = Clubs.found(directory, "--idle 1h")) {
+    @CsvSource({"false, 4", "true, 4", "true, 3"})
+    void aTillReportsItsLostTabsAndSettlesTheOthers(boolean arePrivate, int rules) throws Exception {
+        try (TestNetwork club = Clubs.found(directory, "--idle 1h --rules " + rules)) {
             Clubs.admit(club);
             if (arePrivate) {
                 club.play("admin@me$ network set --private-debts on --wait final");
@@ -84,9 +84,14 @@ final class LostTabsIT {
             late.accept(Cheque.sign(open.id(), Amount.of(350), Amount.of(50), key));
 
             assertThat(VerifiedClient.connect(link(club.me()), ben).tabs().settle(till))
+                    .filteredOn(settlement -> rules > 3 || settlement.failure().isEmpty())
                     .map(Settlement::paid)
                     .containsExactly(300L);
-            assertThat(till.lost()).map(HeldTab::id).containsExactlyInAnyOrder(closed.id(), open.id(), shown.id());
+            // Without masks, a peer does not prove that it lacks a tab.
+            assertThat(rules > 3 ? till.inDoubt() : till.lost()).isEmpty();
+            assertThat(rules > 3 ? till.lost() : till.inDoubt())
+                    .map(HeldTab::id)
+                    .containsExactlyInAnyOrder(closed.id(), open.id(), shown.id());
             assertThatThrownBy(() -> till.accept(Cheque.sign(open.id(), Amount.of(400), Amount.of(50), key)))
                     .isInstanceOf(ChequeRefused.class);
         }
@@ -117,11 +122,20 @@ final class LostTabsIT {
                     .doesNotContain("will not be paid");
             fork.run("tab open ~/anna.wallet --with Ben=5 --until %s", nextMonth)
                     .ok();
+            fork.run("tab settle ~/ben.wallet").ok();
+            club.play(
+                    "$ tab accept ~/ben.wallet %s",
+                    club.run("tab pay ~/anna.wallet Ben=5").text());
+            fork.run("tab settle ~/ben.wallet").ok();
+            assertThat(club.me().run("tab settle ~/ben.wallet").ok().err())
+                    .as("a tab that was paid in the fork")
+                    .contains("does not confirm", "had paid 5.00 EUR of 5.00 EUR")
+                    .doesNotContain("will not be paid");
         }
     }
 
     @Test
-    void aPrivateForkTakesATabThatWasClosedUnseenForNoLoss() throws Exception {
+    void aPrivateForkProvesWhichClosedTabsItHas() throws Exception {
         try (TestNetwork club = Clubs.found(directory, "--idle 1h")) {
             Clubs.admit(club);
             club.play("admin@me$ network set --private-debts on --wait final");
@@ -131,17 +145,21 @@ final class LostTabsIT {
             String late = club.run("tab pay ~/anna.wallet Ben=1").text();
             club.play("me$ tab settle ~/ben.wallet --close");
             club.play("me$ network fork next --out ~/next");
+            buy(club, 2, "--close");
             TestPeer fork = club.peer("fork").start("--network ~/next --validator ~/next/validator-1.wallet");
             inherit(fork);
             Till till = Till.open(directory.resolve("before"));
             Tabs tabs = VerifiedClient.connect(link(fork), Wallet.open(directory.resolve("ben.wallet")))
                     .tabs();
 
+            Till later = Till.open(directory.resolve("ben.wallet.till"));
             tabs.settle(till);
-            tabs.settle(till);
+            tabs.settle(later);
 
             assertThat(till.lost()).isEmpty();
-            assertThat(till.inDoubt()).map(HeldTab::total).containsExactly(300L);
+            assertThat(later.lost()).map(HeldTab::unsettled).containsExactly(200L);
+            assertThat(till.inDoubt()).isEmpty();
+            assertThat(later.inDoubt()).isEmpty();
             assertThatThrownBy(() -> till.accept(late, 100)).isInstanceOf(ChequeRefused.class);
         }
     }

@@ -84,6 +84,7 @@ final class TabListCommand implements Runnable {
                 lost.add(tab.id());
                 printer.message(new TabWords(till).loss(tab));
             }
+            TabWallet.stored(till::inDoubt).forEach(tab -> printer.message(new TabWords(till).doubt(tab)));
         });
         List<TabLine> shown = lines.values().stream()
                 .filter(line -> areAllListed || line.state() != TabAnswer.State.CLOSED || lost.contains(line.id()))

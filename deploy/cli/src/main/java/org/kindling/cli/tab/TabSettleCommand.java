@@ -11,6 +11,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.kindling.cli.key.PassphraseOption;
 import org.kindling.cli.key.Terminal;
@@ -133,13 +134,14 @@ final class TabSettleCommand implements Runnable {
     private @Nullable KeyPair key;
     private boolean isAhead;
 
-    private final Set<Hash> warned = new HashSet<>();
+    private final Set<String> warned = new HashSet<>();
 
     /**
      * @param open how many tabs the till accepts cheques of
      * @param lost the tabs with accepted cheques that the ledger will not pay
+     * @param inDoubt as {@link Till#inDoubt}
      */
-    private record Output(List<Settled> settlements, long open, List<TabLine> lost) {}
+    private record Output(List<Settled> settlements, long open, List<TabLine> lost, List<TabLine> inDoubt) {}
 
     @SuppressWarnings("OptionalUsedAsFieldOrParameterType")
     private record Settled(TabLine tab, long received, Optional<Hash> transaction, Optional<String> failure) {}
@@ -317,10 +319,13 @@ final class TabSettleCommand implements Runnable {
                 .filter(tab -> tab.isUsable(System.currentTimeMillis()))
                 .count();
         List<HeldTab> lost = TabWallet.stored(till::lost);
+        List<HeldTab> inDoubt = TabWallet.stored(till::inDoubt);
         boolean hasNews = !round.isEmpty();
-        for (HeldTab tab : lost) {
-            if (warned.add(tab.id())) {
-                printer.message(words.loss(tab));
+        for (String warning : Stream.concat(
+                        lost.stream().map(words::loss), inDoubt.stream().map(words::doubt))
+                .toList()) {
+            if (warned.add(warning)) {
+                printer.message(warning);
                 hasNews = true;
             }
         }
@@ -333,7 +338,8 @@ final class TabSettleCommand implements Runnable {
                                 each.failure().map(Throwable::getMessage)))
                         .toList(),
                 open,
-                lost.stream().map(tab -> TabLine.of(tab, words)).toList());
+                lost.stream().map(tab -> TabLine.of(tab, words)).toList(),
+                inDoubt.stream().map(tab -> TabLine.of(tab, words)).toList());
         if (!printer.isJson()) {
             round.stream()
                     .filter(each -> each.failure().isEmpty() || each.paid() > 0)

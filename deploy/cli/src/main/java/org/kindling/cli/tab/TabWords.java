@@ -101,6 +101,13 @@ final class TabWords {
                         : ". If the ledger had a conflict, first wait until 'kindling network conflict' calls the opening void");
     }
 
+    String doubt(HeldTab tab) {
+        return "warning: this network does not confirm tab " + Dispatch.shortId(tab.id()) + " of " + name(other(tab))
+                + ", which had paid " + text(tab.status().paid()) + " of " + text(tab.total())
+                + "; unless it is of another ledger, compare that with the account's history, and ask the payer for"
+                + " what is missing";
+    }
+
     /** The payer for a till, and the payee for a cheque book. */
     Address other(HeldTab tab) {
         return store instanceof Till

@@ -16,6 +16,7 @@ import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.ledger.Account;
 import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Amount;
+import org.kindling.protocol.ledger.Tab;
 import org.kindling.protocol.ledger.Transaction;
 import org.kindling.protocol.proof.Charter;
 import org.kindling.protocol.proof.Trust;
@@ -36,6 +37,11 @@ public interface LedgerAccess {
 
     /** Entries of the final state; fewer than a proof can have. */
     Trust.Proven prove(List<Address> entries) throws IOException;
+
+    /** The same for entries of these tabs, whose terms show a peer that they are the reader's own. */
+    default Trust.Proven prove(List<Address> entries, List<Tab> tabs) throws IOException {
+        return prove(entries);
+    }
 
     void submit(Transaction transaction) throws IOException;
 

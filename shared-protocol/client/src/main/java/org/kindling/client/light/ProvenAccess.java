@@ -8,10 +8,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.kindling.api.ApiRoute;
+import org.kindling.api.PeerRoutes;
 import org.kindling.api.file.FileAnswer;
 import org.kindling.api.file.FilesAnswer;
 import org.kindling.client.internal.LedgerAccess;
+import org.kindling.protocol.Bytes;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.file.FileEntry;
@@ -19,6 +22,7 @@ import org.kindling.protocol.file.FileRecord;
 import org.kindling.protocol.internal.Wait;
 import org.kindling.protocol.ledger.Account;
 import org.kindling.protocol.ledger.Address;
+import org.kindling.protocol.ledger.Tab;
 import org.kindling.protocol.ledger.Transaction;
 import org.kindling.protocol.proof.Charter;
 import org.kindling.protocol.proof.Inclusion;
@@ -45,6 +49,14 @@ record ProvenAccess(VerifiedClient client, PublicPeers peers) implements LedgerA
     @Override
     public Trust.Proven prove(List<Address> entries) throws IOException {
         return peers.any(VerifiedClient.TIMEOUT, peer -> client.prove(peer, entries, List.of()));
+    }
+
+    @Override
+    public Trust.Proven prove(List<Address> entries, List<Tab> tabs) throws IOException {
+        String terms = tabs.stream().map(tab -> Bytes.wrap(tab.encoded()).hex()).collect(Collectors.joining(","));
+        return peers.any(
+                VerifiedClient.TIMEOUT,
+                peer -> client.prove(peer, PeerRoutes.PROOF.at().with("tabs", terms), entries, List.of()));
     }
 
     @Override

@@ -88,7 +88,9 @@ final class PublicPeers {
                 failure = e;
             }
             refusal = isRefusal(failure) ? failure : failure instanceof UnreachableException ? refusal : null;
-            signedIn.remove(url);
+            if (!(failure instanceof ProblemException problem && problem.fault().equals("private-debts"))) {
+                signedIn.remove(url);
+            }
             current = (index + 1) % urls.size();
             if (attempt % urls.size() == 0) {
                 if (refusal != null) {

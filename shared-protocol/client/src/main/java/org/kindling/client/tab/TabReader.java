@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.kindling.api.ApiRoute;
 import org.kindling.api.PeerRoutes;
@@ -18,7 +18,7 @@ import org.kindling.api.pledge.TabsAnswer;
 import org.kindling.client.http.ProblemException;
 import org.kindling.client.internal.LedgerAccess;
 import org.kindling.protocol.MalformedException;
-import org.kindling.protocol.crypto.Hash;
+import org.kindling.protocol.identity.NetworkId;
 import org.kindling.protocol.internal.EntryKind;
 import org.kindling.protocol.ledger.Account;
 import org.kindling.protocol.ledger.Address;
@@ -64,36 +64,18 @@ final class TabReader {
     Trust refreshed(TabStore store) throws IOException {
         Trust.Proven first = peer.prove(List.of());
         Charter charter = first.next().charter();
-        Charter before = store.charter().orElse(charter);
-        boolean isFork = !before.equals(charter) && isForkOf(before);
-        List<TabStore.Seen> inherited = isFork ? unclosedInFork(store.watched(before), charter) : List.of();
-        Set<Tab> wanted = new LinkedHashSet<>(store.watched(charter));
+        Set<Tab> wanted = new LinkedHashSet<>(store.watched());
         String account = store.account().text(charter.rules().addressPrefix());
         try {
             for (TabAnswer tab : list(account, /* isOnlyAlive= */ true)) {
                 Optional.of(tab.terms()).filter(store::holds).ifPresent(wanted::add);
             }
-            List<Tab> unplaced = store.unplaced();
-            if (!unplaced.isEmpty()) {
-                Set<Hash> listed = listed(account);
-                unplaced.stream().filter(tab -> listed.contains(tab.id())).forEach(wanted::add);
-            }
-            List<TabStore.Seen> seen = new ArrayList<>(provable(account, List.copyOf(wanted)));
-            inherited.stream().filter(tab -> !wanted.contains(tab.terms())).forEach(seen::add);
-            seen.forEach(tab -> wanted.remove(tab.terms()));
-            List<Tab> doubtful = new ArrayList<>();
-            for (Tab unlisted : wanted) {
-                // A network lists each tab that was open in it. Others may have been paid and closed before a fork.
-                if (store.wasOpenIn(charter, unlisted)) {
-                    seen.add(new TabStore.Seen(unlisted, Tab.Status.of(0), /* isUnderNotice= */ false));
-                } else {
-                    doubtful.add(unlisted);
-                }
-            }
-            store.learn(first, seen, isFork);
-            for (Tab tab : doubtful) {
-                store.suspend(tab);
-            }
+            List<Tab> asked = List.copyOf(wanted);
+            List<TabStore.Seen> seen = provable(asked, TABS_IN_PROOF);
+            boolean hasMoved = !store.charter().orElse(charter).equals(charter);
+            boolean isComplete = seen.stream().filter(TabStore.Seen::exists).count() == asked.size();
+            store.learn(
+                    first, isComplete ? Optional.empty() : origin(hasMoved ? seen : List.of(), charter), asked, seen);
             if (store instanceof ChequeBook book) {
                 for (HeldTab tab : book.tabs()) {
                     if (tab.isUsable(book.clock.millis())) {
@@ -107,44 +89,25 @@ final class TabReader {
         return first.next();
     }
 
-    private boolean isForkOf(Charter origin) throws IOException {
-        Optional<NetworkAnswer.Fork> fork = peer.read(PeerRoutes.NETWORK.at())
-                .forkOf()
-                .filter(any -> any.network().equals(origin.network()));
-        if (fork.isPresent() && fork.get().partsMissing() > 0) {
-            throw stillInherits();
-        }
-        return fork.isPresent();
-    }
-
-    /** A fork from an old copy lacks tabs, or their ends. Under private debts it proves only open ones to a wallet. */
-    private List<TabStore.Seen> unclosedInFork(List<Tab> tabs, Charter fork) throws IOException {
-        try {
-            List<TabStore.Seen> unclosed = seen(tabs).stream()
-                    .filter(tab -> tab.status().stage() != Tab.Stage.CLOSED)
-                    .toList();
-            for (TabStore.Seen tab : unclosed) {
-                String entry = TabProof.entry(tab.terms()).text(fork.rules().addressPrefix());
-                if (tab.status().stage() == Tab.Stage.UNKNOWN
-                        && peer.read(PeerRoutes.ACCOUNT.at(entry)).nonce() != 0) {
+    /** Only the public listener of a fork waits until all that it inherits is final. */
+    private Optional<NetworkId> origin(List<TabStore.Seen> brought, Charter charter) throws IOException {
+        Optional<NetworkAnswer.Fork> fork = peer.read(PeerRoutes.NETWORK.at()).forkOf();
+        if (fork.isPresent() && peer.verifiedCharter().isEmpty()) {
+            if (fork.get().partsMissing() > 0) {
+                throw stillInherits();
+            }
+            for (TabStore.Seen tab : brought) {
+                String entry = TabProof.entry(tab.terms()).text(charter.rules().addressPrefix());
+                if (!tab.exists() && peer.read(PeerRoutes.ACCOUNT.at(entry)).nonce() != 0) {
                     throw stillInherits();
                 }
             }
-            return unclosed;
-        } catch (ProblemException refused) {
-            requirePrivate(refused);
-            return List.of();
         }
+        return fork.map(NetworkAnswer.Fork::network);
     }
 
     private static IOException stillInherits() {
         return new IOException("what the fork inherits is not final yet; try again later");
-    }
-
-    private static void requirePrivate(ProblemException refused) throws ProblemException {
-        if (!refused.fault().equals("private-debts")) {
-            throw refused;
-        }
     }
 
     /** With the steps from the founders on, since the trust of the till is not known. */
@@ -161,38 +124,46 @@ final class TabReader {
                                 TabProof.entry(tab).text(charter.rules().addressPrefix())))));
     }
 
-    /** Under private debts, a peer proves only the tabs that it lists: a proof of absence shows another account. */
-    private List<TabStore.Seen> provable(String account, List<Tab> tabs) throws IOException {
-        try {
-            return seen(tabs);
-        } catch (ProblemException refused) {
-            requirePrivate(refused);
-            Set<Hash> listed = listed(account);
-            return seen(tabs.stream().filter(tab -> listed.contains(tab.id())).toList());
-        }
-    }
-
-    private Set<Hash> listed(String account) throws IOException {
-        return list(account, /* isOnlyAlive= */ false).stream()
-                .map(TabAnswer::id)
-                .collect(Collectors.toSet());
-    }
-
-    List<TabStore.Seen> seen(List<Tab> tabs) throws IOException {
+    /**
+     * Leaves out the tabs whose proof is refused. Under private debts, a peer proves one that it does not list only if
+     * it gets the terms, and a missing one only under version 4 of the rules.
+     */
+    private List<TabStore.Seen> provable(List<Tab> tabs, int atOnce) throws IOException {
         List<TabStore.Seen> seen = new ArrayList<>();
-        for (int from = 0; from < tabs.size(); from += TABS_IN_PROOF) {
-            List<Tab> part = tabs.subList(from, Math.min(tabs.size(), from + TABS_IN_PROOF));
-            Map<Address, Account> proven = peer.prove(part.stream()
-                            .flatMap(tab -> Stream.of(TabProof.entry(tab), notice(tab)))
-                            .toList())
-                    .accounts();
-            part.forEach(tab -> seen.add(new TabStore.Seen(
-                    tab,
-                    Tab.Status.of(Objects.requireNonNull(proven.get(TabProof.entry(tab)))
-                            .nonce()),
-                    Objects.requireNonNull(proven.get(notice(tab))).nonce() > 0)));
+        boolean namesTerms = atOnce <= TabsAnswer.NAMED_MAX;
+        for (int from = 0; from < tabs.size(); from += atOnce) {
+            List<Tab> part = tabs.subList(from, Math.min(tabs.size(), from + atOnce));
+            try {
+                seen.addAll(proven(part, namesTerms));
+            } catch (ProblemException refused) {
+                if (!refused.fault().equals("private-debts")) {
+                    throw refused;
+                }
+                if (!namesTerms || part.size() > 1) {
+                    seen.addAll(provable(part, namesTerms ? 1 : TabsAnswer.NAMED_MAX));
+                }
+            }
         }
         return seen;
+    }
+
+    /** Whether each tab is proven, with this property. */
+    boolean areAll(List<Tab> tabs, Predicate<TabStore.Seen> property) throws IOException {
+        return provable(tabs, TABS_IN_PROOF).stream().filter(property).count() == tabs.size();
+    }
+
+    private List<TabStore.Seen> proven(List<Tab> tabs, boolean namesTerms) throws IOException {
+        List<Address> entries = tabs.stream()
+                .flatMap(tab -> Stream.of(TabProof.entry(tab), notice(tab)))
+                .toList();
+        Map<Address, Account> proven = (namesTerms ? peer.prove(entries, tabs) : peer.prove(entries)).accounts();
+        return tabs.stream()
+                .map(tab -> new TabStore.Seen(
+                        tab,
+                        Tab.Status.of(Objects.requireNonNull(proven.get(TabProof.entry(tab)))
+                                .nonce()),
+                        Objects.requireNonNull(proven.get(notice(tab))).nonce() > 0))
+                .toList();
     }
 
     private static Address notice(Tab tab) {

@@ -17,6 +17,7 @@ import org.kindling.protocol.Bytes;
 import org.kindling.protocol.MalformedException;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.PublicKey;
+import org.kindling.protocol.identity.NetworkId;
 import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Cheque;
 import org.kindling.protocol.ledger.Slot;
@@ -41,15 +42,9 @@ public abstract sealed class TabStore permits Till, ChequeBook {
     private static final Bytes NAME = Bytes.of((byte) 'n');
     private static final Bytes PROOF = Bytes.of((byte) 'p');
     private static final Bytes EARLIER = Bytes.of((byte) 'e');
-
-    /** The network that has last shown a tab as closed. */
-    private static final Bytes CLOSED_IN = Bytes.of((byte) 'w');
-
-    /** The network that has last shown a tab as open. */
-    private static final Bytes OPEN_IN = Bytes.of((byte) 'a');
-
-    /** The slot of the payer's proof from which a till knows a tab, until a peer has told of that tab. */
+    private static final Bytes PROVEN_IN = Bytes.of((byte) 'h');
     private static final Bytes SHOWN_IN = Bytes.of((byte) 's');
+    private static final Bytes IN_DOUBT = Bytes.of((byte) 'd');
 
     final Journal journal;
     final Clock clock;
@@ -60,7 +55,11 @@ public abstract sealed class TabStore permits Till, ChequeBook {
     }
 
     /** What a final state says of a tab. */
-    record Seen(Tab terms, Tab.Status status, boolean isUnderNotice) {}
+    record Seen(Tab terms, Tab.Status status, boolean isUnderNotice) {
+        boolean exists() {
+            return status.stage() != Tab.Stage.UNKNOWN;
+        }
+    }
 
     TabStore(TabStore same, Clock clock) {
         this.journal = same.journal;
@@ -114,7 +113,7 @@ public abstract sealed class TabStore permits Till, ChequeBook {
     public boolean isAheadOf(Slot slot) throws IOException {
         return journal.apply(() -> {
             for (HeldTab tab : all()) {
-                if (isShownAfter(tab, slot)) {
+                if (recordOf(tab).shownIn().isAfter(slot)) {
                     return true;
                 }
             }
@@ -146,81 +145,58 @@ public abstract sealed class TabStore permits Till, ChequeBook {
     /** The {@link HeldTab#sinceMillis} of a new tab, or after a settlement. */
     abstract long sinceSettlement(HeldTab tab);
 
-    /** The open and the missing tabs, and those that were closed in this network, because it can lose that block. */
-    List<Tab> watched(Charter charter) throws IOException {
-        Optional<Bytes> here = Optional.of(charter.fingerprint().bytes());
-        return journal.apply(() -> all().stream()
-                .filter(tab -> switch (tab.status().stage()) {
-                    case OPEN, UNKNOWN -> true;
-                    case CLOSED ->
-                        tab.total() > 0
-                                && journal.value(CLOSED_IN.concat(tab.id().bytes()))
-                                        .equals(here);
-                })
+    /** All but the closed ones that were never used: a ledger can lose any block. */
+    List<Tab> watched() throws IOException {
+        return tabs().stream()
+                .filter(tab -> tab.status().stage() != Tab.Stage.CLOSED || tab.total() > 0)
                 .map(HeldTab::terms)
-                .toList());
-    }
-
-    boolean wasOpenIn(Charter charter, Tab tab) throws IOException {
-        return journal.apply(() -> journal.value(OPEN_IN.concat(tab.id().bytes())))
-                .equals(Optional.of(charter.fingerprint().bytes()));
-    }
-
-    /** Ends the sales on a tab of which a network tells nothing, as a notice does. What is paid stays. */
-    void suspend(Tab terms) throws IOException {
-        journal.apply(() -> find(terms.id())
-                .filter(HeldTab::isOpen)
-                .map(tab -> store(tab.proven(tab.status(), /* hasNotice= */ true, tab.sinceMillis()))));
-    }
-
-    /** The used tabs that release 0.4 has closed, which did not store in which network. */
-    List<Tab> unplaced() throws IOException {
-        return journal.apply(() -> all().stream()
-                .filter(tab -> tab.status().stage() == Tab.Stage.CLOSED && tab.total() > 0)
-                .filter(tab -> journal.value(CLOSED_IN.concat(tab.id().bytes())).isEmpty())
-                .map(HeldTab::terms)
-                .toList());
+                .toList();
     }
 
     /**
-     * Within one network, a state that is older than the known one changes nothing. A later one can undo acts, since a
-     * ledger gives up final blocks after a conflict or with an old backup.
+     * @param origin the network of which the peer's is a fork
+     * @param proven those of the asked tabs that the peer has proven
      */
-    void learn(Trust.Proven first, List<Seen> tabs, boolean isFork) throws IOException {
+    @SuppressWarnings("OptionalUsedAsFieldOrParameterType")
+    void learn(Trust.Proven first, Optional<NetworkId> origin, List<Tab> asked, List<Seen> proven) throws IOException {
+        Charter charter = first.next().charter();
+        Slot slot = first.next().slot();
+        Map<Tab, Seen> answers = new HashMap<>();
+        proven.forEach(seen -> answers.put(seen.terms(), seen));
         journal.apply(() -> {
-            Charter charter = first.next().charter();
-            Optional<Trust> known = trust();
+            Trust known = trust().orElse(first.next());
             Map<Hash, HeldTab> held = new HashMap<>();
             all().forEach(tab -> held.put(tab.id(), tab));
-            boolean isSame = known.map(trust -> trust.charter().equals(charter)).orElse(true);
-            if (!isSame && !isFork) {
-                requireInherited(held, tabs, charter);
+            boolean isSame = known.charter().equals(charter);
+            if (!isSame && !origin.equals(Optional.of(known.charter().network()))) {
+                requireInherited(held, proven, charter);
             }
-            Slot slot = first.next().slot();
-            Slot knownSlot = known.map(Trust::slot).orElse(slot);
-            if (!isSame || !knownSlot.isAfter(slot)) {
+            if (!isSame || !known.slot().isAfter(slot)) {
                 journal.put(TRUST, encoded(first));
             }
-            for (Seen seen : tabs) {
-                HeldTab before = held.get(seen.terms().id());
-                if (before == null) {
-                    if (rank(seen.status()) > 0) {
-                        update(HeldTab.of(seen.terms(), seen.status()), seen, charter, isSame, /* isNew= */ true);
-                    }
-                } else if (!isSame
-                        || rank(seen.status()) >= rank(before.status())
-                        || (slot.isAfter(knownSlot) && !isShownAfter(before, slot))) {
-                    update(before, seen, charter, isSame, /* isNew= */ false);
+            TabRecord.Source source = new TabRecord.Source(
+                    charter.network(), origin, slot, Optional.of(known.slot()).filter(any -> isSame));
+            for (Tab terms : asked) {
+                HeldTab before = held.get(terms.id());
+                Seen seen = answers.get(terms);
+                if (before != null) {
+                    store(recordOf(before).after(source, Optional.ofNullable(seen), sinceSettlement(before)));
+                } else if (seen != null && seen.exists()) {
+                    HeldTab tab = HeldTab.of(terms, seen.status());
+                    storeNew(
+                            tab.proven(seen.status(), seen.isUnderNotice(), sinceSettlement(tab)),
+                            charter,
+                            Slot.GENESIS);
                 }
             }
             forgetOld(held);
-            return tabs;
+            return proven;
         });
     }
 
     private static void requireInherited(Map<Hash, HeldTab> held, List<Seen> tabs, Charter other) throws IOException {
         if (held.values().stream().anyMatch(HeldTab::isOpen)
-                && tabs.stream().noneMatch(seen -> held.containsKey(seen.terms().id()) && rank(seen.status()) > 0)) {
+                && tabs.stream().noneMatch(seen -> held.containsKey(seen.terms().id()) && seen.exists())) {
             throw new IOException(
                     "the peer's network " + other.rules().name() + " has none of the tabs in this"
                             + " store; use a peer of their network, or another store for this one; if theirs is gone, the cheques that this store lists as not settled will not be paid");
@@ -232,51 +208,8 @@ public abstract sealed class TabStore permits Till, ChequeBook {
                 .filter(tab -> tab.equals(before.get(tab.id())))
                 .filter(tab -> !tab.isOpen()
                         && clock.millis() - Math.max(tab.terms().untilMillis(), tab.sinceMillis()) > KEPT_MILLIS)
-                .forEach(tab -> List.of(TAB, PROOF, EARLIER, OPEN_IN, CLOSED_IN)
+                .forEach(tab -> List.of(TAB, PROOF, EARLIER, PROVEN_IN, SHOWN_IN, IN_DOUBT)
                         .forEach(kind -> journal.put(kind.concat(tab.id().bytes()), Bytes.EMPTY)));
-    }
-
-    /** A payer's proof shows a tab before the trust gets that far, so a peer that lags may not have it yet. */
-    private boolean isShownAfter(HeldTab tab, Slot slot) throws IOException {
-        return read(SHOWN_IN.concat(tab.id().bytes()), Fields.Reader::number).orElse(0L) > slot.value();
-    }
-
-    final void noteShown(HeldTab tab, Charter charter, Slot slot) {
-        journal.put(OPEN_IN.concat(tab.id().bytes()), charter.fingerprint().bytes());
-        journal.put(
-                SHOWN_IN.concat(tab.id().bytes()),
-                new Fields().add(slot.value()).bytes());
-    }
-
-    private void update(HeldTab tab, Seen seen, Charter charter, boolean isSameNetwork, boolean isNew) {
-        journal.put(SHOWN_IN.concat(tab.id().bytes()), Bytes.EMPTY);
-        if (seen.status().stage() != Tab.Stage.UNKNOWN) {
-            Bytes kind = seen.status().stage() == Tab.Stage.OPEN ? OPEN_IN : CLOSED_IN;
-            journal.put(kind.concat(tab.id().bytes()), charter.fingerprint().bytes());
-        }
-        // A till reports lost cheques from the time at which it learns of the loss.
-        boolean hasEnded = seen.status().stage() != Tab.Stage.OPEN
-                && seen.status().stage() != tab.status().stage();
-        // A peer that lags must not open a closed tab for further sales.
-        boolean isReopened = isSameNetwork
-                && tab.status().stage() == Tab.Stage.CLOSED
-                && seen.status().stage() != Tab.Stage.CLOSED;
-        store((isReopened ? tab.closing() : tab)
-                .proven(
-                        seen.status(),
-                        seen.isUnderNotice() || (isSameNetwork && tab.isUnderNotice()),
-                        isNew || hasEnded || seen.status().paid() > tab.status().paid()
-                                ? sinceSettlement(tab)
-                                : tab.sinceMillis()));
-    }
-
-    /** Rises with each act of a tab. */
-    private static long rank(Tab.Status status) {
-        return switch (status.stage()) {
-            case UNKNOWN -> 0;
-            case OPEN -> 1 + status.paid();
-            case CLOSED -> Long.MAX_VALUE;
-        };
     }
 
     // The following methods are for use within a change of the journal.
@@ -316,6 +249,31 @@ public abstract sealed class TabStore permits Till, ChequeBook {
     final HeldTab store(HeldTab tab) {
         journal.put(TAB.concat(tab.id().bytes()), tab.encoded());
         return tab;
+    }
+
+    private void store(TabRecord record) {
+        Bytes id = store(record.tab()).id().bytes();
+        long shownIn = record.shownIn().value();
+        journal.put(
+                PROVEN_IN.concat(id),
+                record.provenIn()
+                        .map(network -> new Fields().add(network.hash().bytes()).bytes())
+                        .orElse(Bytes.EMPTY));
+        journal.put(SHOWN_IN.concat(id), shownIn > 0 ? new Fields().add(shownIn).bytes() : Bytes.EMPTY);
+        journal.put(IN_DOUBT.concat(id), record.isInDoubt() ? Bytes.of((byte) 1) : Bytes.EMPTY);
+    }
+
+    final void storeNew(HeldTab tab, Charter charter, Slot shownIn) {
+        store(new TabRecord(tab, Optional.of(charter.network()), shownIn, /* isInDoubt= */ false));
+    }
+
+    final TabRecord recordOf(HeldTab tab) throws IOException {
+        Bytes id = tab.id().bytes();
+        return new TabRecord(
+                tab,
+                read(PROVEN_IN.concat(id), in -> new NetworkId(new Hash(in.bytes()))),
+                read(SHOWN_IN.concat(id), in -> Slot.of(in.number())).orElse(Slot.GENESIS),
+                journal.value(IN_DOUBT.concat(id)).isPresent());
     }
 
     static Bytes proofKey(Hash tab) {

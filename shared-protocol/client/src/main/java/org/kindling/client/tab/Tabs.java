@@ -109,11 +109,11 @@ public final class Tabs {
         String payer =
                 book.account().text(reader.refreshed(book).charter().rules().addressPrefix());
         Hash id = requireSender().send().of(Payload.Pledging.of(new PledgeAct.OpenTab(terms)));
-        // Where debts are private, a peer proves only the tabs that it lists.
+        // Where debts are private, a peer may refuse the proof of a tab that it does not list.
         Wait.upTo(timeout)
                 .until(() -> list(payer, /* isOnlyAlive= */ true).stream()
                                 .anyMatch(tab -> tab.id().equals(terms.id()))
-                        && reader.seen(List.of(terms)).get(0).status().stage() != Tab.Stage.UNKNOWN);
+                        && reader.areAll(List.of(terms), TabStore.Seen::exists));
         reader.refreshed(book);
         return book.tab(terms.id()).orElseThrow(() -> notFinal(id));
     }
@@ -197,7 +197,7 @@ public final class Tabs {
             }
         }
         if (!round.awaited().isEmpty()) {
-            Wait.upTo(timeout).until(() -> reader.seen(round.awaited()).stream().allMatch(round::isDone));
+            Wait.upTo(timeout).until(() -> reader.areAll(round.awaited(), round::isDone));
             refresh(till);
         }
         return round.results(till);

@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.kindling.client.tab.ChequeRefused.Reason;
 import org.kindling.protocol.MalformedException;
@@ -169,7 +170,7 @@ public final class Till extends TabStore {
             requireUsable(tab);
             if (!known.equals(Optional.of(tab))) {
                 Charter charter = trust().orElseThrow().charter();
-                proof.proof().finality().ifPresent(certified -> noteShown(tab, charter, certified.slot()));
+                proof.proof().finality().ifPresent(certified -> storeNew(tab, charter, certified.slot()));
             }
             return store(tab);
         });
@@ -213,21 +214,27 @@ public final class Till extends TabStore {
 
     /** The tabs with accepted cheques that the ledger will not pay, because they are closed or a fork lacks them. */
     public List<HeldTab> lost() throws IOException {
-        return tabs().stream()
-                .filter(tab -> !tab.isOpen() && tab.unsettled() > 0)
-                .toList();
+        return tabsWith(TabRecord::isLost);
     }
 
-    /** The used tabs of which a fork with private debts tells nothing. Only its operators see what they have paid. */
+    /**
+     * The used tabs that this network does not confirm, although no loss is proven: its peers refuse the proof, or the
+     * tab was closed, perhaps in another network. They keep their last status and take no cheques until a proof comes.
+     */
     public List<HeldTab> inDoubt() throws IOException {
-        List<HeldTab> found = new ArrayList<>();
-        for (HeldTab tab : tabs()) {
-            boolean isStopped = tab.isOpen() && tab.isUnderNotice() && tab.total() > 0;
-            if (isStopped && !wasOpenIn(charter().orElseThrow(), tab.terms())) {
-                found.add(tab);
+        return tabsWith(record -> record.isInDoubt() && record.tab().total() > 0);
+    }
+
+    private List<HeldTab> tabsWith(Predicate<TabRecord> property) throws IOException {
+        return journal.apply(() -> {
+            List<HeldTab> found = new ArrayList<>();
+            for (HeldTab tab : all()) {
+                if (property.test(recordOf(tab))) {
+                    found.add(tab);
+                }
             }
-        }
-        return found;
+            return List.copyOf(found);
+        });
     }
 
     /** Accepts no further cheque of a tab, and returns it with the last one. */

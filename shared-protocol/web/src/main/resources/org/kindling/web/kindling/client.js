@@ -21,7 +21,7 @@ import {watchFinal} from './watching.js';
 /** @import {Fields} from './schema.js' */
 /** @import {Signable} from './messages.js' */
 /** @import {Paid} from './once.js' */
-/** @typedef {{evenIfOld?: boolean, marks?: Uint8Array[], topic?: string}} ProofOptions */
+/** @typedef {{evenIfOld?: boolean, marks?: Uint8Array[], topic?: string, tabs?: string}} ProofOptions */
 /** @typedef {import('./peers.js').Peer} Peer */
 /** @typedef {import('./proofs.js').Proven} Proven */
 /** @typedef {import('./proofs.js').ProvenTransaction} ProvenTransaction */
@@ -133,7 +133,8 @@ export class Client {
    * @param {Uint8Array[]} addresses at most `ACCOUNTS_MAX`
    * @param {string[]} [ids] at most {@link TRANSACTIONS_MAX}
    * @param {ProofOptions} [options] `evenIfOld` also takes the last state of a stopped network, which then `isOld`;
-   *     under private debts, the entries of own `marks` and of a `topic` are proven only if these are named
+   *     under private debts, the entries of own `marks`, of a `topic` and of unlisted `tabs` (their `termsHex`, with
+   *     commas) are proven only if these are named
    */
   async prove(addresses, ids = [], options = {}) {
     checkPeriod(this.charter, this.#trust.slot);
@@ -181,7 +182,7 @@ export class Client {
   }
 
   /** @type {(peer: Peer, addresses: Uint8Array[], ids: string[], options?: ProofOptions) => Promise<Proven>} */
-  async #proveAt(peer, addresses, ids, {evenIfOld, marks, topic} = {}) {
+  async #proveAt(peer, addresses, ids, {evenIfOld, marks, topic, tabs} = {}) {
     const {charter} = this;
     const trust = this.#trust;
     const idle = entries.idleMillis();
@@ -191,6 +192,7 @@ export class Client {
       accounts: [...addresses, idle].map(address => this.addressText(address)).join(),
       ...(ids.length && {transactions: ids.join()}),
       ...(topic && {topic}),
+      ...(tabs && {tabs}),
       ...(marks && {marks: marks.map(hex).join()})
     });
     const proven = await verifyProof(await peer.bytes(path), this.fingerprint, {charter, trust});

@@ -30,9 +30,7 @@ import {stateOf} from './state.js';
  * @property {number} noticeEndsMillis from when on the rest returns to the payer; 0 without a notice
  * @property {boolean} isClosed
  * @property {string} [network] the id of the network that has proven it
- * @property {string} [openIn] the id of the network that has last proven it open
- * @property {boolean} [isInDoubt] closed because a fork with private debts tells nothing of it; `paid` may be wrong
- * @property {string} [endedIn] the id of the network in which it was closed, or went missing
+ * @property {boolean} [isInDoubt] closed until this network confirms it, although no loss is proven; `paid` is old
  * @property {number} provenMillis as of when all this holds
  */
 /** @typedef {{tab: string, total: number, amount: number, signature: Uint8Array}} Cheque */
@@ -50,6 +48,8 @@ const TOTAL_MAX = 2 ** 50 - 1;
 const STEPS_MAX = 16;
 const OPEN = 1;
 const TABS_PER_PROOF = Math.floor((ACCOUNTS_MAX - 1) / 3);
+/** The most tabs whose terms one request for a proof names. */
+const NAMED_MAX = 8;
 const PAGE_TABS = 100;
 const PAGES_MAX = 64;
 
@@ -105,28 +105,42 @@ function tabOf(client, terms, state) {
     noticeMillis: terms.noticeMillis,
     noticeEndsMillis: 0,
     isInDoubt: false,
-    ...(!state.isClosed && {openIn: hex(client.charter.network)}),
     ...state
   };
 }
 
-/** @type {(client: Client, all: Fields<'Tab'>[], keepsUnknown?: boolean) => Promise<Tab[]>} */
-async function proveTabs(client, all, keepsUnknown = false) {
-  const tabs = [];
-  for (let from = 0; from < all.length; from += TABS_PER_PROOF) {
-    const part = all.slice(from, from + TABS_PER_PROOF).map(terms => {
+/**
+ * Leaves out the tabs whose proof is refused. Under private debts, a peer proves one that it does not list only if it
+ * gets the terms, and a missing one only under version 4 of the rules.
+ * @type {(client: Client, all: Fields<'Tab'>[], atOnce?: number) => Promise<{tab: Tab, exists: boolean}[]>}
+ */
+async function provable(client, all, atOnce = TABS_PER_PROOF) {
+  const answers = [];
+  for (let from = 0; from < all.length; from += atOnce) {
+    const some = all.slice(from, from + atOnce);
+    const part = some.map(terms => {
       const address = pledgeAddress(tabId(terms));
       return {terms, entry: entries.tab(address), due: entries.pledgeDue(address)};
     });
     const asked = part.flatMap(({entry, due}) => [entry, due, entries.pausedBefore(due)]);
-    const proven = await client.prove([...asked, entries.paused()]);
-    const state = stateOf(proven);
-    for (const {terms, due} of part.filter(({entry}) => keepsUnknown || state.status(entry).stage)) {
-      tabs.push({...tabIn(client, terms, proven), noticeEndsMillis: state.prolonged(due)});
+    const tabs = atOnce > NAMED_MAX ? '' : some.map(terms => hex(encode('Tab', terms))).join();
+    try {
+      const proven = await client.prove([...asked, entries.paused()], [], {tabs});
+      const state = stateOf(proven);
+      for (const {terms, entry, due} of part) {
+        const tab = {...tabIn(client, terms, proven), noticeEndsMillis: state.prolonged(due)};
+        answers.push({tab, exists: state.status(entry).stage > 0});
+      }
+    } catch (error) {
+      if (Object(error).code !== 'private-debts') throw error;
+      if (!tabs || some.length > 1) answers.push(...(await provable(client, some, tabs ? 1 : NAMED_MAX)));
     }
   }
-  return tabs;
+  return answers;
 }
+
+/** @type {(client: Client, all: Fields<'Tab'>[]) => Promise<Tab[]>} */
+const proveTabs = async (client, all) => (await provable(client, all)).flatMap(({tab, exists}) => (exists ? tab : []));
 
 /**
  * The final tabs of which an account is payer or payee, newest first. A peer can leave one out, but cannot invent one
@@ -273,8 +287,8 @@ export function storeTabs(store, proven, merge) {
     for (const tab of proven) {
       const before = tabs.get(tab.id);
       // The last block of a resting fork can be older than that of its origin.
-      const hasMoved = before?.network !== tab.network;
-      if (hasMoved || tab.provenMillis >= (before?.provenMillis ?? 0)) tabs.set(tab.id, merge(tab, before));
+      const isNews = before?.network !== tab.network || before?.isInDoubt;
+      if (isNews || tab.provenMillis >= (before?.provenMillis ?? 0)) tabs.set(tab.id, merge(tab, before));
     }
     // A till reports lost cheques from the time at which it learns of the loss.
     const oldest = Date.now() - KEPT_MILLIS;
@@ -283,59 +297,32 @@ export function storeTabs(store, proven, merge) {
 }
 
 /**
- * Under private debts, a peer refuses to prove that it lacks a tab, since that would show a neighbouring account.
- * It lists each tab that was open in its network. Others may have been paid and closed before a fork.
- * @type {(client: Client, account: string, stored: Tab[]) => Promise<Tab[]>}
- */
-async function listedOrMissing(client, account, stored) {
-  const {timeMillis: provenMillis} = await client.prove([]);
-  const listed = await listTabs(client, account, {alive: false});
-  return stored.map(tab => {
-    const isLost = tab.openIn === hex(client.charter.network);
-    const gone = tabOf(client, termsOf(tab), {paid: isLost ? 0 : tab.paid, isClosed: true, provenMillis});
-    const isInDoubt = !isLost && (!tab.isClosed || Boolean(tab.isInDoubt));
-    return listed.find(({id}) => id === tab.id) ?? {...gone, isInDoubt};
-  });
-}
-
-/**
- * The present state of the tabs that were closed in the network of which this one is a fork. Under private debts a
- * fork proves none of them, because it does not know whose they were.
- * @type {(client: Client, closed: Tab[]) => Promise<Tab[]>}
- */
-async function inheritedTabs(client, closed) {
-  if (!closed.length) return [];
-  const {forkOf} = await client.ask(peer => peer.json('/v1/network'));
-  const inherited = closed.filter(tab => tab.endedIn === forkOf?.network && !forkOf.partsMissing);
-  return proveTabs(client, inherited.map(termsOf), true).catch(error =>
-    error.code === 'private-debts' ? [] : Promise.reject(error)
-  );
-}
-
-/**
  * The present state of an account's open tabs, and of the stored ones that a peer no longer lists. A closed one is
- * included if it has changed, as with an old backup.
+ * included if it has changed, as with an old backup. It decides as `TabRecord` of Java does.
  * @type {(client: Client, account: string, stored: (Tab & {cheque?: string})[]) => Promise<Tab[]>}
  */
 export async function presentTabs(client, account, stored) {
   const tabs = await listTabs(client, account);
   const here = hex(client.charter.network);
-  const unlisted = stored.filter(tab => (!tab.isClosed || tab.cheque) && !tabs.some(({id}) => id === tab.id));
-  const own = unlisted.filter(tab => !tab.isClosed || !tab.paid || tab.isInDoubt || tab.endedIn === here);
-  const proven = await proveTabs(client, own.map(termsOf), true).catch(error =>
-    error.code === 'private-debts' ? listedOrMissing(client, account, own) : Promise.reject(error)
+  const unlisted = stored.filter(
+    tab => (!tab.isClosed || tab.cheque || tab.paid) && !tabs.some(({id}) => id === tab.id)
   );
-  const others = unlisted.filter(tab => tab.endedIn && !own.includes(tab));
-  for (const tab of [...proven, ...(await inheritedTabs(client, others))]) {
-    const before = stored.find(({id}) => id === tab.id);
-    if (!tab.isClosed) tabs.push(tab);
-    else if (!before?.isClosed) tabs.push({...tab, endedIn: here});
-    else if (before.paid !== tab.paid || Boolean(before.isInDoubt) !== tab.isInDoubt) tabs.push(tab);
+  const answers = await provable(client, unlisted.map(termsOf));
+  const isComplete = answers.filter(({exists}) => exists).length === unlisted.length;
+  const origin = isComplete ? here : (await client.ask(peer => peer.json('/v1/network'))).forkOf?.network;
+  const nowMillis = isComplete ? 0 : (await client.prove([])).timeMillis;
+  for (const before of unlisted) {
+    const {network, paid, isClosed, isInDoubt, provenMillis} = before;
+    const {tab, exists} = answers.find(answer => answer.tab.id === before.id) ?? {};
+    // A store can move to an unrelated network, which lacks its closed tabs without any loss.
+    if (tab && (exists || !isClosed || !paid || [here, origin].includes(network ?? ''))) {
+      if (!isClosed || !tab.isClosed || isInDoubt || paid !== tab.paid || network !== here) tabs.push(tab);
+    } else if (!isInDoubt && (network !== here || nowMillis >= provenMillis)) {
+      const state = {paid, isClosed: true, provenMillis: Math.max(nowMillis, provenMillis)};
+      tabs.push({...tabOf(client, termsOf(before), state), network, isInDoubt: true});
+    }
   }
-  // Release 0.4 did not store where a tab was closed.
-  const unplaced = unlisted.filter(tab => tab.endedIn === undefined && !own.includes(tab));
-  const all = unplaced.length ? await listTabs(client, account, {alive: false}) : [];
-  return [...tabs, ...unplaced.map(tab => ({...tab, endedIn: all.some(({id}) => id === tab.id) ? here : ''}))];
+  return tabs;
 }
 
 /** Fails unless cheques of a tab count now. @type {(tab: Tab & {isClosing?: boolean}) => void} */

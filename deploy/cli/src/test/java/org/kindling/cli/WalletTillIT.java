@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.Locator;
+import com.microsoft.playwright.Route;
 import com.microsoft.playwright.options.WaitForSelectorState;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -15,8 +16,10 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.kindling.peer.core.chain.entry.StoredTabs;
 import org.kindling.protocol.ledger.Amount;
 import org.kindling.protocol.ledger.Cheque;
+import org.kindling.protocol.ledger.Pledge;
 
 /** A member pays from a tab at a till, while no peer runs. */
 @Tag("ui")
@@ -111,11 +114,34 @@ final class WalletTillIT {
         assertThat(bar.button("Scan a code").count()).isZero();
 
         Phone opened = new Phone(bar.page.context().newPage());
-        opened.page.navigate(pay(anna, "2.50"));
+        String code = pay(anna, "2.50");
+        opened.page.navigate(code);
         opened.field("Price").fill("2.50");
         opened.tap("Check");
 
         isPaid(opened, "2.50 EUR");
+        opened.page.close();
+        doubtsWhileTheProofIsRefused(bar, new Pledge(Cheque.parse(code).tab()));
+    }
+
+    private void doubtsWhileTheProofIsRefused(Phone bar, Pledge tab) throws Exception {
+        String entry = StoredTabs.entry(tab)
+                .text(club.me().read("/v1/network").path("addressPrefix").asText());
+        bar.page.route(
+                url -> url.contains(entry),
+                route -> route.fulfill(new Route.FulfillOptions()
+                        .setStatus(403)
+                        .setContentType("application/json")
+                        .setBody("{\"reason\": \"private-debts\"}")));
+        bar.page.reload();
+        bar.sees("cannot tell whether 2.50 EUR of Anna were paid");
+        bar.inspect("till-in-doubt");
+
+        bar.page.unrouteAll();
+        bar.page.reload();
+        bar.hasBalance("2.50 EUR");
+        bar.tap("Till");
+        bar.sees("Everything is settled");
     }
 
     private static void openTab(Phone anna) throws Exception {

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -57,8 +58,13 @@ public final class WalletFiles {
     private static final Pattern COMMENTS =
             Pattern.compile("(?m)^ *+(?://.*|/\\*\\*(?s:.*?)\\*/)|/\\*\\* @type \\{.*?} \\*/");
 
-    /** The key of a text, or a declaration, with which a line begins; the spaces outside its groups mean nothing. */
-    private static final Pattern FIRST_NAME = Pattern.compile("(?m)^(?:(\\w+:) (?=')|((?:const|let) \\w+) (=) )");
+    /** The start of a line, before any text or regular expression. */
+    private static final Pattern CODE = Pattern.compile("(?m)^[^'\"`/\n]+");
+
+    /** A line with an odd number of backticks: the next one may begin within a text. */
+    private static final Pattern LONG_TEXT = Pattern.compile("(?m)^[^`\n]*+`(?:[^`\n]*+`[^`\n]*+`)*+[^`\n]*+$");
+
+    private static final Pattern SPACED_SIGN = Pattern.compile(" ?([,:]|=>?) ");
 
     private WalletFiles() {}
 
@@ -92,7 +98,12 @@ public final class WalletFiles {
         }
         String script = COMMENTS.matcher(new String(read(path).toArray(), StandardCharsets.UTF_8))
                 .replaceAll(comment -> "\n".repeat((int) comment.group().lines().count() - 1));
-        String bare = FIRST_NAME.matcher(script.replaceAll("(?m)^ +", "")).replaceAll("$1$2$3");
+        String flat = script.replaceAll("(?m)^ +", "");
+        String bare = LONG_TEXT.matcher(flat).find()
+                ? flat
+                : CODE.matcher(flat)
+                        .replaceAll(code -> Matcher.quoteReplacement(
+                                SPACED_SIGN.matcher(code.group()).replaceAll("$1")));
         return Bytes.wrap(bare.getBytes(StandardCharsets.UTF_8));
     }
 

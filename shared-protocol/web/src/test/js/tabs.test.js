@@ -372,6 +372,33 @@ test('a tab whose proof is refused keeps what is paid, and is in doubt until one
   assert.equal((await till.accept(await book.pay(id, 1))).total, 11);
 });
 
+test('a replaced till remembers a lost settlement, and collects it with the cheque of the payer', async context => {
+  const {club, id, book} = await atTheBar(context);
+  const cheque = await book.pay(id, 300);
+  club.setTab(id, 300);
+  const till = new Till(club.client(BAR), memoryStore());
+  await till.sync();
+  club.setTab(id, 0);
+
+  const [{unsettled, collectable}] = await till.sync({all: true});
+  assert.deepEqual([unsettled, collectable, club.claims()], [300, 0, []]);
+  await assert.rejects(till.accept(cheque), {code: 'cheque-used'});
+  await till.resume(cheque);
+  await till.sync({all: true});
+  assert.deepEqual(club.claims().map(claim => claim.total), [300]);
+});
+
+test('a peer that lags does not open a tab that release 0.4 has seen closed', async context => {
+  const {till, store} = await atTheBar(context);
+  await store.update(([listed, tab]) => [
+    {...listed, slot: listed.slot + 1},
+    {...tab, network: undefined, isClosed: true, paid: 100}
+  ]);
+
+  await till.sync();
+  assert.deepEqual((await till.sync()).map(tab => [tab.isClosed, tab.paid]), [[true, 100]]);
+});
+
 test('cheques are taken back from the latest on, down to one that the till has', async context => {
   const {id, book, till} = await atTheBar(context);
   const [first, second] = [await book.pay(id, 3), await book.pay(id, 3)];

@@ -164,6 +164,32 @@ final class LostTabsIT {
         }
     }
 
+    @Test
+    void aReplacedTillCollectsALostSettlementWithThePayersCheque() throws Exception {
+        try (TestNetwork club = Clubs.found(directory, "--idle 1h")) {
+            Clubs.admit(club);
+            club.play("me$ treasury deposit ~/club/founder.wallet --to Anna=50 --wait final");
+            buy(club, 1, "");
+            club.play("me$ network fork next --out ~/next");
+            club.play(
+                    "$ tab accept ~/ben.wallet %s",
+                    club.run("tab pay ~/anna.wallet Ben=3").text());
+            club.play("me$ tab settle ~/ben.wallet");
+            club.shell("rm ben.wallet.till");
+            club.play("me$ tab settle ~/ben.wallet");
+            TestPeer fork = club.peer("fork").start("--network ~/next --validator ~/next/validator-1.wallet");
+            inherit(fork);
+
+            assertThat(fork.run("tab settle ~/ben.wallet").err())
+                    .contains("is not settled: the ledger has lost", "tab resume");
+            club.play(
+                    "$ tab resume ~/ben.wallet %s",
+                    club.run("tab proof ~/anna.wallet Ben --cheque").text());
+
+            assertThat(fork.run("tab settle ~/ben.wallet").text()).contains("received 3.00 EUR");
+        }
+    }
+
     private void inherit(TestPeer fork) throws Exception {
         for (String part : Files.readAllLines(directory.resolve("next/inheritance.txs"))) {
             fork.run("wallet submit %s --wait final", Files.writeString(directory.resolve("part"), part))

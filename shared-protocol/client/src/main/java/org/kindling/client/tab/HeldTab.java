@@ -53,6 +53,25 @@ public record HeldTab(
         return total - status.paid();
     }
 
+    /** Less than the total if the ledger has lost a settlement whose cheque was in another till. */
+    long collectable() {
+        return Math.max(latest.map(cheque -> cheque.total().units()).orElse(0L), status.paid());
+    }
+
+    /** With this cheque, if it is a true one that collects more. */
+    HeldTab raisedBy(Cheque cheque, long newSinceMillis) {
+        return new RunningTotal(terms, status.paid(), collectable(), sinceMillis).isRaisedBy(cheque)
+                ? new HeldTab(
+                        terms,
+                        status,
+                        isUnderNotice,
+                        Math.max(total, cheque.total().units()),
+                        Optional.of(cheque),
+                        newSinceMillis,
+                        isClosing)
+                : this;
+    }
+
     RunningTotal running() {
         return new RunningTotal(terms, status.paid(), total, sinceMillis);
     }

@@ -52,7 +52,7 @@ final class SettlementRound {
             @Nullable Hash transaction,
             @Nullable IOException failure) {
         boolean isDone(Tab.Status status) {
-            return status.stage() == Tab.Stage.CLOSED || (!closes && status.paid() >= before.total());
+            return status.stage() == Tab.Stage.CLOSED || (!closes && status.paid() >= before.collectable());
         }
     }
 
@@ -92,7 +92,7 @@ final class SettlementRound {
 
     /** Empty if a block has it already. */
     private Optional<Hash> submit(HeldTab tab, boolean closes) throws IOException {
-        boolean isFree = !closes || tab.left() == 0;
+        boolean isFree = !closes || tab.collectable() == tab.terms().amount().units();
         if (isFree) {
             try {
                 awaitBlock(tab.terms().pledge().collector().publicKey());
@@ -161,13 +161,24 @@ final class SettlementRound {
         return Objects.requireNonNull(attempts.get(seen.terms())).isDone(seen.status());
     }
 
+    private static Optional<IOException> missingCheque(HeldTab tab) {
+        return tab.collectable() == tab.total()
+                ? Optional.empty()
+                : Optional.of(
+                        new IOException(
+                                "the ledger has lost a settlement whose cheque is not in this till; the payer's next purchase makes up"
+                                        + " for it, or give its latest cheque ('kindling tab proof --cheque') to 'kindling tab resume'"));
+    }
+
     List<Settlement> results(Till till) throws IOException {
         List<Settlement> results = new ArrayList<>();
         for (Attempt attempt : attempts.values()) {
             HeldTab after = till.tab(attempt.before().id()).orElse(attempt.before());
             Optional<Hash> id = Optional.ofNullable(attempt.transaction());
             Optional<IOException> failure = attempt.isDone(after.status())
-                    ? Optional.ofNullable(unclosed.get(after.terms())).filter(any -> after.isOpen())
+                    ? Optional.ofNullable(unclosed.get(after.terms()))
+                            .or(() -> missingCheque(after))
+                            .filter(any -> after.isOpen())
                     : Optional.ofNullable(attempt.failure())
                             .or(() -> id.map(Tabs::notFinal))
                             .or(() -> Optional.of(new IOException("an earlier settlement is not final yet")));

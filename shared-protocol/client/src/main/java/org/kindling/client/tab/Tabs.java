@@ -190,7 +190,8 @@ public final class Tabs {
             if (!tab.isOpen()) {
                 continue;
             }
-            if (tab.left() == 0 || (isPayee(till) && Till.mayClose(tab, proven.sinceMillis()))) {
+            if (tab.collectable() == tab.terms().amount().units()
+                    || (isPayee(till) && Till.mayClose(tab, proven.sinceMillis()))) {
                 round.send(till.beginClosing(tab.id()), /* closes= */ true);
             } else if (tab.unsettled() > 0 && isDue.test(tab)) {
                 round.send(tab, /* closes= */ false);

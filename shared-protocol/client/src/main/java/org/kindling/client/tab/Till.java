@@ -115,7 +115,7 @@ public final class Till extends TabStore {
         return journal.apply(() -> {
             HeldTab tab = verified(latest);
             ChequeRefused.require(tab.isOpen(), Reason.CLOSED);
-            return tab.running().isRaisedBy(latest) ? store(tab.with(latest, tab.sinceMillis())) : tab;
+            return store(tab.raisedBy(latest, tab.sinceMillis()));
         });
     }
 
@@ -141,10 +141,7 @@ public final class Till extends TabStore {
 
     private void merge(HeldTab own, HeldTab seen) {
         HeldTab raised = seen.latest()
-                .filter(own.running()::isRaisedBy)
-                .filter(own.running()::covers)
-                .filter(own.running()::isSigned)
-                .map(later -> own.with(later, seen.sinceMillis()))
+                .map(later -> own.raisedBy(later, seen.sinceMillis()))
                 .orElse(own);
         boolean hasEnded = seen.isClosing() || seen.status().stage() == Tab.Stage.CLOSED;
         HeldTab merged = hasEnded ? raised.closing() : raised;

@@ -25,6 +25,7 @@ import {stateOf} from './state.js';
  * @property {string} signer the key that signs its cheques, in hex
  * @property {number} amount
  * @property {number} paid the total that is settled
+ * @property {number} [paidMax] in a store: what was settled before the ledger lost blocks
  * @property {number} untilMillis
  * @property {number} noticeMillis
  * @property {number} noticeEndsMillis from when on the rest returns to the payer; 0 without a notice
@@ -288,7 +289,9 @@ export function storeTabs(store, proven, merge) {
       const before = tabs.get(tab.id);
       // The last block of a resting fork can be older than that of its origin.
       const isNews = before?.network !== tab.network || before?.isInDoubt;
-      if (isNews || tab.provenMillis >= (before?.provenMillis ?? 0)) tabs.set(tab.id, merge(tab, before));
+      if (!isNews && tab.provenMillis < (before?.provenMillis ?? 0)) continue;
+      const paidMax = Math.max(before?.paid ?? 0, before?.paidMax ?? 0);
+      tabs.set(tab.id, merge(paidMax > tab.paid ? {...tab, paidMax} : tab, before));
     }
     // A till reports lost cheques from the time at which it learns of the loss.
     const oldest = Date.now() - KEPT_MILLIS;
@@ -305,7 +308,7 @@ export async function presentTabs(client, account, stored) {
   const tabs = await listTabs(client, account);
   const here = hex(client.charter.network);
   const unlisted = stored.filter(
-    tab => (!tab.isClosed || tab.cheque || tab.paid) && !tabs.some(({id}) => id === tab.id)
+    tab => (!tab.isClosed || tab.cheque || tab.paid || tab.paidMax) && !tabs.some(({id}) => id === tab.id)
   );
   const answers = await provable(client, unlisted.map(termsOf));
   const isComplete = answers.filter(({exists}) => exists).length === unlisted.length;
@@ -319,7 +322,7 @@ export async function presentTabs(client, account, stored) {
       if (!isClosed || !tab.isClosed || isInDoubt || paid !== tab.paid || network !== here) tabs.push(tab);
     } else if (!isInDoubt && (network !== here || nowMillis >= provenMillis)) {
       const state = {paid, isClosed: true, provenMillis: Math.max(nowMillis, provenMillis)};
-      tabs.push({...tabOf(client, termsOf(before), state), network, isInDoubt: true});
+      tabs.push({...tabOf(client, termsOf(before), state), ...(isClosed && {network}), isInDoubt: true});
     }
   }
   return tabs;
@@ -334,7 +337,7 @@ export function checkOpen(tab) {
 
 /** @type {(tab: PayerRecord) => PayerTab} */
 function withRest(tab) {
-  const spent = Math.max(tab.total ?? 0, tab.paid);
+  const spent = Math.max(tab.total ?? 0, tab.paid, tab.paidMax ?? 0);
   return {...tab, spent, left: tab.isClosed ? 0 : tab.amount - spent};
 }
 

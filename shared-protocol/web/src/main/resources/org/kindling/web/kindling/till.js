@@ -34,7 +34,10 @@ import {
  */
 /** @typedef {Tab & Takings} TillRecord */
 /** @typedef {{fingerprint: string, slot: number}} Listed the till has seen the tabs that were final in this slot */
-/** @typedef {TillRecord & {total: number, unsettled: number, left: number}} TillTab */
+/**
+ * `collectable` is less than `total` if the ledger has lost a settlement whose cheque was in another till.
+ * @typedef {TillRecord & {total: number, collectable: number, unsettled: number, left: number}} TillTab
+ */
 /**
  * @typedef {object} TillOptions
  * @property {Uint8Array} [account] the first key of the payee; by default the sender of the client
@@ -66,8 +69,9 @@ const isTab = record => 'id' in record;
 
 /** @type {(tab: TillRecord) => TillTab} */
 function withTotals(tab) {
-  const total = Math.max(tab.cheque ? parseCheque(tab.cheque).total : 0, tab.paid);
-  return {...tab, total, unsettled: total - tab.paid, left: tab.isClosed ? 0 : tab.amount - total};
+  const collectable = Math.max(tab.cheque ? parseCheque(tab.cheque).total : 0, tab.paid);
+  const total = Math.max(collectable, tab.paidMax ?? 0);
+  return {...tab, total, collectable, unsettled: total - tab.paid, left: tab.isClosed ? 0 : tab.amount - total};
 }
 
 /** @type {(tab: Tab, before?: TillRecord) => TillRecord} */
@@ -91,7 +95,8 @@ export const isRent = tab => !termsOf(tab).serial && tab.signer !== tab.payerKey
 
 /** @type {(tab: TillTab, closes: boolean, isFree: boolean) => Payload} */
 function settlement(tab, closes, isFree) {
-  const {total = 0, amount = 0, signature = undefined} = tab.unsettled ? parseCheque(String(tab.cheque)) : {};
+  const {total = 0, amount = 0, signature = undefined} =
+    tab.collectable > tab.paid ? parseCheque(String(tab.cheque)) : {};
   const settle = {tab: termsOf(tab), paid: tab.paid, total, amount, signature, closes: Number(closes)};
   return {pledging: {act: {settle}, free: Number(isFree)}};
 }
@@ -152,8 +157,13 @@ export class Till {
       check(total <= tab.amount, 'tab-overdrawn', 'This cheque exceeds its tab.', {left: known.left});
       unseen = total - known.total - amount;
       if (unseen < 0) {
-        const message = 'This cheque does not follow the latest one. Give that to the payer, or let it go online.';
-        throw new ChequeRefusal('stale-cheque', message, tab.cheque);
+        const isMissed = total > known.collectable && total <= known.total;
+        const message = isMissed
+          ? 'This cheque was accepted before, but the ledger has lost its settlement. Give it to resume().'
+          : 'This cheque does not follow the latest one. Give that to the payer, or let it go online.';
+        // From an earlier cheque, the payer would not reach the total.
+        const latest = known.collectable < known.total ? undefined : tab.cheque;
+        throw new ChequeRefusal(isMissed ? 'cheque-used' : 'stale-cheque', message, latest);
       }
       const asked = price ?? amount;
       check(amount === asked, 'wrong-price', 'This cheque is not for the price.', {amount, price: asked});
@@ -169,10 +179,10 @@ export class Till {
   async resume(text) {
     const cheque = await trueCheque(this.#store, text);
     const stored = await changeTab(this.#store, cheque.tab, tab => {
-      const {total, left} = withTotals(tab);
+      const {collectable, left} = withTotals(tab);
       check(!tab.isClosed, 'tab-closed', 'This tab is closed. Open a new one.');
       check(cheque.total <= tab.amount, 'tab-overdrawn', 'This cheque exceeds its tab.', {left});
-      return cheque.total > total ? {...tab, cheque: chequeText(cheque)} : tab;
+      return cheque.total > collectable ? {...tab, cheque: chequeText(cheque)} : tab;
     });
     return withTotals(stored);
   }
@@ -182,10 +192,9 @@ export class Till {
    * @param {string} text a `tabProof`
    */
   async learn(text) {
-    const {fingerprint, trust} = this.#client.save();
-    const [listed] = await this.#records.read();
+    const {trust} = this.#client.save();
     // An unknown tab with an older proof has been closed. The client may have been online later than the till.
-    const {slot} = listed && !isTab(listed) && listed.fingerprint === fingerprint ? listed : trust;
+    const slot = (await this.#listedSlot()) ?? trust.slot;
     const tab = await readTabProof(this.#client, text, await this.#store.read(), {...trust, slot});
     check(equal(termsOf(tab).payee, this.#payee), 'other-payee', 'This tab is for another account.');
     check(this.#hasNotice(tab), 'short-notice', 'The notice of this tab is too short for this till.');
@@ -220,8 +229,11 @@ export class Till {
     const present = (await presentTabs(this.#client, this.#client.addressText(this.#payee), stored)).filter(
       tab => stored.some(({id}) => id === tab.id) || (equal(termsOf(tab).payee, this.#payee) && this.#hasNotice(tab))
     );
-    await storeTabs(this.#store, present, merged);
-    const listed = {fingerprint: this.#client.fingerprint, slot: trust.slot};
+    const slot = Math.max((await this.#listedSlot()) ?? 0, trust.slot);
+    // The time of these records does not show that a peer lags.
+    const undated = stored.filter(tab => slot > trust.slot && (!tab.network || tab.isInDoubt));
+    await storeTabs(this.#store, present.filter(tab => !undated.some(({id}) => id === tab.id)), merged);
+    const listed = {fingerprint: this.#client.fingerprint, slot};
     await this.#records.update(records => [listed, ...records.filter(isTab)]);
     /** @type {unknown[]} */
     const failures = [];
@@ -230,6 +242,12 @@ export class Till {
     }
     if (failures.length) throw failures[0];
     return this.tabs();
+  }
+
+  /** That of the last `sync`, if it was in this network. */
+  async #listedSlot() {
+    const [listed] = await this.#records.read();
+    return listed && !isTab(listed) && listed.fingerprint === this.#client.fingerprint ? listed.slot : undefined;
   }
 
   /** @param {Tab} tab */
@@ -244,7 +262,7 @@ export class Till {
       this.#send && mayClose(now) ? {...now, isClosing: true} : now
     );
     const tab = withTotals(stored);
-    const isUsedUp = tab.total === tab.amount;
+    const isUsedUp = tab.collectable === tab.amount;
     const isDue =
       isWanted ||
       tab.isClosing ||
@@ -254,7 +272,7 @@ export class Till {
       Date.now() < (tab.sinceMillis ?? 0) ||
       isOlder(tab.sinceMillis, this.#options.settleAfterMillis ?? DAY_MILLIS);
     if (tab.isClosed) return;
-    if (isUsedUp || (tab.unsettled && isDue)) await this.#claim(tab, isUsedUp);
+    if (isUsedUp || (tab.collectable > tab.paid && isDue)) await this.#claim(tab, isUsedUp);
     else if (tab.isClosing) await this.#sendSigned(tab, true);
   }
 

@@ -62,16 +62,16 @@ export class Pledges {
     return this.tillTabs.reduce((sum, tab) => sum + (tab.isClosed ? 0 : tab.unsettled), 0);
   }
 
-  /** Sentences on cheques that the ledger will not pay, because their tab is closed or a fork lacks it. */
+  /** Sentences on purchases that the ledger may not pay. */
   get losses() {
     const wallet = this.#wallet;
-    return this.tillTabs
-      .filter(tab => (tab.isInDoubt ? tab.total : tab.isClosed && tab.unsettled))
-      .map(tab => {
-        const name = wallet.label(wallet.client.parseAddress(tab.payer));
-        const values = {name, amount: wallet.amount(tab.isInDoubt ? tab.total : tab.unsettled)};
-        return tab.isInDoubt ? t('settledInDoubt', values) : t('settledTooLate', values);
-      });
+    return this.tillTabs.flatMap(({payer, isInDoubt, isClosed, total, unsettled, collectable}) => {
+      const units = isInDoubt ? total : isClosed ? unsettled : total - collectable;
+      const values = {name: wallet.label(wallet.client.parseAddress(payer)), amount: wallet.amount(units)};
+      if (!units) return [];
+      if (isInDoubt) return t('settledInDoubt', values);
+      return isClosed ? t('settledTooLate', values) : t('codeNeeded', values);
+    });
   }
 
   /** The other ledgers whose partnership has not ended. */

@@ -171,8 +171,10 @@ async function verdict(wallet, till, text, price) {
       qr(linkTo('tab', latest), t('tillCode')),
       folded(t('asText'), shared(latest, t('tillCode'), {isBare: true}))
     ];
-    const late = hasCode(error, 'tab-over') && text.includes(CHEQUE_PREFIX) && lastCodePart(wallet, till, text);
-    return {content: [h('div', {class: 'verdict refused'}, ...lines), ...(handedBack || []), late]};
+    const isMissed = tab && tab.collectable < tab.total && hasCode(error, 'cheque-used');
+    const isLate = (isMissed || hasCode(error, 'tab-over')) && text.includes(CHEQUE_PREFIX);
+    const last = isLate && lastCodePart(wallet, till, text);
+    return {content: [h('div', {class: 'verdict refused'}, ...lines), ...(handedBack || []), last]};
   }
 }
 

@@ -813,6 +813,7 @@ export default {
     'Verbindung offen, bis das geschehen ist.',
   forgetAnyway:
     'Trotzdem entfernen. Abgerechnet wird nur, wenn ich die Wallet rechtzeitig in diesem Browser wiederherstelle.',
+  codeNeeded: 'Das Netz hat {amount} von {name} verloren. Scanne den letzten Code erneut, mit beliebigem Preis.',
   settledInDoubt: 'Dieses Netz kann nicht sagen, ob {amount} von {name} bezahlt wurden. Frag den Kassenwart.',
   settledTooLate:
     '{amount} von {name} werden nicht bezahlt: Der Deckel wurde zu früh geschlossen oder fehlt in diesem Netz. ' +

@@ -774,6 +774,7 @@ export default {
     'The till has {amount} that are not settled, and only this device has them. Keep this wallet open with a ' +
     'connection until they are.',
   forgetAnyway: 'Remove it anyway. They are settled only if I restore the wallet in this browser in time.',
+  codeNeeded: 'The network has lost {amount} of {name}. Scan their last code again, with any price.',
   settledInDoubt: 'This network cannot tell whether {amount} of {name} were paid. Ask the treasurer.',
   settledTooLate:
     '{amount} of {name} will not be paid: the tab was closed too early, or is not in this network. Ask for that ' +

@@ -788,6 +788,7 @@ export default {
     'El mostrador tiene {amount} sin cobrar, y solo los tiene este dispositivo. Deja este monedero abierto y ' +
     'conectado hasta que se cobren.',
   forgetAnyway: 'Quitarlo igualmente. Solo se cobrarán si lo restauro a tiempo en este navegador.',
+  codeNeeded: 'La red ha perdido {amount} de {name}. Escanea otra vez su último código, con cualquier precio.',
   settledInDoubt: 'Esta red no puede decir si se pagaron {amount} de {name}. Pregunta al tesorero.',
   settledTooLate:
     '{amount} de {name} no se pagarán: el bono se cerró demasiado pronto o no está en esta red. Pide ese dinero.',

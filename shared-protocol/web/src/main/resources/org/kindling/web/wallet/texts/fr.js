@@ -808,6 +808,7 @@ export default {
     'Le comptoir a {amount} non encaissés, que seul cet appareil connaît. Laissez ce portefeuille ouvert et ' +
     'connecté jusqu’à l’encaissement.',
   forgetAnyway: 'Le retirer quand même. Ils ne seront encaissés que si je le restaure à temps dans ce navigateur.',
+  codeNeeded: 'Le réseau a perdu {amount} de {name}. Scannez à nouveau son dernier code, avec un prix quelconque.',
   settledInDoubt: 'Ce réseau ne peut pas dire si {amount} de {name} ont été payés. Demandez au trésorier.',
   settledTooLate:
     '{amount} de {name} ne seront pas payés ou pas payé : l’ardoise a été fermée trop tôt ou manque dans ce ' +

@@ -378,6 +378,7 @@ test('a replaced till remembers a lost settlement, and collects it with the cheq
   club.setTab(id, 300);
   const till = new Till(club.client(BAR), memoryStore());
   await till.sync();
+  await till.close(id);
   club.setTab(id, 0);
 
   const [{unsettled, collectable}] = await till.sync({all: true});

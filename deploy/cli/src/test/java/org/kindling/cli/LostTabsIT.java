@@ -68,6 +68,7 @@ final class LostTabsIT {
             }
             bens.settle(till);
             bens.close(till, List.of(closed.id()));
+            bens.refresh(till.withClock(Clock.offset(Clock.systemUTC(), Duration.ofDays(365))));
             assertThat(till.lost()).isEmpty();
             HeldTab shown = annas.open(book, ben.address(), 1_000, until);
 
@@ -176,7 +177,7 @@ final class LostTabsIT {
                     club.run("tab pay ~/anna.wallet Ben=3").text());
             club.play("me$ tab settle ~/ben.wallet");
             club.shell("rm ben.wallet.till");
-            club.play("me$ tab settle ~/ben.wallet");
+            club.play("me$ tab settle ~/ben.wallet --close --without-cheque");
             TestPeer fork = club.peer("fork").start("--network ~/next --validator ~/next/validator-1.wallet");
             inherit(fork);
 

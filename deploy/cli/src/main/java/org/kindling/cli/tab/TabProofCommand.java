@@ -61,11 +61,8 @@ final class TabProofCommand implements Runnable {
         if (proofs.isEmpty()) {
             throw new CommandFailed(
                             ExitCode.REFUSED,
-                            isCheque
-                                    ? "this wallet has no cheque of an open tab with '" + payee + "'"
-                                    : "this wallet has no proof of an open tab with '" + payee
-                                            + "'; with a connection, fetch its tabs: kindling tab list "
-                                            + wallet.word())
+                            "this wallet has no " + (isCheque ? "cheque" : "proof") + " of an open tab with '" + payee
+                                    + "'; with a connection, fetch its tabs: kindling tab list " + wallet.word())
                     .because(Slug.of(ChequeRefused.Reason.UNPROVEN));
         }
         if (printer.isJson()) {

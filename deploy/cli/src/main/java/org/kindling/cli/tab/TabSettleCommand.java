@@ -298,10 +298,13 @@ final class TabSettleCommand implements Runnable {
 
     private void confirmUnserved(List<HeldTab> tabs, TabWords words) {
         String unserved = tabs.stream()
-                .filter(tab -> tab.latest().isEmpty())
+                .filter(tab -> tab.latest().isEmpty() || tab.collectable() < tab.total())
                 .map(tab -> "tab " + Dispatch.shortId(tab.id()) + " of " + words.name(words.other(tab)))
                 .collect(Collectors.joining(", "));
-        String risk = "this till has never had a cheque of " + unserved + "; if rent is on its way, or if a lost till"
+        String risk = (tabs.stream().anyMatch(tab -> tab.collectable() < tab.total())
+                        ? "this till lacks the latest cheque of "
+                        : "this till has never had a cheque of ")
+                + unserved + "; if rent is on its way, or if a lost till"
                 + " had cheques, closing loses what is not settled";
         if (!unserved.isEmpty() && !closesUnserved && !Terminal.confirms(risk + ". Go on?")) {
             throw new CommandFailed(
@@ -353,7 +356,7 @@ final class TabSettleCommand implements Runnable {
             printer.message(
                     (round.isEmpty() ? "nothing to settle; " : "") + "the till has " + Count.of(open, "open tab"));
             TabWallet.stored(till::tabs).stream()
-                    .filter(tab -> tab.isOpen() && tab.isClosing())
+                    .filter(tab -> tab.isOpen() && tab.isClosing() && tab.collectable() == tab.total())
                     .map(tab -> Dispatch.shortId(tab.id()))
                     .forEach(id -> printer.message("tab " + id
                             + " takes no cheques, but is not closed yet; to begin that anew: kindling tab settle "

@@ -53,8 +53,8 @@ public record HeldTab(
         return total - status.paid();
     }
 
-    /** Less than the total if the ledger has lost a settlement whose cheque was in another till. */
-    long collectable() {
+    /** What a till can get in all: less than the total if the ledger has lost a settlement whose cheque was in another till. */
+    public long collectable() {
         return Math.max(latest.map(cheque -> cheque.total().units()).orElse(0L), status.paid());
     }
 

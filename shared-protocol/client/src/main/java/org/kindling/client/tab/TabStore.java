@@ -189,7 +189,7 @@ public abstract sealed class TabStore permits Till, ChequeBook {
                             Slot.GENESIS);
                 }
             }
-            forgetOld(held);
+            forgetOld(held, Math.min(clock.millis(), first.next().sinceMillis()));
             return proven;
         });
     }
@@ -203,11 +203,12 @@ public abstract sealed class TabStore permits Till, ChequeBook {
         }
     }
 
-    private void forgetOld(Map<Hash, HeldTab> before) throws IOException {
+    /** @param nowMillis at most the proven time, since a clock can be ahead */
+    private void forgetOld(Map<Hash, HeldTab> before, long nowMillis) throws IOException {
         all().stream()
                 .filter(tab -> tab.equals(before.get(tab.id())))
                 .filter(tab -> !tab.isOpen()
-                        && clock.millis() - Math.max(tab.terms().untilMillis(), tab.sinceMillis()) > KEPT_MILLIS)
+                        && nowMillis - Math.max(tab.terms().untilMillis(), tab.sinceMillis()) > KEPT_MILLIS)
                 .forEach(tab -> List.of(TAB, PROOF, EARLIER, PROVEN_IN, SHOWN_IN, IN_DOUBT)
                         .forEach(kind -> journal.put(kind.concat(tab.id().bytes()), Bytes.EMPTY)));
     }

@@ -140,7 +140,7 @@ public final class Tabs {
 
     /** Refreshes a till, settles all its cheques, and waits until that is final. It closes as {@link #settleDue}. */
     public List<Settlement> settle(Till till) throws IOException {
-        return settle(till, tab -> true);
+        return settle(till, tab -> true, List.of());
     }
 
     /**
@@ -149,7 +149,7 @@ public final class Tabs {
      * the final time of the ledger is past their end and their notice. See also {@link Till#lost}.
      */
     public List<Settlement> settleDue(Till till) throws IOException {
-        return settle(till, till::isDue);
+        return settle(till, till::isDue, List.of());
     }
 
     /** Calls {@link #settleDue} in the background. */
@@ -173,7 +173,7 @@ public final class Tabs {
         for (Hash id : ids) {
             till.beginClosing(id);
         }
-        return settle(till, tab -> false);
+        return settle(till, tab -> false, ids);
     }
 
     /** For a payee with several signers: accepts no further cheques of a tab, and returns what closes it. */
@@ -183,14 +183,15 @@ public final class Tabs {
                 .orElseThrow());
     }
 
-    private List<Settlement> settle(Till till, Predicate<HeldTab> isDue) throws IOException {
+    private List<Settlement> settle(Till till, Predicate<HeldTab> isDue, Collection<Hash> closing) throws IOException {
         Trust proven = reader.refreshed(till);
         SettlementRound round = new SettlementRound(peer, sender, proven.charter());
         for (HeldTab tab : till.tabs()) {
             if (!tab.isOpen()) {
                 continue;
             }
-            if (tab.collectable() == tab.terms().amount().units()
+            if (closing.contains(tab.id())
+                    || tab.collectable() == tab.terms().amount().units()
                     || (isPayee(till) && Till.mayClose(tab, proven.sinceMillis()))) {
                 round.send(till.beginClosing(tab.id()), /* closes= */ true);
             } else if (tab.unsettled() > 0 && isDue.test(tab)) {

@@ -200,9 +200,12 @@ public final class Till extends TabStore {
      * Whether a tab is closed without being asked for; the time is a proven one, since a clock can be wrong.
      *
      * <p>Rationale: a restored till needs the time of the notice for {@link #resume}. The cheques of a tab from which
-     * it has had none may be in a lost till, or in a peer that gets rent.
+     * it has had none may be in a lost till, or in a peer that gets rent. Only the user gives up a missing cheque.
      */
     static boolean mayClose(HeldTab tab, long provenMillis) {
+        if (tab.collectable() < tab.total()) {
+            return false;
+        }
         return tab.isClosing()
                 || (tab.latest().isPresent()
                         && provenMillis

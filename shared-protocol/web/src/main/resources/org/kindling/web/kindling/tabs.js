@@ -281,8 +281,9 @@ export async function trueCheque(store, text) {
  * @param {ListStore<T>} store
  * @param {Tab[]} proven
  * @param {(tab: Tab, before?: T) => T} merge
+ * @param {number} [ledgerMillis] a proven time, so that a clock that is ahead forgets nothing
  */
-export function storeTabs(store, proven, merge) {
+export function storeTabs(store, proven, merge, ledgerMillis = Infinity) {
   return store.update(all => {
     const tabs = new Map(all.map(tab => [tab.id, tab]));
     for (const tab of proven) {
@@ -294,7 +295,7 @@ export function storeTabs(store, proven, merge) {
       tabs.set(tab.id, merge(paidMax > tab.paid ? {...tab, paidMax} : tab, before));
     }
     // A till reports lost cheques from the time at which it learns of the loss.
-    const oldest = Date.now() - KEPT_MILLIS;
+    const oldest = Math.min(Date.now(), ledgerMillis) - KEPT_MILLIS;
     return [...tabs.values()].filter(tab => !tab.isClosed || Math.max(tab.untilMillis, tab.provenMillis) > oldest);
   });
 }

@@ -28,6 +28,7 @@ import {
  * @typedef {object} Takings
  * @property {string} [cheque] the latest one
  * @property {boolean} [isClosing]
+ * @property {number} [closesAt] what was collectable when the user asked for that
  * @property {number} [sinceMillis] when the oldest cheque that is not settled was accepted
  * @property {number} [claimedMillis] when a claim that is not final yet was first sent
  * @property {number} [signedMillis] when it was last sent as a transaction of the account
@@ -89,6 +90,9 @@ const isOlder = (millis, period) => Math.abs(Date.now() - (millis ?? 0)) >= peri
  * @type {(tab: TillRecord) => boolean}
  */
 const mayClose = tab => Boolean(tab.cheque) && tab.provenMillis > tab.untilMillis + tab.noticeMillis;
+
+/** Only the user gives up a missing cheque. @type {(tab: TillTab) => boolean} */
+const closesNow = tab => Boolean(tab.isClosing) && tab.collectable >= (tab.closesAt ?? tab.total);
 
 /** Whether its cheques go to the payee's peer. @type {(tab: TillTab) => boolean} */
 export const isRent = tab => !termsOf(tab).serial && tab.signer !== tab.payerKey;
@@ -153,17 +157,17 @@ export class Till {
       if (tab.cheque === chequeText(cheque)) {
         throw new ChequeRefusal('cheque-used', 'This cheque was accepted before.', tab.cheque);
       }
+      if (!tab.isClosed && total > known.collectable && total <= known.total) {
+        throw new ChequeRefusal('cheque-used', 'The ledger has lost the settlement of this cheque. Call resume().');
+      }
       checkOpen(tab);
       check(total <= tab.amount, 'tab-overdrawn', 'This cheque exceeds its tab.', {left: known.left});
       unseen = total - known.total - amount;
       if (unseen < 0) {
-        const isMissed = total > known.collectable && total <= known.total;
-        const message = isMissed
-          ? 'This cheque was accepted before, but the ledger has lost its settlement. Give it to resume().'
-          : 'This cheque does not follow the latest one. Give that to the payer, or let it go online.';
+        const message = 'This cheque does not follow the latest one. Give that to the payer, or let it go online.';
         // From an earlier cheque, the payer would not reach the total.
         const latest = known.collectable < known.total ? undefined : tab.cheque;
-        throw new ChequeRefusal(isMissed ? 'cheque-used' : 'stale-cheque', message, latest);
+        throw new ChequeRefusal('stale-cheque', message, latest);
       }
       const asked = price ?? amount;
       check(amount === asked, 'wrong-price', 'This cheque is not for the price.', {amount, price: asked});
@@ -200,7 +204,7 @@ export class Till {
     check(this.#hasNotice(tab), 'short-notice', 'The notice of this tab is too short for this till.');
     check(!tab.isClosed, 'tab-closed', 'This tab is closed. Open a new one.');
     // Another process may have stored it meanwhile, with a notice or as closed.
-    await storeTabs(this.#store, [tab], (proven, before) => before ?? merged(proven));
+    await storeTabs(this.#store, [tab], (proven, before) => before ?? merged(proven), 0);
     const stored = await changeTab(this.#store, tab.id, now => now);
     checkOpen(stored);
     return withTotals(stored);
@@ -215,7 +219,7 @@ export class Till {
     check(this.#send, 'no-key', 'Connect with the key of the payee in order to close a tab.');
     const rent = (await this.tabs()).find(tab => tab.id === id && isRent(tab));
     check(!rent, 'bad-tab', "A peer has the cheques of rent. Close this tab with 'kindling tab settle --close'.");
-    await changeTab(this.#store, id, tab => ({...tab, isClosing: true}));
+    await changeTab(this.#store, id, tab => ({...tab, isClosing: true, closesAt: withTotals(tab).collectable}));
   }
 
   /**
@@ -225,14 +229,14 @@ export class Till {
    */
   async sync({all = false} = {}) {
     const stored = await this.#store.read();
-    const {trust} = await this.#client.prove([]);
+    const {trust, timeMillis} = await this.#client.prove([]);
     const present = (await presentTabs(this.#client, this.#client.addressText(this.#payee), stored)).filter(
       tab => stored.some(({id}) => id === tab.id) || (equal(termsOf(tab).payee, this.#payee) && this.#hasNotice(tab))
     );
     const slot = Math.max((await this.#listedSlot()) ?? 0, trust.slot);
     // The time of these records does not show that a peer lags.
     const undated = stored.filter(tab => slot > trust.slot && (!tab.network || tab.isInDoubt));
-    await storeTabs(this.#store, present.filter(tab => !undated.some(({id}) => id === tab.id)), merged);
+    await storeTabs(this.#store, present.filter(tab => !undated.some(({id}) => id === tab.id)), merged, timeMillis);
     const listed = {fingerprint: this.#client.fingerprint, slot};
     await this.#records.update(records => [listed, ...records.filter(isTab)]);
     /** @type {unknown[]} */
@@ -273,12 +277,12 @@ export class Till {
       isOlder(tab.sinceMillis, this.#options.settleAfterMillis ?? DAY_MILLIS);
     if (tab.isClosed) return;
     if (isUsedUp || (tab.collectable > tab.paid && isDue)) await this.#claim(tab, isUsedUp);
-    else if (tab.isClosing) await this.#sendSigned(tab, true);
+    else if (closesNow(tab)) await this.#sendSigned(tab, true);
   }
 
   /** @param {TillTab} tab @param {boolean} isUsedUp */
   async #claim(tab, isUsedUp) {
-    const closes = isUsedUp || Boolean(tab.isClosing);
+    const closes = isUsedUp || closesNow(tab);
     const {claimedMillis} = await changeTab(this.#store, tab.id, now => ({
       ...now,
       claimedMillis: now.claimedMillis ?? Date.now()

@@ -249,7 +249,12 @@ const closingScreen = (wallet, account, tab) =>
     account: fromHex(account),
     units: tab.left,
     rows: [[t('to'), payerOf(wallet, tab)]],
-    notes: [p(t('closeHow')), !tab.cheque && p(t('closeUnserved'), 'bad')],
+    notes: [
+      p(t('closeHow')),
+      !tab.cheque && p(t('closeUnserved'), 'bad'),
+      tab.collectable < tab.total &&
+        p(t('codeNeeded', {name: payerOf(wallet, tab), amount: wallet.amount(tab.total - tab.collectable)}), 'bad')
+    ],
     label: t('closeTab'),
     async action() {
       await tillOf(wallet, account).close(tab.id);

@@ -400,6 +400,21 @@ test('a peer that lags does not open a tab that release 0.4 has seen closed', as
   assert.deepEqual((await till.sync()).map(tab => [tab.isClosed, tab.paid]), [[true, 100]]);
 });
 
+for (const [where, fields] of [
+  ['another network', () => ({network: 'fork'})],
+  ['the future', () => ({provenMillis: Date.now() + DAY})]
+]) {
+  test(`a missing tab that was open in ${where} is in doubt`, async context => {
+    const {club, id, till, store} = await atTheBar(context);
+    club.ledger.entries.delete(hex(entries.tab(pledges.pledgeAddress(id))));
+    club.produce();
+    await store.update(([listed, tab]) => [{...listed, slot: 2 ** 40}, {...tab, ...fields(), paid: 100}]);
+
+    await till.sync();
+    assert.deepEqual((await till.sync()).map(tab => [tab.isClosed, tab.isInDoubt, tab.unsettled]), [[true, true, 0]]);
+  });
+}
+
 test('cheques are taken back from the latest on, down to one that the till has', async context => {
   const {id, book, till} = await atTheBar(context);
   const [first, second] = [await book.pay(id, 3), await book.pay(id, 3)];

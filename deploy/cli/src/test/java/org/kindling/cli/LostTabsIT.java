@@ -126,11 +126,11 @@ final class LostTabsIT {
             fork.run("tab settle ~/ben.wallet").ok();
             club.play(
                     "$ tab accept ~/ben.wallet %s",
-                    club.run("tab pay ~/anna.wallet Ben=5").text());
+                    club.run("tab pay ~/anna.wallet Ben=4").text());
             fork.run("tab settle ~/ben.wallet").ok();
             assertThat(club.me().run("tab settle ~/ben.wallet").ok().err())
                     .as("a tab that was paid in the fork")
-                    .contains("does not confirm", "had paid 5.00 EUR of 5.00 EUR")
+                    .contains("does not confirm", "purchases for 4.00 EUR")
                     .doesNotContain("will not be paid");
         }
     }

@@ -211,7 +211,8 @@ final class TabSettleCommand implements Runnable {
         if (isAhead && !wasAhead) {
             printer.message(
                     "warning: the till has seen later blocks than this peer; if the ledger has lost them, as with"
-                            + " an old backup, make any payment, and repeat this command before the next sale");
+                            + " an old backup, make any payment, and repeat this command before the next sale"
+                            + "; if their time is in the future, wait for it, or fork the network");
         }
         Tabs keyless = TabAccount.tabs(peer).withTimeout(Duration.ofSeconds(timeoutSeconds));
         if (closes) {

@@ -103,9 +103,9 @@ final class TabWords {
 
     String doubt(HeldTab tab) {
         return "warning: this network does not confirm tab " + Dispatch.shortId(tab.id()) + " of " + name(other(tab))
-                + ", which had paid " + text(tab.status().paid()) + " of " + text(tab.total())
-                + "; unless it is of another ledger, compare that with the account's history, and ask the payer for"
-                + " what is missing";
+                + ", with purchases for " + text(tab.total())
+                + "; if it is of another network, use a peer of that one; a ledger"
+                + " that continues from an old copy lacks what was paid after that copy";
     }
 
     /** The payer for a till, and the payee for a cheque book. */

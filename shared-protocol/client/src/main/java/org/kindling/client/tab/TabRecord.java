@@ -20,8 +20,10 @@ record TabRecord(HeldTab tab, Optional<NetworkId> provenIn, Slot shownIn, boolea
      *
      * @param origin the network of which this one is a fork
      * @param known the latest slot of this network that the store has seen; empty if it comes from another one
+     * @param isKnownAhead whether that lies in the future; an older state may then be that of a restored ledger
      */
-    record Source(NetworkId network, Optional<NetworkId> origin, Slot slot, Optional<Slot> known) {}
+    record Source(
+            NetworkId network, Optional<NetworkId> origin, Slot slot, Optional<Slot> known, boolean isKnownAhead) {}
 
     /**
      * An older state of the same network takes nothing back. A later one can, since a ledger gives up final blocks
@@ -36,6 +38,11 @@ record TabRecord(HeldTab tab, Optional<NetworkId> provenIn, Slot shownIn, boolea
                 && provenIn.map(source.network()::equals).orElse(true);
         boolean lags =
                 source.known().filter(known -> known.isAfter(slot)).isPresent() || (isHere && shownIn.isAfter(slot));
+        if (lags
+                && source.isKnownAhead()
+                && proven.filter(seen -> follows(seen.status())).isEmpty()) {
+            return doubted(sinceMillis);
+        }
         if (proven.isEmpty() || mayBeForeign(source, proven.get())) {
             return lags || isInDoubt || (isHere && isMissing()) ? this : doubted(sinceMillis);
         }
@@ -61,12 +68,11 @@ record TabRecord(HeldTab tab, Optional<NetworkId> provenIn, Slot shownIn, boolea
         return tab.status().stage() == Tab.Stage.UNKNOWN;
     }
 
-    /** A store without open tabs can move to an unrelated network, which lacks the closed ones without any loss. */
+    /** Another network lacks a tab without any loss. Release 0.4 took only closed tabs to an unrelated one. */
     private boolean mayBeForeign(Source source, TabStore.Seen seen) {
-        return tab.status().stage() == Tab.Stage.CLOSED
-                && seen.status().stage() == Tab.Stage.UNKNOWN
-                && provenIn.filter(home -> home.equals(source.network()) || provenIn.equals(source.origin()))
-                        .isEmpty();
+        boolean belongsHere = provenIn.map(home -> home.equals(source.network()) || provenIn.equals(source.origin()))
+                .orElse(tab.isOpen());
+        return !seen.exists() && !isMissing() && !belongsHere;
     }
 
     /** The flag of a notice stops the sales, also those of earlier releases. */

@@ -36,6 +36,8 @@ public abstract sealed class TabStore permits Till, ChequeBook {
     /** A closed tab stays so long after its end. Rationale: before the end, an old proof would open it again. */
     private static final long KEPT_MILLIS = Duration.ofDays(90).toMillis();
 
+    private static final long CLOCK_ERROR_MILLIS = 60_000;
+
     private static final Bytes OWNER = Bytes.of((byte) 'o');
     private static final Bytes TRUST = Bytes.of((byte) 'v');
     private static final Bytes TAB = Bytes.of((byte) 't');
@@ -175,7 +177,11 @@ public abstract sealed class TabStore permits Till, ChequeBook {
                 journal.put(TRUST, encoded(first));
             }
             TabRecord.Source source = new TabRecord.Source(
-                    charter.network(), origin, slot, Optional.of(known.slot()).filter(any -> isSame));
+                    charter.network(),
+                    origin,
+                    slot,
+                    Optional.of(known.slot()).filter(any -> isSame),
+                    known.sinceMillis() > clock.millis() + CLOCK_ERROR_MILLIS);
             for (Tab terms : asked) {
                 HeldTab before = held.get(terms.id());
                 Seen seen = answers.get(terms);

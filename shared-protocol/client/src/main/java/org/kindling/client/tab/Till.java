@@ -219,7 +219,7 @@ public final class Till extends TabStore {
 
     /**
      * The used tabs that this network does not confirm, although no loss is proven: its peers refuse the proof, or the
-     * tab was closed, perhaps in another network. They keep their last status and take no cheques until a proof comes.
+     * tab may be of another network. They keep their last status and take no cheques until a proof comes.
      */
     public List<HeldTab> inDoubt() throws IOException {
         return tabsWith(record -> record.isInDoubt() && record.tab().total() > 0);

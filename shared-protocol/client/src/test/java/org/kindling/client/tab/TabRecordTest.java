@@ -51,7 +51,7 @@ final class TabRecordTest {
         }
     }
 
-    private record Answer(State before, int network, int slot, Optional<Tab.Status> proven) {
+    private record Answer(State before, int network, int slot, Optional<Tab.Status> proven, boolean isKnownAhead) {
         boolean stays() {
             return network == before.network();
         }
@@ -71,7 +71,8 @@ final class TabRecordTest {
                     NETWORKS.get(network),
                     Optional.of(network - 1).filter(origin -> origin >= 0).map(NETWORKS::get),
                     Slot.of(slot),
-                    Optional.of(Slot.of(before.slot())).filter(any -> stays()));
+                    Optional.of(Slot.of(before.slot())).filter(any -> stays()),
+                    isKnownAhead);
             return new State(
                     before.record().after(source, proven.map(status -> new TabStore.Seen(TAB, status, false)), 0),
                     network,
@@ -120,7 +121,8 @@ final class TabRecordTest {
         for (int network = 0; network < NETWORKS.size(); network++) {
             for (int slot = 1; slot <= SLOTS; slot++) {
                 for (Optional<Tab.Status> status : statuses) {
-                    answers.add(new Answer(state, network, slot, status));
+                    answers.add(new Answer(state, network, slot, status, false));
+                    answers.add(new Answer(state, network, slot, status, true));
                 }
             }
         }
@@ -174,22 +176,24 @@ final class TabRecordTest {
     }
 
     @Test
-    void aPaidTabIsNotDemandedInANetworkThatMayNeverHaveHadIt() {
+    void aTabIsLostOnlyInItsNetworkAndInAForkOfThat() {
         never(
                 later(Tab.Stage.UNKNOWN)
-                        .filter(answer -> answer.before()
-                                .tab()
-                                .status()
-                                .equals(new Tab.Status(
-                                        Tab.Stage.CLOSED, answer.before().tab().total())))
-                        .filter(answer -> answer.before().tab().total() > 0),
-                (answer, after) -> after.record().isLost()
-                        != answer.before()
+                        .filter(answer -> answer.before().tab().total() > 0
+                                && !answer.before().tab().status().equals(MISSING)),
+                (answer, after) -> after.record().isInDoubt()
+                        == answer.before()
                                 .record()
                                 .provenIn()
-                                .map(home -> answer.network() - NETWORKS.indexOf(home))
-                                .filter(forks -> forks == 0 || forks == 1)
-                                .isPresent());
+                                .map(home -> List.of(0, 1).contains(answer.network() - NETWORKS.indexOf(home)))
+                                .orElse(answer.before().tab().isOpen()));
+    }
+
+    @Test
+    void aStateFromTheFutureKeepsNoMissingTabOnSale() {
+        never(
+                ANSWERS.stream().filter(answer -> answer.isOld() && answer.isKnownAhead()),
+                (answer, after) -> answer.proven().orElse(MISSING).equals(MISSING) && after.sells());
     }
 
     @Test

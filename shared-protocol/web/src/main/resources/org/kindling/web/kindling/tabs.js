@@ -318,12 +318,13 @@ export async function presentTabs(client, account, stored) {
   for (const before of unlisted) {
     const {network, paid, isClosed, isInDoubt, provenMillis} = before;
     const {tab, exists} = answers.find(answer => answer.tab.id === before.id) ?? {};
-    // A store can move to an unrelated network, which lacks its closed tabs without any loss.
-    if (tab && (exists || !isClosed || !paid || [here, origin].includes(network ?? ''))) {
+    // Another network lacks a tab without any loss. Release 0.4 did not store where it has closed one.
+    const belongsHere = network ? [here, origin].includes(network) : !isClosed;
+    if (tab && (exists || belongsHere || (isClosed && !paid && !isInDoubt))) {
       if (!isClosed || !tab.isClosed || isInDoubt || paid !== tab.paid || network !== here) tabs.push(tab);
     } else if (!isInDoubt && (network !== here || nowMillis >= provenMillis)) {
       const state = {paid, isClosed: true, provenMillis: Math.max(nowMillis, provenMillis)};
-      tabs.push({...tabOf(client, termsOf(before), state), ...(isClosed && {network}), isInDoubt: true});
+      tabs.push({...tabOf(client, termsOf(before), state), ...((network || isClosed) && {network}), isInDoubt: true});
     }
   }
   return tabs;

@@ -50,6 +50,7 @@ import {
 
 const DAY_MILLIS = 86_400_000;
 const MARGIN_MILLIS = 3 * DAY_MILLIS;
+const CLOCK_ERROR_MILLIS = 60_000;
 /** After so long a claim that is not final is sent in another way. */
 const PATIENCE_MILLIS = 600_000;
 /** Refusals that mean that another claim of the tab has come first. */
@@ -79,6 +80,17 @@ function withTotals(tab) {
 function merged(tab, before) {
   if (tab.paid === before?.paid) return {...before, ...tab};
   return {...before, ...tab, sinceMillis: Date.now(), claimedMillis: undefined, signedMillis: undefined};
+}
+
+/**
+ * If a stored state lies in the future, an older one may be that of a restored ledger, and not of a peer that lags.
+ * @type {(tab: TillRecord, older: Tab[]) => TillRecord}
+ */
+function doubtedIfAhead(tab, older) {
+  const {paid, isClosed} = older.find(({id}) => id === tab.id) ?? {...tab, isClosed: true};
+  const differs = paid < tab.paid || (isClosed && !tab.isClosed);
+  const isAhead = tab.provenMillis > Date.now() + CLOCK_ERROR_MILLIS;
+  return differs && isAhead ? {...tab, isClosed: true, isInDoubt: true} : tab;
 }
 
 /** The clock may have been set back since. @type {(millis: number | undefined, period: number) => boolean} */
@@ -237,6 +249,7 @@ export class Till {
     // The time of these records does not show that a peer lags.
     const undated = stored.filter(tab => slot > trust.slot && (!tab.network || tab.isInDoubt));
     await storeTabs(this.#store, present.filter(tab => !undated.some(({id}) => id === tab.id)), merged, timeMillis);
+    if (slot > trust.slot) await this.#store.update(tabs => tabs.map(tab => doubtedIfAhead(tab, present)));
     const listed = {fingerprint: this.#client.fingerprint, slot};
     await this.#records.update(records => [listed, ...records.filter(isTab)]);
     /** @type {unknown[]} */

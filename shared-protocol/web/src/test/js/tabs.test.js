@@ -332,7 +332,7 @@ test('an older state counts only if it is that of another network', async contex
   const change = fields => store.update(all => all.map(each => (each.id ? {...each, ...fields} : each)));
   club.setTab(id, 0, true);
 
-  await change({provenMillis: Date.now() + DAY});
+  await change({provenMillis: Date.now() + 1_000});
   assert.equal((await till.sync())[0].isClosed, false);
   for (const network of ['origin', undefined]) {
     await change({network, isClosed: false, provenMillis: Date.now() + DAY});
@@ -400,20 +400,27 @@ test('a peer that lags does not open a tab that release 0.4 has seen closed', as
   assert.deepEqual((await till.sync()).map(tab => [tab.isClosed, tab.paid]), [[true, 100]]);
 });
 
-for (const [where, fields] of [
-  ['another network', () => ({network: 'fork'})],
-  ['the future', () => ({provenMillis: Date.now() + DAY})]
-]) {
-  test(`a missing tab that was open in ${where} is in doubt`, async context => {
-    const {club, id, till, store} = await atTheBar(context);
-    club.ledger.entries.delete(hex(entries.tab(pledges.pledgeAddress(id))));
-    club.produce();
-    await store.update(([listed, tab]) => [{...listed, slot: 2 ** 40}, {...tab, ...fields(), paid: 100}]);
+test('a missing tab that was open in another network is in doubt', async context => {
+  const {club, id, till, store} = await atTheBar(context);
+  club.ledger.entries.delete(hex(entries.tab(pledges.pledgeAddress(id))));
+  club.produce();
+  await store.update(([listed, tab]) => [listed, {...tab, network: 'fork', paid: 100}]);
 
-    await till.sync();
-    assert.deepEqual((await till.sync()).map(tab => [tab.isClosed, tab.isInDoubt, tab.unsettled]), [[true, true, 0]]);
-  });
-}
+  await till.sync();
+  assert.deepEqual((await till.sync()).map(tab => [tab.isClosed, tab.isInDoubt, tab.unsettled]), [[true, true, 0]]);
+});
+
+test('a till that has seen the future stops until the ledger is there', async context => {
+  const {club, id, book, till, store} = await atTheBar(context);
+  const cheque = await book.pay(id, 10);
+  await store.update(([listed, tab]) => [listed, {...tab, provenMillis: Date.now() + DAY}]);
+
+  await assert.rejects(till.sync(), {code: 'stale'});
+  await assert.rejects(till.accept(cheque), {code: 'tab-closed'});
+  club.produce({millis: 2 * DAY});
+  await till.sync();
+  assert.equal((await till.accept(cheque)).total, 10);
+});
 
 test('cheques are taken back from the latest on, down to one that the till has', async context => {
   const {id, book, till} = await atTheBar(context);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -75,6 +76,8 @@ final class LostTabsIT {
             club.me().stop();
             club.shell("rm -r me && mv old me");
             club.me().start(club.asFounder() + " --take-over");
+            Files.copy(directory.resolve("till"), directory.resolve("early"), StandardCopyOption.COPY_ATTRIBUTES);
+            stopsAfterBlocksOfTheFuture(Till.open(directory.resolve("early")), club.me());
             // It waits so long for a peer with later blocks.
             club.skip(Duration.ofMinutes(1));
             club.play("me$ treasury deposit ~/club/founder.wallet --to Cleo=1 --wait final");
@@ -127,9 +130,8 @@ final class LostTabsIT {
             club.play(
                     "$ tab accept ~/ben.wallet %s",
                     club.run("tab pay ~/anna.wallet Ben=4").text());
-            fork.run("tab settle ~/ben.wallet").ok();
             assertThat(club.me().run("tab settle ~/ben.wallet").ok().err())
-                    .as("a tab that was paid in the fork")
+                    .as("a tab of the fork")
                     .contains("does not confirm", "purchases for 4.00 EUR")
                     .doesNotContain("will not be paid");
         }
@@ -189,6 +191,14 @@ final class LostTabsIT {
 
             assertThat(fork.run("tab settle ~/ben.wallet").text()).contains("received 3.00 EUR");
         }
+    }
+
+    private static void stopsAfterBlocksOfTheFuture(Till till, TestPeer restored) throws Exception {
+        Till early = till.withClock(Clock.offset(Clock.systemUTC(), Duration.ofHours(-5)));
+        assertThatThrownBy(() ->
+                        KindlingClient.connect(restored.directory()).tabs().settle(early))
+                .hasMessageContaining("has stopped selling");
+        assertThat(early.inDoubt()).hasSize(2);
     }
 
     private void inherit(TestPeer fork) throws Exception {

@@ -211,8 +211,7 @@ final class TabSettleCommand implements Runnable {
         if (isAhead && !wasAhead) {
             printer.message(
                     "warning: the till has seen later blocks than this peer; if the ledger has lost them, as with"
-                            + " an old backup, make any payment, and repeat this command before the next sale"
-                            + "; if their time is in the future, wait for it, or fork the network");
+                            + " an old backup, make any payment, and repeat this command before the next sale");
         }
         Tabs keyless = TabAccount.tabs(peer).withTimeout(Duration.ofSeconds(timeoutSeconds));
         if (closes) {
@@ -241,7 +240,7 @@ final class TabSettleCommand implements Runnable {
     private void close(Till till, Actor actor, Tabs tabs, Club club) {
         List<HeldTab> open = (payer == null ? TabWallet.stored(till::tabs) : new TabWords(till).named(payer))
                 .stream()
-                        .filter(HeldTab::isOpen)
+                        .filter(tab -> tab.isOpen() && !TabWallet.stored(() -> till.isInDoubt(tab.id())))
                         .map(tab -> RentPlan.isRent(tab.terms()) ? withRent(tab, till) : tab)
                         .toList();
         List<Hash> ids = open.stream().map(HeldTab::id).toList();
@@ -315,7 +314,11 @@ final class TabSettleCommand implements Runnable {
         }
     }
 
-    private void report(List<Settlement> round, Till till) {
+    private void report(List<Settlement> attempts, Till till) {
+        List<HeldTab> inDoubt = TabWallet.stored(till::inDoubt);
+        // As for a lost tab, a warning is all that there is to do.
+        List<Settlement> round =
+                attempts.stream().filter(each -> !inDoubt.contains(each.tab())).toList();
         continuation.concerns(
                 round.stream().flatMap(each -> each.transaction().stream()).toList());
         TabWords words = new TabWords(till);
@@ -323,7 +326,6 @@ final class TabSettleCommand implements Runnable {
                 .filter(tab -> tab.isUsable(System.currentTimeMillis()))
                 .count();
         List<HeldTab> lost = TabWallet.stored(till::lost);
-        List<HeldTab> inDoubt = TabWallet.stored(till::inDoubt);
         boolean hasNews = !round.isEmpty();
         for (String warning : Stream.concat(
                         lost.stream().map(words::loss), inDoubt.stream().map(words::doubt))
@@ -358,6 +360,7 @@ final class TabSettleCommand implements Runnable {
                     (round.isEmpty() ? "nothing to settle; " : "") + "the till has " + Count.of(open, "open tab"));
             TabWallet.stored(till::tabs).stream()
                     .filter(tab -> tab.isOpen() && tab.isClosing() && tab.collectable() == tab.total())
+                    .filter(tab -> !TabWallet.stored(() -> till.isInDoubt(tab.id())))
                     .map(tab -> Dispatch.shortId(tab.id()))
                     .forEach(id -> printer.message("tab " + id
                             + " takes no cheques, but is not closed yet; to begin that anew: kindling tab settle "

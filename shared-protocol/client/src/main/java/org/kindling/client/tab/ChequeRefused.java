@@ -60,6 +60,10 @@ public final class ChequeRefused extends IOException {
                         .orElse(null));
     }
 
+    static ChequeRefused inDoubt() {
+        return new ChequeRefused(Reason.CLOSED, "the network did not confirm this tab when it was last asked", null);
+    }
+
     static void require(boolean holds, Reason reason) throws ChequeRefused {
         if (!holds) {
             throw new ChequeRefused(reason);

@@ -90,6 +90,10 @@ final class SettlementRound {
         }
     }
 
+    void refuse(HeldTab tab, IOException reason) {
+        attempts.put(tab.terms(), new Attempt(tab, /* closes= */ true, null, reason));
+    }
+
     /** Empty if a block has it already. */
     private Optional<Hash> submit(HeldTab tab, boolean closes) throws IOException {
         boolean isFree = !closes || tab.collectable() == tab.terms().amount().units();

@@ -64,6 +64,9 @@ final class TabReader {
     Trust refreshed(TabStore store) throws IOException {
         Trust.Proven first = peer.prove(List.of());
         Charter charter = first.next().charter();
+        if (store instanceof Till till) {
+            till.requireNotAheadOf(first.next());
+        }
         Set<Tab> wanted = new LinkedHashSet<>(store.watched());
         String account = store.account().text(charter.rules().addressPrefix());
         try {

@@ -20,10 +20,8 @@ record TabRecord(HeldTab tab, Optional<NetworkId> provenIn, Slot shownIn, boolea
      *
      * @param origin the network of which this one is a fork
      * @param known the latest slot of this network that the store has seen; empty if it comes from another one
-     * @param isKnownAhead whether that lies in the future; an older state may then be that of a restored ledger
      */
-    record Source(
-            NetworkId network, Optional<NetworkId> origin, Slot slot, Optional<Slot> known, boolean isKnownAhead) {}
+    record Source(NetworkId network, Optional<NetworkId> origin, Slot slot, Optional<Slot> known) {}
 
     /**
      * An older state of the same network takes nothing back. A later one can, since a ledger gives up final blocks
@@ -38,11 +36,6 @@ record TabRecord(HeldTab tab, Optional<NetworkId> provenIn, Slot shownIn, boolea
                 && provenIn.map(source.network()::equals).orElse(true);
         boolean lags =
                 source.known().filter(known -> known.isAfter(slot)).isPresent() || (isHere && shownIn.isAfter(slot));
-        if (lags
-                && source.isKnownAhead()
-                && proven.filter(seen -> follows(seen.status())).isEmpty()) {
-            return doubted(sinceMillis);
-        }
         if (proven.isEmpty() || mayBeForeign(source, proven.get())) {
             return lags || isInDoubt || (isHere && isMissing()) ? this : doubted(sinceMillis);
         }
@@ -76,8 +69,8 @@ record TabRecord(HeldTab tab, Optional<NetworkId> provenIn, Slot shownIn, boolea
     }
 
     /** The flag of a notice stops the sales, also those of earlier releases. */
-    private TabRecord doubted(long sinceMillis) {
-        HeldTab stopped = tab.proven(tab.status(), tab.isOpen(), tab.isOpen() ? tab.sinceMillis() : sinceMillis);
+    TabRecord doubted(long sinceMillis) {
+        HeldTab stopped = tab.proven(tab.status(), tab.isOpen(), sinceMillis);
         return new TabRecord(stopped, provenIn, shownIn, /* isInDoubt= */ true);
     }
 

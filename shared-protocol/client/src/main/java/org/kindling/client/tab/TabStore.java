@@ -36,8 +36,6 @@ public abstract sealed class TabStore permits Till, ChequeBook {
     /** A closed tab stays so long after its end. Rationale: before the end, an old proof would open it again. */
     private static final long KEPT_MILLIS = Duration.ofDays(90).toMillis();
 
-    private static final long CLOCK_ERROR_MILLIS = 60_000;
-
     private static final Bytes OWNER = Bytes.of((byte) 'o');
     private static final Bytes TRUST = Bytes.of((byte) 'v');
     private static final Bytes TAB = Bytes.of((byte) 't');
@@ -113,14 +111,7 @@ public abstract sealed class TabStore permits Till, ChequeBook {
 
     /** Whether this store has seen a final state after this slot, and so ignores what a peer there lacks. */
     public boolean isAheadOf(Slot slot) throws IOException {
-        return journal.apply(() -> {
-            for (HeldTab tab : all()) {
-                if (recordOf(tab).shownIn().isAfter(slot)) {
-                    return true;
-                }
-            }
-            return trust().filter(trust -> trust.slot().isAfter(slot)).isPresent();
-        });
+        return journal.apply(this::latestSlot).isAfter(slot);
     }
 
     /** Keeps the names of accounts for the time without a connection. */
@@ -177,11 +168,7 @@ public abstract sealed class TabStore permits Till, ChequeBook {
                 journal.put(TRUST, encoded(first));
             }
             TabRecord.Source source = new TabRecord.Source(
-                    charter.network(),
-                    origin,
-                    slot,
-                    Optional.of(known.slot()).filter(any -> isSame),
-                    known.sinceMillis() > clock.millis() + CLOCK_ERROR_MILLIS);
+                    charter.network(), origin, slot, Optional.of(known.slot()).filter(any -> isSame));
             for (Tab terms : asked) {
                 HeldTab before = held.get(terms.id());
                 Seen seen = answers.get(terms);
@@ -213,7 +200,7 @@ public abstract sealed class TabStore permits Till, ChequeBook {
     private void forgetOld(Map<Hash, HeldTab> before, long nowMillis) throws IOException {
         all().stream()
                 .filter(tab -> tab.equals(before.get(tab.id())))
-                .filter(tab -> !tab.isOpen()
+                .filter(tab -> (!tab.isOpen() || hasDoubt(tab.id()))
                         && nowMillis - Math.max(tab.terms().untilMillis(), tab.sinceMillis()) > KEPT_MILLIS)
                 .forEach(tab -> List.of(TAB, PROOF, EARLIER, PROVEN_IN, SHOWN_IN, IN_DOUBT)
                         .forEach(kind -> journal.put(kind.concat(tab.id().bytes()), Bytes.EMPTY)));
@@ -229,6 +216,21 @@ public abstract sealed class TabStore permits Till, ChequeBook {
             }
         }
         return all;
+    }
+
+    /** Of all that peers and payers have proven in the present network. */
+    final Slot latestSlot() throws IOException {
+        Optional<Trust> trust = trust();
+        Slot latest = trust.map(Trust::slot).orElse(Slot.GENESIS);
+        for (HeldTab tab : all()) {
+            TabRecord record = recordOf(tab);
+            if (record.shownIn().isAfter(latest)
+                    && record.provenIn()
+                            .equals(trust.map(known -> known.charter().network()))) {
+                latest = record.shownIn();
+            }
+        }
+        return latest;
     }
 
     final Optional<HeldTab> find(Hash id) throws IOException {
@@ -249,6 +251,9 @@ public abstract sealed class TabStore permits Till, ChequeBook {
     }
 
     final void requireUsable(HeldTab tab) throws ChequeRefused {
+        if (hasDoubt(tab.id())) {
+            throw ChequeRefused.inDoubt();
+        }
         ChequeRefused.require(tab.isOpen() && !tab.isClosing(), ChequeRefused.Reason.CLOSED);
         ChequeRefused.require(tab.isUsable(clock.millis()), ChequeRefused.Reason.OVER);
     }
@@ -258,7 +263,7 @@ public abstract sealed class TabStore permits Till, ChequeBook {
         return tab;
     }
 
-    private void store(TabRecord record) {
+    final void store(TabRecord record) {
         Bytes id = store(record.tab()).id().bytes();
         long shownIn = record.shownIn().value();
         journal.put(
@@ -280,7 +285,11 @@ public abstract sealed class TabStore permits Till, ChequeBook {
                 tab,
                 read(PROVEN_IN.concat(id), in -> new NetworkId(new Hash(in.bytes()))),
                 read(SHOWN_IN.concat(id), in -> Slot.of(in.number())).orElse(Slot.GENESIS),
-                journal.value(IN_DOUBT.concat(id)).isPresent());
+                hasDoubt(tab.id()));
+    }
+
+    final boolean hasDoubt(Hash tab) {
+        return journal.value(IN_DOUBT.concat(tab.bytes())).isPresent();
     }
 
     static Bytes proofKey(Hash tab) {

@@ -190,7 +190,11 @@ public final class Tabs {
             if (!tab.isOpen()) {
                 continue;
             }
-            if (closing.contains(tab.id())
+            if (till.isInDoubt(tab.id())) {
+                if (tab.unsettled() > 0 || closing.contains(tab.id())) {
+                    round.refuse(tab, ChequeRefused.inDoubt());
+                }
+            } else if (closing.contains(tab.id())
                     || tab.collectable() == tab.terms().amount().units()
                     || (isPayee(till) && Till.mayClose(tab, proven.sinceMillis()))) {
                 round.send(till.beginClosing(tab.id()), /* closes= */ true);

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -14,6 +15,7 @@ import org.kindling.protocol.MalformedException;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Cheque;
+import org.kindling.protocol.ledger.Slot;
 import org.kindling.protocol.ledger.Tab;
 import org.kindling.protocol.proof.Charter;
 import org.kindling.protocol.proof.ProofRefused;
@@ -26,6 +28,7 @@ import org.kindling.protocol.proof.Trust;
  */
 public final class Till extends TabStore {
     private static final String KIND = "till";
+    private static final long CLOCK_ERROR_MILLIS = 60_000;
 
     private final Duration noticeMin;
     private final Duration unsettledMax;
@@ -225,6 +228,11 @@ public final class Till extends TabStore {
         return tabsWith(record -> record.isInDoubt() && record.tab().total() > 0);
     }
 
+    /** As {@link #inDoubt}, also for an unused tab. */
+    public boolean isInDoubt(Hash tab) throws IOException {
+        return journal.apply(() -> hasDoubt(tab));
+    }
+
     private List<HeldTab> tabsWith(Predicate<TabRecord> property) throws IOException {
         return journal.apply(() -> {
             List<HeldTab> found = new ArrayList<>();
@@ -235,6 +243,28 @@ public final class Till extends TabStore {
             }
             return List.copyOf(found);
         });
+    }
+
+    /** After a state of the future, a restored ledger looks like a peer that lags, so the till stops. */
+    void requireNotAheadOf(Trust peer) throws IOException {
+        Slot latest = journal.apply(this::latestSlot);
+        long latestMillis = new Trust(peer.charter(), peer.electorate(), peer.validators(), latest).sinceMillis();
+        if (charter().equals(Optional.of(peer.charter()))
+                && latest.isAfter(peer.slot())
+                && latestMillis > clock.millis() + CLOCK_ERROR_MILLIS) {
+            journal.apply(() -> {
+                for (HeldTab tab : all()) {
+                    if (tab.isOpen()) {
+                        store(recordOf(tab).doubted(tab.sinceMillis()));
+                    }
+                }
+                return latest;
+            });
+            throw new IOException(
+                    "the till has seen blocks of " + Instant.ofEpochMilli(latestMillis)
+                            + " that this peer lacks, and has stopped selling;"
+                            + " if this computer's clock is right, repeat this after a payment that is later, or fork the network");
+        }
     }
 
     /** Accepts no further cheque of a tab, and returns it with the last one. */

@@ -51,7 +51,7 @@ final class TabRecordTest {
         }
     }
 
-    private record Answer(State before, int network, int slot, Optional<Tab.Status> proven, boolean isKnownAhead) {
+    private record Answer(State before, int network, int slot, Optional<Tab.Status> proven) {
         boolean stays() {
             return network == before.network();
         }
@@ -71,8 +71,7 @@ final class TabRecordTest {
                     NETWORKS.get(network),
                     Optional.of(network - 1).filter(origin -> origin >= 0).map(NETWORKS::get),
                     Slot.of(slot),
-                    Optional.of(Slot.of(before.slot())).filter(any -> stays()),
-                    isKnownAhead);
+                    Optional.of(Slot.of(before.slot())).filter(any -> stays()));
             return new State(
                     before.record().after(source, proven.map(status -> new TabStore.Seen(TAB, status, false)), 0),
                     network,
@@ -121,8 +120,7 @@ final class TabRecordTest {
         for (int network = 0; network < NETWORKS.size(); network++) {
             for (int slot = 1; slot <= SLOTS; slot++) {
                 for (Optional<Tab.Status> status : statuses) {
-                    answers.add(new Answer(state, network, slot, status, false));
-                    answers.add(new Answer(state, network, slot, status, true));
+                    answers.add(new Answer(state, network, slot, status));
                 }
             }
         }
@@ -187,13 +185,6 @@ final class TabRecordTest {
                                 .provenIn()
                                 .map(home -> List.of(0, 1).contains(answer.network() - NETWORKS.indexOf(home)))
                                 .orElse(answer.before().tab().isOpen()));
-    }
-
-    @Test
-    void aStateFromTheFutureKeepsNoMissingTabOnSale() {
-        never(
-                ANSWERS.stream().filter(answer -> answer.isOld() && answer.isKnownAhead()),
-                (answer, after) -> answer.proven().orElse(MISSING).equals(MISSING) && after.sells());
     }
 
     @Test

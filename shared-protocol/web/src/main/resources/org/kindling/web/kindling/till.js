@@ -1,6 +1,6 @@
 // The payee's side of tabs: it accepts cheques without a connection, and settles them when it has one.
 import {addressOf} from './addresses.js';
-import {equal, fromHex, tagged} from './bytes.js';
+import {equal, fromHex, hex, tagged} from './bytes.js';
 import {KindlingError, check} from './errors.js';
 import {Key} from './keys.js';
 import {signedAsync} from './messages.js';
@@ -80,17 +80,6 @@ function withTotals(tab) {
 function merged(tab, before) {
   if (tab.paid === before?.paid) return {...before, ...tab};
   return {...before, ...tab, sinceMillis: Date.now(), claimedMillis: undefined, signedMillis: undefined};
-}
-
-/**
- * If a stored state lies in the future, an older one may be that of a restored ledger, and not of a peer that lags.
- * @type {(tab: TillRecord, older: Tab[]) => TillRecord}
- */
-function doubtedIfAhead(tab, older) {
-  const {paid, isClosed} = older.find(({id}) => id === tab.id) ?? {...tab, isClosed: true};
-  const differs = paid < tab.paid || (isClosed && !tab.isClosed);
-  const isAhead = tab.provenMillis > Date.now() + CLOCK_ERROR_MILLIS;
-  return differs && isAhead ? {...tab, isClosed: true, isInDoubt: true} : tab;
 }
 
 /** The clock may have been set back since. @type {(millis: number | undefined, period: number) => boolean} */
@@ -241,7 +230,7 @@ export class Till {
    */
   async sync({all = false} = {}) {
     const stored = await this.#store.read();
-    const {trust, timeMillis} = await this.#client.prove([]);
+    const {trust, timeMillis} = await this.#proveTime(stored);
     const present = (await presentTabs(this.#client, this.#client.addressText(this.#payee), stored)).filter(
       tab => stored.some(({id}) => id === tab.id) || (equal(termsOf(tab).payee, this.#payee) && this.#hasNotice(tab))
     );
@@ -249,7 +238,6 @@ export class Till {
     // The time of these records does not show that a peer lags.
     const undated = stored.filter(tab => slot > trust.slot && (!tab.network || tab.isInDoubt));
     await storeTabs(this.#store, present.filter(tab => !undated.some(({id}) => id === tab.id)), merged, timeMillis);
-    if (slot > trust.slot) await this.#store.update(tabs => tabs.map(tab => doubtedIfAhead(tab, present)));
     const listed = {fingerprint: this.#client.fingerprint, slot};
     await this.#records.update(records => [listed, ...records.filter(isTab)]);
     /** @type {unknown[]} */
@@ -259,6 +247,27 @@ export class Till {
     }
     if (failures.length) throw failures[0];
     return this.tabs();
+  }
+
+  /**
+   * After a state of the future, a restored ledger looks like a peer that lags, so the till stops.
+   * @param {TillRecord[]} stored
+   */
+  async #proveTime(stored) {
+    const here = hex(this.#client.charter.network);
+    const ahead = stored.filter(tab => tab.network === here && tab.provenMillis > Date.now() + CLOCK_ERROR_MILLIS);
+    try {
+      const proven = await this.#client.prove([]);
+      const message = 'The till has seen blocks of the future. Check its clock; else wait, or fork the network.';
+      check(!ahead.some(tab => tab.provenMillis > proven.timeMillis), 'stale', message);
+      return proven;
+    } catch (error) {
+      if (ahead.length && Object(error).code === 'stale') {
+        const doubt = {isClosed: true, isInDoubt: true};
+        await this.#store.update(all => all.map(tab => (tab.isClosed ? tab : {...tab, ...doubt})));
+      }
+      throw error;
+    }
   }
 
   /** That of the last `sync`, if it was in this network. */

@@ -22,6 +22,7 @@ import org.kindling.peer.boundary.step.Event;
 import org.kindling.protocol.Fault;
 import org.kindling.protocol.identity.Endpoint;
 import org.kindling.protocol.message.Message;
+import org.kindling.tracker.FreePort;
 import org.kindling.tracker.Patience;
 
 /** Connections from the listening port, on loopback. */
@@ -83,7 +84,7 @@ final class HolePunchIT {
     void aPunchTakesAHoleThatComesFromAnotherPortThanTheOfferedOne() throws Exception {
         try (TransportFixture alice = punching(1);
                 TransportFixture bob = punching(2)) {
-            LinkId toBob = alice.dial(new Endpoint("127.0.0.1", freePort()), Optional.of(bob.node()), PUNCH);
+            LinkId toBob = alice.dial(new Endpoint("127.0.0.1", FreePort.take()), Optional.of(bob.node()), PUNCH);
 
             bob.openHole(alice.endpoint(), PATIENCE_MILLIS);
 
@@ -108,7 +109,7 @@ final class HolePunchIT {
 
     @Test
     void aPunchConnectsAgainAfterARefusalAndAfterAReset() throws Exception {
-        int port = freePort();
+        int port = FreePort.take();
         try (TransportFixture alice = punching(1)) {
             alice.dial(new Endpoint("127.0.0.1", port), Optional.empty(), PUNCH);
 
@@ -168,12 +169,6 @@ final class HolePunchIT {
     private static TransportFixture shared(TransportFixture fixture) throws Exception {
         assumeTrue(fixture.<Boolean>seen(transport -> transport.port().share()), "this system can share a port");
         return fixture;
-    }
-
-    private static int freePort() throws Exception {
-        try (ServerSocket free = server(0)) {
-            return free.getLocalPort();
-        }
     }
 
     private static ServerSocket server(int port) throws Exception {

@@ -53,7 +53,7 @@ public record HeldTab(
         return total - status.paid();
     }
 
-    /** What a till can get in all: less than the total if the ledger has lost a settlement whose cheque was in another till. */
+    /** What a till can get: less than the total if it lacks the cheque of a settlement that the ledger has lost. */
     public long collectable() {
         return Math.max(latest.map(cheque -> cheque.total().units()).orElse(0L), status.paid());
     }

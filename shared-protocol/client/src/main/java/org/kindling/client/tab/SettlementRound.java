@@ -168,10 +168,9 @@ final class SettlementRound {
     private static Optional<IOException> missingCheque(HeldTab tab) {
         return tab.collectable() == tab.total()
                 ? Optional.empty()
-                : Optional.of(
-                        new IOException(
-                                "the ledger has lost a settlement whose cheque is not in this till; the payer's next purchase makes up"
-                                        + " for it, or give its latest cheque ('kindling tab proof --cheque') to 'kindling tab resume'"));
+                : Optional.of(new IOException("the ledger has lost a settlement whose cheque is not in this till;"
+                        + " the payer's next purchase makes up for it,"
+                        + " or give its latest cheque ('kindling tab proof --cheque')" + " to 'kindling tab resume'"));
     }
 
     List<Settlement> results(Till till) throws IOException {

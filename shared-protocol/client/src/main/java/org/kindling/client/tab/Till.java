@@ -260,10 +260,10 @@ public final class Till extends TabStore {
                 }
                 return latest;
             });
-            throw new IOException(
-                    "the till has seen blocks of " + Instant.ofEpochMilli(latestMillis)
-                            + " that this peer lacks, and has stopped selling;"
-                            + " if this computer's clock is right, repeat this after a payment that is later, or fork the network");
+            throw new IOException("the till has seen blocks of " + Instant.ofEpochMilli(latestMillis)
+                    + " that this peer lacks, and has stopped selling;"
+                    + " if this computer's clock is right, repeat this after a payment that is later,"
+                    + " or fork the network");
         }
     }
 

@@ -417,9 +417,20 @@ test('a till that has seen the future stops until the ledger is there', async co
 
   await assert.rejects(till.sync(), {code: 'stale'});
   await assert.rejects(till.accept(cheque), {code: 'tab-closed'});
+  const next = club.openTab();
+  await assert.rejects(till.learn((await book.refresh()).find(tab => tab.id === next).proof), {code: 'stale'});
   club.produce({millis: 2 * DAY});
   await till.sync();
   assert.equal((await till.accept(cheque)).total, 10);
+});
+
+test('a till learns no tab from a proof of the future', async context => {
+  const {club, book, till} = await atTheBar(context);
+  const next = club.openTab();
+  const {proof} = (await book.refresh()).find(tab => tab.id === next);
+  club.pass(-DAY);
+
+  await assert.rejects(till.learn(proof), /of the future/);
 });
 
 test('cheques are taken back from the latest on, down to one that the till has', async context => {

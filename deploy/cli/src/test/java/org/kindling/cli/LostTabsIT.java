@@ -25,6 +25,7 @@ import org.kindling.client.tab.ChequeBook;
 import org.kindling.client.tab.ChequeRefused;
 import org.kindling.client.tab.HeldTab;
 import org.kindling.client.tab.Settlement;
+import org.kindling.client.tab.TabProof;
 import org.kindling.client.tab.Tabs;
 import org.kindling.client.tab.Till;
 import org.kindling.client.wallet.Wallet;
@@ -77,7 +78,10 @@ final class LostTabsIT {
             club.shell("rm -r me && mv old me");
             club.me().start(club.asFounder() + " --take-over");
             Files.copy(directory.resolve("till"), directory.resolve("early"), StandardCopyOption.COPY_ATTRIBUTES);
-            stopsAfterBlocksOfTheFuture(Till.open(directory.resolve("early")), club.me());
+            stopsAfterBlocksOfTheFuture(
+                    Till.open(directory.resolve("early")),
+                    club.me(),
+                    book.proof(shown.id()).orElseThrow());
             // It waits so long for a peer with later blocks.
             club.skip(Duration.ofMinutes(1));
             club.play("me$ treasury deposit ~/club/founder.wallet --to Cleo=1 --wait final");
@@ -193,12 +197,14 @@ final class LostTabsIT {
         }
     }
 
-    private static void stopsAfterBlocksOfTheFuture(Till till, TestPeer restored) throws Exception {
+    private static void stopsAfterBlocksOfTheFuture(Till till, TestPeer restored, TabProof proof) throws Exception {
         Till early = till.withClock(Clock.offset(Clock.systemUTC(), Duration.ofHours(-5)));
+        assertThatThrownBy(() -> early.admit(proof)).hasMessageContaining("of the future");
         assertThatThrownBy(() ->
                         KindlingClient.connect(restored.directory()).tabs().settle(early))
                 .hasMessageContaining("has stopped selling");
         assertThat(early.inDoubt()).hasSize(2);
+        assertThatThrownBy(() -> till.admit(proof)).isInstanceOf(ChequeRefused.class);
     }
 
     private void inherit(TestPeer fork) throws Exception {

@@ -240,7 +240,7 @@ final class TabSettleCommand implements Runnable {
     private void close(Till till, Actor actor, Tabs tabs, Club club) {
         List<HeldTab> open = (payer == null ? TabWallet.stored(till::tabs) : new TabWords(till).named(payer))
                 .stream()
-                        .filter(tab -> tab.isOpen() && !TabWallet.stored(() -> till.isInDoubt(tab.id())))
+                        .filter(HeldTab::isOpen)
                         .map(tab -> RentPlan.isRent(tab.terms()) ? withRent(tab, till) : tab)
                         .toList();
         List<Hash> ids = open.stream().map(HeldTab::id).toList();
@@ -317,8 +317,9 @@ final class TabSettleCommand implements Runnable {
     private void report(List<Settlement> attempts, Till till) {
         List<HeldTab> inDoubt = TabWallet.stored(till::inDoubt);
         // As for a lost tab, a warning is all that there is to do.
-        List<Settlement> round =
-                attempts.stream().filter(each -> !inDoubt.contains(each.tab())).toList();
+        List<Settlement> round = attempts.stream()
+                .filter(each -> closes || !inDoubt.contains(each.tab()))
+                .toList();
         continuation.concerns(
                 round.stream().flatMap(each -> each.transaction().stream()).toList());
         TabWords words = new TabWords(till);

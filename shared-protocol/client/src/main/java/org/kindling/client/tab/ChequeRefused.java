@@ -60,8 +60,12 @@ public final class ChequeRefused extends IOException {
                         .orElse(null));
     }
 
+    static ChequeRefused ofFuture() {
+        return new ChequeRefused(Reason.UNPROVEN, "this proof is of the future, or the till's clock is behind", null);
+    }
+
     static ChequeRefused inDoubt() {
-        return new ChequeRefused(Reason.CLOSED, "the network did not confirm this tab when it was last asked", null);
+        return new ChequeRefused(Reason.UNPROVEN, "the network did not confirm this tab when it was last asked", null);
     }
 
     static void require(boolean holds, Reason reason) throws ChequeRefused {

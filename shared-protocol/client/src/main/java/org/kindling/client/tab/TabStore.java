@@ -46,6 +46,9 @@ public abstract sealed class TabStore permits Till, ChequeBook {
     private static final Bytes SHOWN_IN = Bytes.of((byte) 's');
     private static final Bytes IN_DOUBT = Bytes.of((byte) 'd');
 
+    /** Set from a state of the future until the next refresh that succeeds. */
+    static final Bytes STOPPED = Bytes.of((byte) 'x');
+
     final Journal journal;
     final Clock clock;
     private final Address account;
@@ -166,6 +169,7 @@ public abstract sealed class TabStore permits Till, ChequeBook {
             }
             if (!isSame || !known.slot().isAfter(slot)) {
                 journal.put(TRUST, encoded(first));
+                journal.put(STOPPED, Bytes.EMPTY);
             }
             TabRecord.Source source = new TabRecord.Source(
                     charter.network(), origin, slot, Optional.of(known.slot()).filter(any -> isSame));

@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.kindling.client.tab.ChequeRefused.Reason;
+import org.kindling.protocol.Bytes;
 import org.kindling.protocol.MalformedException;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.ledger.Address;
@@ -29,6 +30,9 @@ import org.kindling.protocol.proof.Trust;
 public final class Till extends TabStore {
     private static final String KIND = "till";
     private static final long CLOCK_ERROR_MILLIS = 60_000;
+
+    /** Wider, since a till without a connection cannot correct its clock. */
+    private static final long PROOF_AHEAD_MILLIS = 600_000;
 
     private final Duration noticeMin;
     private final Duration unsettledMax;
@@ -183,6 +187,13 @@ public final class Till extends TabStore {
         try {
             Tab.Status status = proof.verify(trust);
             ChequeRefused.require(status.stage() != Tab.Stage.UNKNOWN, Reason.UNPROVEN);
+            ChequeRefused.require(journal.value(STOPPED).isEmpty(), Reason.UNPROVEN);
+            if (proof.proof()
+                    .finality()
+                    .filter(step -> millisOf(step.slot(), trust) > clock.millis() + PROOF_AHEAD_MILLIS)
+                    .isPresent()) {
+                throw ChequeRefused.ofFuture();
+            }
             return tab.proven(status, /* hasNotice= */ false, clock.millis());
         } catch (ProofRefused e) {
             throw new ChequeRefused(Reason.UNPROVEN, e);
@@ -248,7 +259,7 @@ public final class Till extends TabStore {
     /** After a state of the future, a restored ledger looks like a peer that lags, so the till stops. */
     void requireNotAheadOf(Trust peer) throws IOException {
         Slot latest = journal.apply(this::latestSlot);
-        long latestMillis = new Trust(peer.charter(), peer.electorate(), peer.validators(), latest).sinceMillis();
+        long latestMillis = millisOf(latest, peer);
         if (charter().equals(Optional.of(peer.charter()))
                 && latest.isAfter(peer.slot())
                 && latestMillis > clock.millis() + CLOCK_ERROR_MILLIS) {
@@ -258,6 +269,7 @@ public final class Till extends TabStore {
                         store(recordOf(tab).doubted(tab.sinceMillis()));
                     }
                 }
+                journal.put(STOPPED, Bytes.of((byte) 1));
                 return latest;
             });
             throw new IOException("the till has seen blocks of " + Instant.ofEpochMilli(latestMillis)
@@ -265,6 +277,10 @@ public final class Till extends TabStore {
                     + " if this computer's clock is right, repeat this after a payment that is later,"
                     + " or fork the network");
         }
+    }
+
+    private static long millisOf(Slot slot, Trust network) {
+        return new Trust(network.charter(), network.electorate(), network.validators(), slot).sinceMillis();
     }
 
     /** Accepts no further cheque of a tab, and returns it with the last one. */

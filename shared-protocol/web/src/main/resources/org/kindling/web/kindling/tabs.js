@@ -332,6 +332,7 @@ export async function presentTabs(client, account, stored) {
 
 /** Fails unless cheques of a tab count now. @type {(tab: Tab & {isClosing?: boolean}) => void} */
 export function checkOpen(tab) {
+  check(!tab.isInDoubt, 'tab-closed', 'The network did not confirm this tab when it was last asked.');
   check(!tab.isClosed, 'tab-closed', 'This tab is closed. Open a new one.');
   check(tabState(tab) === 'open', 'tab-over', 'This tab has reached its end. Open a new one.');
   check(!tab.isClosing, 'tab-closed', 'This tab is being closed. Open a new one.');

@@ -5,6 +5,7 @@ import {KindlingError, check} from './errors.js';
 import {Key} from './keys.js';
 import {signedAsync} from './messages.js';
 import {isRefusal} from './peers.js';
+import {slotMillis} from './proofs.js';
 import {accountIn} from './state.js';
 import {offer} from './submissions.js';
 import {
@@ -34,7 +35,10 @@ import {
  * @property {number} [signedMillis] when it was last sent as a transaction of the account
  */
 /** @typedef {Tab & Takings} TillRecord */
-/** @typedef {{fingerprint: string, slot: number}} Listed the till has seen the tabs that were final in this slot */
+/**
+ * The till has seen the tabs that were final in this slot.
+ * @typedef {{fingerprint: string, slot: number, isStopped?: boolean}} Listed
+ */
 /**
  * `collectable` is less than `total` if the ledger has lost a settlement whose cheque was in another till.
  * @typedef {TillRecord & {total: number, collectable: number, unsettled: number, left: number}} TillTab
@@ -51,6 +55,10 @@ import {
 const DAY_MILLIS = 86_400_000;
 const MARGIN_MILLIS = 3 * DAY_MILLIS;
 const CLOCK_ERROR_MILLIS = 60_000;
+/** Wider, since a till without a connection cannot correct its clock. */
+const PROOF_AHEAD_MILLIS = 600_000;
+const STOPPED =
+  'The till has seen blocks of the future. If its clock is right, sync after a later payment, or fork the network.';
 /** After so long a claim that is not final is sent in another way. */
 const PATIENCE_MILLIS = 600_000;
 /** Refusals that mean that another claim of the tab has come first. */
@@ -199,11 +207,14 @@ export class Till {
   async learn(text) {
     const {trust} = this.#client.save();
     // An unknown tab with an older proof has been closed. The client may have been online later than the till.
-    const slot = (await this.#listedSlot()) ?? trust.slot;
+    const {slot = trust.slot, isStopped} = (await this.#listed()) ?? {};
+    check(!isStopped, 'stale', STOPPED);
     const tab = await readTabProof(this.#client, text, await this.#store.read(), {...trust, slot});
     check(equal(termsOf(tab).payee, this.#payee), 'other-payee', 'This tab is for another account.');
     check(this.#hasNotice(tab), 'short-notice', 'The notice of this tab is too short for this till.');
     check(!tab.isClosed, 'tab-closed', 'This tab is closed. Open a new one.');
+    const isPast = tab.provenMillis <= Date.now() + PROOF_AHEAD_MILLIS;
+    check(isPast, 'stale', 'This proof is of the future. Check the clock of the till, or go online.');
     // Another process may have stored it meanwhile, with a notice or as closed.
     await storeTabs(this.#store, [tab], (proven, before) => before ?? merged(proven), 0);
     const stored = await changeTab(this.#store, tab.id, now => now);
@@ -234,7 +245,7 @@ export class Till {
     const present = (await presentTabs(this.#client, this.#client.addressText(this.#payee), stored)).filter(
       tab => stored.some(({id}) => id === tab.id) || (equal(termsOf(tab).payee, this.#payee) && this.#hasNotice(tab))
     );
-    const slot = Math.max((await this.#listedSlot()) ?? 0, trust.slot);
+    const slot = Math.max((await this.#listed())?.slot ?? 0, trust.slot);
     // The time of these records does not show that a peer lags.
     const undated = stored.filter(tab => slot > trust.slot && (!tab.network || tab.isInDoubt));
     await storeTabs(this.#store, present.filter(tab => !undated.some(({id}) => id === tab.id)), merged, timeMillis);
@@ -255,25 +266,26 @@ export class Till {
    */
   async #proveTime(stored) {
     const here = hex(this.#client.charter.network);
-    const ahead = stored.filter(tab => tab.network === here && tab.provenMillis > Date.now() + CLOCK_ERROR_MILLIS);
-    try {
-      const proven = await this.#client.prove([]);
-      const message = 'The till has seen blocks of the future. Check its clock; else wait, or fork the network.';
-      check(!ahead.some(tab => tab.provenMillis > proven.timeMillis), 'stale', message);
-      return proven;
-    } catch (error) {
-      if (ahead.length && Object(error).code === 'stale') {
-        const doubt = {isClosed: true, isInDoubt: true};
-        await this.#store.update(all => all.map(tab => (tab.isClosed ? tab : {...tab, ...doubt})));
-      }
-      throw error;
-    }
+    const seenMillis = Math.max(0, ...stored.filter(tab => tab.network === here).map(tab => tab.provenMillis));
+    const latestMillis = Date.now() + CLOCK_ERROR_MILLIS;
+    const proven = await this.#client.prove([]).catch(error => {
+      if (error.code !== 'stale') throw error;
+      const trustedMillis = slotMillis(this.#client.charter, this.#client.save().trust.slot);
+      if (Math.max(seenMillis, trustedMillis) <= latestMillis) throw error;
+    });
+    if (proven && seenMillis <= Math.max(latestMillis, proven.timeMillis)) return proven;
+    const stopped = {fingerprint: this.#client.fingerprint, slot: (await this.#listed())?.slot ?? 0, isStopped: true};
+    await this.#records.update(all => [
+      stopped,
+      ...all.filter(isTab).map(tab => (tab.isClosed ? tab : {...tab, isClosed: true, isInDoubt: true}))
+    ]);
+    throw new KindlingError('stale', STOPPED);
   }
 
   /** That of the last `sync`, if it was in this network. */
-  async #listedSlot() {
+  async #listed() {
     const [listed] = await this.#records.read();
-    return listed && !isTab(listed) && listed.fingerprint === this.#client.fingerprint ? listed.slot : undefined;
+    return listed && !isTab(listed) && listed.fingerprint === this.#client.fingerprint ? listed : undefined;
   }
 
   /** @param {Tab} tab */

@@ -59,7 +59,7 @@ export class Pledges {
   }
 
   get unsettled() {
-    return this.tillTabs.reduce((sum, tab) => sum + (tab.isClosed ? 0 : tab.unsettled), 0);
+    return this.tillTabs.reduce((sum, tab) => sum + (tab.isClosed && !tab.isInDoubt ? 0 : tab.unsettled), 0);
   }
 
   /** Sentences on purchases that the ledger may not pay. */

@@ -199,7 +199,9 @@ function settlement(wallet) {
   const {unsettled, tillTabs, tillFailure} = wallet.pledges;
   const failure = wallet.failure ?? tillFailure;
   const owing = tillTabs.filter(tab => tab.unsettled);
-  const ends = owing.flatMap(tab => (tab.isClosed ? [] : tab.noticeEndsMillis || tab.untilMillis + tab.noticeMillis));
+  const ends = owing
+    .filter(tab => !tab.isClosed || tab.isInDoubt)
+    .map(tab => tab.noticeEndsMillis || tab.untilMillis + tab.noticeMillis);
   return [
     !owing.length && !wallet.pledges.losses.length && p(t('allSettled'), 'good'),
     unsettled > 0 && p(t('unsettled', {amount: wallet.amount(unsettled)})),

@@ -76,7 +76,11 @@ final class WalletChildIT {
         assertThat(browser.complaints()).isEmpty();
         ben.tap("More", "Switch to camp");
         ben.sees("No payments are confirmed here any more");
-        assertThat(tutorial).isEmpty();
+        assertThat(tutorial)
+                .as("a lost camp ends without the last step")
+                .singleElement()
+                .asString()
+                .startsWith("child end camp");
     }
 
     private void found() throws Exception {

@@ -424,6 +424,24 @@ test('a till that has seen the future stops until the ledger is there', async co
   assert.equal((await till.accept(cheque)).total, 10);
 });
 
+test('a till also stops if only its client has seen the future', async context => {
+  const {club, id, book, store} = await atTheBar(context);
+  const saved = club.client(BAR).save();
+  const trust = {...saved.trust, slot: saved.trust.slot + DAY};
+  const till = new Till(new Client({...saved, trust}, {key: BAR, timeoutMillis: 0}), store);
+
+  await assert.rejects(till.sync(), {code: 'stale', values: {ahead: 1}});
+  await assert.rejects(till.accept(await book.pay(id, 10)), {code: 'tab-closed', values: {inDoubt: 1}});
+});
+
+test('a list of tabs fails if the proof of one is refused', async context => {
+  const {club} = await atTheBar(context);
+  const client = club.client(BAR);
+  club.routes['/v1/proof'] = () => Response.json({reason: 'private-debts'}, {status: 403});
+
+  await assert.rejects(listTabs(client, client.addressText(addressOf(BAR.publicKey))), {code: 'private-debts'});
+});
+
 test('a till learns no tab from a proof of the future', async context => {
   const {club, book, till} = await atTheBar(context);
   const next = club.openTab();

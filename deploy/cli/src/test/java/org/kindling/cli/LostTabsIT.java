@@ -138,6 +138,9 @@ final class LostTabsIT {
                     .as("a tab of the fork")
                     .contains("does not confirm", "purchases for 4.00 EUR")
                     .doesNotContain("will not be paid");
+            assertThat(club.me().run("tab list ~/ben.wallet").text())
+                    .contains("unknown")
+                    .doesNotContain("notice");
         }
     }
 

@@ -121,11 +121,12 @@ final class WalletTillIT {
 
         isPaid(opened, "2.50 EUR");
         opened.page.close();
-        doubtsWhileTheProofIsRefused(bar, new Pledge(Cheque.parse(code).tab()));
+        anna.tap("The till has accepted it", "Pay from a tab");
+        doubtsWhileTheProofIsRefused(bar, pay(anna, "1"));
     }
 
-    private void doubtsWhileTheProofIsRefused(Phone bar, Pledge tab) throws Exception {
-        String entry = StoredTabs.entry(tab)
+    private void doubtsWhileTheProofIsRefused(Phone bar, String code) throws Exception {
+        String entry = StoredTabs.entry(new Pledge(Cheque.parse(code).tab()))
                 .text(club.me().read("/v1/network").path("addressPrefix").asText());
         bar.page.route(
                 url -> url.contains(entry),
@@ -135,6 +136,9 @@ final class WalletTillIT {
                         .setBody("{\"reason\": \"private-debts\"}")));
         bar.page.reload();
         bar.sees("cannot tell whether 2.50 EUR of Anna were paid");
+        bar.tap("Till");
+        enter(bar, "1", code);
+        isRefused(bar, "does not confirm this tab");
         bar.inspect("till-in-doubt");
 
         bar.page.unrouteAll();

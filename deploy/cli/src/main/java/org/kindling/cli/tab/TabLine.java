@@ -29,7 +29,7 @@ record TabLine(
     static TabLine of(HeldTab tab, TabWords words) {
         return new TabLine(
                 tab.id(),
-                state(tab),
+                tab.isOpen() && words.isInDoubt(tab) ? TabAnswer.State.UNKNOWN : state(tab),
                 words.address(Address.of(tab.terms().payer())),
                 words.address(tab.terms().payee()),
                 tab.terms().amount().units(),

@@ -101,6 +101,10 @@ final class TabWords {
                         : ". If the ledger had a conflict, first wait until 'kindling network conflict' calls the opening void");
     }
 
+    boolean isInDoubt(HeldTab tab) {
+        return TabWallet.stored(() -> store.isInDoubt(tab.id()));
+    }
+
     String doubt(HeldTab tab) {
         return "warning: this network does not confirm tab " + Dispatch.shortId(tab.id()) + " of " + name(other(tab))
                 + ", with purchases for " + text(tab.total())

@@ -107,6 +107,11 @@ public abstract sealed class TabStore permits Till, ChequeBook {
         return journal.apply(() -> find(id));
     }
 
+    /** Whether the network did not confirm a tab, used or not, when it was last asked. See {@link Till#inDoubt}. */
+    public boolean isInDoubt(Hash tab) throws IOException {
+        return journal.apply(() -> hasDoubt(tab));
+    }
+
     /** The network of the last {@link Tabs#refresh}, with its unit; empty before the first. */
     public Optional<Charter> charter() throws IOException {
         return journal.apply(this::trust).map(Trust::charter);

@@ -239,11 +239,6 @@ public final class Till extends TabStore {
         return tabsWith(record -> record.isInDoubt() && record.tab().total() > 0);
     }
 
-    /** As {@link #inDoubt}, also for an unused tab. */
-    public boolean isInDoubt(Hash tab) throws IOException {
-        return journal.apply(() -> hasDoubt(tab));
-    }
-
     private List<HeldTab> tabsWith(Predicate<TabRecord> property) throws IOException {
         return journal.apply(() -> {
             List<HeldTab> found = new ArrayList<>();

@@ -10,7 +10,7 @@ export class KindlingError extends Error {
     this.name = 'KindlingError';
     this.code = code;
     this.status = status;
-    /** The numbers in the message, for a translation. @type {Record<string, number>} */
+    /** The numbers in the message, or its variant, for a translation. @type {Record<string, number>} */
     this.values = {};
     /** Of a failed payment or other transaction. @type {'not-made' | 'unknown' | undefined} */
     this.outcome = undefined;

@@ -141,7 +141,11 @@ async function provable(client, all, atOnce = TABS_PER_PROOF) {
 }
 
 /** @type {(client: Client, all: Fields<'Tab'>[]) => Promise<Tab[]>} */
-const proveTabs = async (client, all) => (await provable(client, all)).flatMap(({tab, exists}) => (exists ? tab : []));
+async function proveTabs(client, all) {
+  const answers = await provable(client, all);
+  if (answers.length < all.length) throw new KindlingError('private-debts', 'Only its parties can see a tab.', 403);
+  return answers.flatMap(({tab, exists}) => (exists ? tab : []));
+}
 
 /**
  * The final tabs of which an account is payer or payee, newest first. A peer can leave one out, but cannot invent one
@@ -151,6 +155,11 @@ const proveTabs = async (client, all) => (await provable(client, all)).flatMap((
  * @param {{alive?: boolean}} [filter] `alive: false` adds the closed ones
  */
 export async function listTabs(client, account, {alive = true} = {}) {
+  return (await proveTabs(client, await listedTerms(client, account, alive))).filter(tab => !alive || !tab.isClosed);
+}
+
+/** @type {(client: Client, account: string, alive: boolean) => Promise<Fields<'Tab'>[]>} */
+async function listedTerms(client, account, alive) {
   const own = client.parseAddress(account);
   const query = new URLSearchParams({account, count: String(PAGE_TABS), ...(alive && {alive: 'true'})});
   /** @type {Set<string>} */
@@ -163,8 +172,7 @@ export async function listTabs(client, account, {alive = true} = {}) {
     query.set('before', page.next);
   }
   const all = Array.from(listed, text => decode('Tab', fromHex(text)));
-  const owned = all.filter(({payer, payee}) => equal(addressOf(payer), own) || equal(payee, own));
-  return (await proveTabs(client, owned)).filter(tab => !alive || !tab.isClosed);
+  return all.filter(({payer, payee}) => equal(addressOf(payer), own) || equal(payee, own));
 }
 
 /** Nothing while it is not final. @type {(client: Client, id: string) => Promise<Tab | undefined>} */
@@ -306,7 +314,8 @@ export function storeTabs(store, proven, merge, ledgerMillis = Infinity) {
  * @type {(client: Client, account: string, stored: (Tab & {cheque?: string})[]) => Promise<Tab[]>}
  */
 export async function presentTabs(client, account, stored) {
-  const tabs = await listTabs(client, account);
+  const listed = await provable(client, await listedTerms(client, account, true));
+  const tabs = listed.flatMap(({tab}) => (tab.isClosed ? [] : tab));
   const here = hex(client.charter.network);
   const unlisted = stored.filter(
     tab => (!tab.isClosed || tab.cheque || tab.paid || tab.paidMax) && !tabs.some(({id}) => id === tab.id)
@@ -332,7 +341,7 @@ export async function presentTabs(client, account, stored) {
 
 /** Fails unless cheques of a tab count now. @type {(tab: Tab & {isClosing?: boolean}) => void} */
 export function checkOpen(tab) {
-  check(!tab.isInDoubt, 'tab-closed', 'The network did not confirm this tab when it was last asked.');
+  check(!tab.isInDoubt, 'tab-closed', 'The network did not confirm this tab when it was last asked.', {inDoubt: 1});
   check(!tab.isClosed, 'tab-closed', 'This tab is closed. Open a new one.');
   check(tabState(tab) === 'open', 'tab-over', 'This tab has reached its end. Open a new one.');
   check(!tab.isClosing, 'tab-closed', 'This tab is being closed. Open a new one.');

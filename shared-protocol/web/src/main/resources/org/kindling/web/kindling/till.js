@@ -74,6 +74,8 @@ export class ChequeRefusal extends KindlingError {
   }
 }
 
+const stoppedError = () => Object.assign(new KindlingError('stale', STOPPED), {values: {ahead: 1}});
+
 /** @type {(record: TillRecord | Listed) => record is TillRecord} */
 const isTab = record => 'id' in record;
 
@@ -208,13 +210,13 @@ export class Till {
     const {trust} = this.#client.save();
     // An unknown tab with an older proof has been closed. The client may have been online later than the till.
     const {slot = trust.slot, isStopped} = (await this.#listed()) ?? {};
-    check(!isStopped, 'stale', STOPPED);
+    if (isStopped) throw stoppedError();
     const tab = await readTabProof(this.#client, text, await this.#store.read(), {...trust, slot});
     check(equal(termsOf(tab).payee, this.#payee), 'other-payee', 'This tab is for another account.');
     check(this.#hasNotice(tab), 'short-notice', 'The notice of this tab is too short for this till.');
     check(!tab.isClosed, 'tab-closed', 'This tab is closed. Open a new one.');
     const isPast = tab.provenMillis <= Date.now() + PROOF_AHEAD_MILLIS;
-    check(isPast, 'stale', 'This proof is of the future. Check the clock of the till, or go online.');
+    check(isPast, 'stale', 'This proof is of the future. Check the clock of the till, or go online.', {ahead: 1});
     // Another process may have stored it meanwhile, with a notice or as closed.
     await storeTabs(this.#store, [tab], (proven, before) => before ?? merged(proven), 0);
     const stored = await changeTab(this.#store, tab.id, now => now);
@@ -279,7 +281,7 @@ export class Till {
       stopped,
       ...all.filter(isTab).map(tab => (tab.isClosed ? tab : {...tab, isClosed: true, isInDoubt: true}))
     ]);
-    throw new KindlingError('stale', STOPPED);
+    throw stoppedError();
   }
 
   /** That of the last `sync`, if it was in this network. */

@@ -144,5 +144,7 @@ export function sentence(error) {
   const {values = {}} = error;
   if (error.code === 'bad-words' && 'count' in values) return t('wordCount', values);
   if (error.code === 'bad-words' && 'position' in values) return t('unknownWord', values);
+  if (values.inDoubt) return t('tabInDoubt');
+  if (values.ahead) return t('clubAhead');
   return sentenceOf(error.code);
 }

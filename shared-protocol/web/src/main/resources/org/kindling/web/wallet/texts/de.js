@@ -902,6 +902,8 @@ export default {
   unknownTab:
     'Dieses Gerät kennt den Deckel nicht. Geh online, oder scanne „Nachweis des Deckels zeigen“ der zahlenden Person.',
   tabClosed: 'Dieser Deckel ist geschlossen.',
+  tabInDoubt: 'Der Verein bestätigt diesen Deckel zurzeit nicht. Frag den Kassenwart.',
+  clubAhead: 'Die Zeit des Vereins war diesem Gerät voraus. Prüfe seine Uhr und frag dann den Kassenwart.',
   tabOver: 'Der letzte Tag dieses Deckels ist vorbei.',
   tabOverdrawn: 'Das ist mehr, als auf dem Deckel übrig ist.',
   otherSigner: 'Dieser Deckel wurde mit anderen Wörtern eröffnet. Nur deren Wallet kann davon zahlen.',

@@ -857,6 +857,8 @@ export default {
   forgedCheque: 'This code was changed or forged.',
   unknownTab: 'This device does not know the tab. Go online, or scan the payer’s “Show the tab’s proof”.',
   tabClosed: 'This tab is closed.',
+  tabInDoubt: 'The club does not confirm this tab at present. Ask the treasurer.',
+  clubAhead: 'The club’s time was ahead of this till. Check this device’s clock, then ask the treasurer.',
   tabOver: 'The last day of this tab is over.',
   tabOverdrawn: 'This is more than the tab has left.',
   otherSigner: 'This tab was opened with other words. Only their wallet can pay from it.',

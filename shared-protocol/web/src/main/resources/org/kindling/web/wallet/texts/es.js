@@ -871,6 +871,8 @@ export default {
   forgedCheque: 'Este código está alterado o falsificado.',
   unknownTab: 'Este dispositivo no conoce el bono. Conéctate o escanea «Mostrar la prueba del bono» de quien paga.',
   tabClosed: 'Este bono está cerrado.',
+  tabInDoubt: 'El club no confirma este bono por ahora. Pregunta al tesorero.',
+  clubAhead: 'La hora del club iba por delante de este dispositivo. Revisa su reloj y pregunta al tesorero.',
   tabOver: 'El último día de este bono ya pasó.',
   tabOverdrawn: 'Es más de lo que queda en el bono.',
   otherSigner: 'Este bono se abrió con otras palabras. Solo su monedero puede pagar con él.',

@@ -811,7 +811,7 @@ export default {
   codeNeeded: 'Le réseau a perdu {amount} de {name}. Scannez à nouveau son dernier code, avec un prix quelconque.',
   settledInDoubt: 'Ce réseau ne peut pas dire si {amount} de {name} ont été payés. Demandez au trésorier.',
   settledTooLate:
-    '{amount} de {name} ne seront pas payés ou pas payé : l’ardoise a été fermée trop tôt ou manque dans ce ' +
+    '{amount} de {name} ne seront pas payés : l’ardoise a été fermée trop tôt ou manque dans ce ' +
     'réseau. Demandez cet argent.',
   lastCodeHow:
     'Si ce comptoir a perdu des achats antérieurs, il peut encore les encaisser avec le dernier code du payeur. ' +
@@ -894,6 +894,8 @@ export default {
   unknownTab:
     'Cet appareil ne connaît pas l’ardoise. Connectez-vous, ou scannez « Montrer la preuve de l’ardoise » du payeur.',
   tabClosed: 'Cette ardoise est fermée.',
+  tabInDoubt: 'Le club ne confirme pas cette ardoise pour le moment. Demandez au trésorier.',
+  clubAhead: 'L’heure du club était en avance sur cet appareil. Vérifiez son horloge, puis voyez le trésorier.',
   tabOver: 'Le dernier jour de cette ardoise est passé.',
   tabOverdrawn: 'C’est plus que ce qui reste sur l’ardoise.',
   otherSigner: 'Cette ardoise a été ouverte avec d’autres mots. Seul leur portefeuille peut payer avec.',

@@ -358,7 +358,7 @@ final class TabSettleCommand implements Runnable {
         }
         if (!keepsRunning) {
             printer.message(
-                    (round.isEmpty() ? "nothing to settle; " : "") + "the till has " + Count.of(open, "open tab"));
+                    (attempts.isEmpty() ? "nothing to settle; " : "") + "the till has " + Count.of(open, "open tab"));
             TabWallet.stored(till::tabs).stream()
                     .filter(tab -> tab.isOpen() && tab.isClosing() && tab.collectable() == tab.total())
                     .filter(tab -> !TabWallet.stored(() -> till.isInDoubt(tab.id())))

@@ -108,7 +108,7 @@ final class TabWords {
     String doubt(HeldTab tab) {
         return "warning: this network does not confirm tab " + Dispatch.shortId(tab.id()) + " of " + name(other(tab))
                 + ", with purchases for " + text(tab.total())
-                + "; if it is of another network, use a peer of that one; a ledger"
+                + "; use a peer of the tab's network that is up to date; a ledger"
                 + " that continues from an old copy lacks what was paid after that copy";
     }
 

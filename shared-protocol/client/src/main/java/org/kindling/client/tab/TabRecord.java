@@ -36,7 +36,7 @@ record TabRecord(HeldTab tab, Optional<NetworkId> provenIn, Slot shownIn, boolea
                 && provenIn.map(source.network()::equals).orElse(true);
         boolean lags =
                 source.known().filter(known -> known.isAfter(slot)).isPresent() || (isHere && shownIn.isAfter(slot));
-        if (proven.isEmpty() || mayBeForeign(source, proven.get())) {
+        if (proven.isEmpty() || mayBeElsewhere(source, proven.get())) {
             return lags || isInDoubt || (isHere && isMissing()) ? this : doubted(sinceMillis);
         }
         TabStore.Seen seen = proven.get();
@@ -61,10 +61,13 @@ record TabRecord(HeldTab tab, Optional<NetworkId> provenIn, Slot shownIn, boolea
         return tab.status().stage() == Tab.Stage.UNKNOWN;
     }
 
-    /** Another network lacks a tab without any loss. Release 0.4 took only closed tabs to an unrelated one. */
-    private boolean mayBeForeign(Source source, TabStore.Seen seen) {
+    /**
+     * Another network lacks a tab without any loss, and so does a state before the payer's proof. Release 0.4 took only
+     * closed tabs to an unrelated network, and did not keep the slot of that proof.
+     */
+    private boolean mayBeElsewhere(Source source, TabStore.Seen seen) {
         boolean belongsHere = provenIn.map(home -> home.equals(source.network()) || provenIn.equals(source.origin()))
-                .orElse(tab.isOpen());
+                .orElse(tab.isOpen() && source.known().isEmpty());
         return !seen.exists() && !isMissing() && !belongsHere;
     }
 

@@ -269,8 +269,8 @@ public final class Till extends TabStore {
             });
             throw new IOException("the till has seen blocks of " + Instant.ofEpochMilli(latestMillis)
                     + " that this peer lacks, and has stopped selling;"
-                    + " if this computer's clock is right, repeat this after a payment that is later,"
-                    + " or fork the network");
+                    + " check this computer's clock, and use a peer that is up to date;"
+                    + " if the ledger was restored, repeat this after a payment that is later, or fork the network");
         }
     }
 

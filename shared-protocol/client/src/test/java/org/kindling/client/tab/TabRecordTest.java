@@ -184,7 +184,7 @@ final class TabRecordTest {
                                 .record()
                                 .provenIn()
                                 .map(home -> List.of(0, 1).contains(answer.network() - NETWORKS.indexOf(home)))
-                                .orElse(answer.before().tab().isOpen()));
+                                .orElse(answer.before().tab().isOpen() && !answer.stays()));
     }
 
     @Test

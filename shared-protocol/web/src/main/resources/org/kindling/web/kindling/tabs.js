@@ -32,6 +32,7 @@ import {stateOf} from './state.js';
  * @property {boolean} isClosed
  * @property {string} [network] the id of the network that has proven it
  * @property {boolean} [isInDoubt] closed until this network confirms it, although no loss is proven; `paid` is old
+ * @property {number} [doubtedMillis] the ledger's time when a doubt last began
  * @property {number} provenMillis as of when all this holds
  */
 /** @typedef {{tab: string, total: number, amount: number, signature: Uint8Array}} Cheque */
@@ -297,14 +298,15 @@ export function storeTabs(store, proven, merge, ledgerMillis = Infinity) {
     for (const tab of proven) {
       const before = tabs.get(tab.id);
       // The last block of a resting fork can be older than that of its origin.
-      const isNews = before?.network !== tab.network || before?.isInDoubt;
-      if (!isNews && tab.provenMillis < (before?.provenMillis ?? 0)) continue;
+      if (before?.network === tab.network && tab.provenMillis < (before?.provenMillis ?? 0)) continue;
       const paidMax = Math.max(before?.paid ?? 0, before?.paidMax ?? 0);
       tabs.set(tab.id, merge(paidMax > tab.paid ? {...tab, paidMax} : tab, before));
     }
     // A till reports lost cheques from the time at which it learns of the loss.
     const oldest = Math.min(Date.now(), ledgerMillis) - KEPT_MILLIS;
-    return [...tabs.values()].filter(tab => !tab.isClosed || Math.max(tab.untilMillis, tab.provenMillis) > oldest);
+    return [...tabs.values()].filter(
+      tab => !tab.isClosed || Math.max(tab.untilMillis, tab.provenMillis, tab.doubtedMillis ?? 0) > oldest
+    );
   });
 }
 
@@ -327,22 +329,27 @@ export async function presentTabs(client, account, stored) {
   for (const before of unlisted) {
     const {network, paid, isClosed, isInDoubt, provenMillis} = before;
     const {tab, exists} = answers.find(answer => answer.tab.id === before.id) ?? {};
-    // Another network lacks a tab without any loss. Release 0.4 did not store where it has closed one.
-    const belongsHere = network ? [here, origin].includes(network) : !isClosed;
+    // Another network lacks a tab without any loss. Release 0.4 did not store which one has proven it.
+    const belongsHere = network ? [here, origin].includes(network) : !isClosed && nowMillis >= provenMillis;
     if (tab && (exists || belongsHere || (isClosed && !paid && !isInDoubt))) {
       if (!isClosed || !tab.isClosed || isInDoubt || paid !== tab.paid || network !== here) tabs.push(tab);
     } else if (!isInDoubt && (network !== here || nowMillis >= provenMillis)) {
-      const state = {paid, isClosed: true, provenMillis: Math.max(nowMillis, provenMillis)};
+      const state = {paid, isClosed: true, provenMillis, doubtedMillis: nowMillis};
       tabs.push({...tabOf(client, termsOf(before), state), ...((network || isClosed) && {network}), isInDoubt: true});
     }
   }
   return tabs;
 }
 
-/** Fails unless cheques of a tab count now. @type {(tab: Tab & {isClosing?: boolean}) => void} */
-export function checkOpen(tab) {
+/** Fails unless a tab can still be settled. @param {Tab} tab */
+export function checkAlive(tab) {
   check(!tab.isInDoubt, 'tab-closed', 'The network did not confirm this tab when it was last asked.', {inDoubt: 1});
   check(!tab.isClosed, 'tab-closed', 'This tab is closed. Open a new one.');
+}
+
+/** Fails unless cheques of a tab count now. @type {(tab: Tab & {isClosing?: boolean}) => void} */
+export function checkOpen(tab) {
+  checkAlive(tab);
   check(tabState(tab) === 'open', 'tab-over', 'This tab has reached its end. Open a new one.');
   check(!tab.isClosing, 'tab-closed', 'This tab is being closed. Open a new one.');
 }

@@ -11,6 +11,7 @@ import {offer} from './submissions.js';
 import {
   NOTICE_MILLIS,
   changeTab,
+  checkAlive,
   checkOpen,
   chequeText,
   parseCheque,
@@ -58,7 +59,8 @@ const CLOCK_ERROR_MILLIS = 60_000;
 /** Wider, since a till without a connection cannot correct its clock. */
 const PROOF_AHEAD_MILLIS = 600_000;
 const STOPPED =
-  'The till has seen blocks of the future. If its clock is right, sync after a later payment, or fork the network.';
+  'The till has seen blocks of the future. Correct its clock, and use a peer that is up to date. ' +
+  'If the ledger was restored, sync after a later payment, or fork the network.';
 /** After so long a claim that is not final is sent in another way. */
 const PATIENCE_MILLIS = 600_000;
 /** Refusals that mean that another claim of the tab has come first. */
@@ -195,7 +197,7 @@ export class Till {
     const cheque = await trueCheque(this.#store, text);
     const stored = await changeTab(this.#store, cheque.tab, tab => {
       const {collectable, left} = withTotals(tab);
-      check(!tab.isClosed, 'tab-closed', 'This tab is closed. Open a new one.');
+      checkAlive(tab);
       check(cheque.total <= tab.amount, 'tab-overdrawn', 'This cheque exceeds its tab.', {left});
       return cheque.total > collectable ? {...tab, cheque: chequeText(cheque)} : tab;
     });
@@ -214,7 +216,7 @@ export class Till {
     const tab = await readTabProof(this.#client, text, await this.#store.read(), {...trust, slot});
     check(equal(termsOf(tab).payee, this.#payee), 'other-payee', 'This tab is for another account.');
     check(this.#hasNotice(tab), 'short-notice', 'The notice of this tab is too short for this till.');
-    check(!tab.isClosed, 'tab-closed', 'This tab is closed. Open a new one.');
+    checkAlive(tab);
     const isPast = tab.provenMillis <= Date.now() + PROOF_AHEAD_MILLIS;
     check(isPast, 'stale', 'This proof is of the future. Check the clock of the till, or go online.', {ahead: 1});
     // Another process may have stored it meanwhile, with a notice or as closed.

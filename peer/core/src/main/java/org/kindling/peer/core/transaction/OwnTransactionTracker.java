@@ -21,6 +21,7 @@ public final class OwnTransactionTracker {
 
     private final OwnTransactions own;
     private final VoidTransactions voided;
+    private final OverdueTransactions overdue;
     private final FinalHeight finalHeight;
     private final Chain chain;
     private final Mempool mempool;
@@ -46,6 +47,7 @@ public final class OwnTransactionTracker {
             long nowMillis) {
         this.own = own;
         this.voided = new VoidTransactions(own, chain, mempool, nowMillis);
+        this.overdue = new OverdueTransactions(own, chain, mempool);
         this.finalHeight = finalHeight;
         this.chain = chain;
         this.mempool = mempool;
@@ -93,6 +95,7 @@ public final class OwnTransactionTracker {
         if (isReminderDue) {
             nextReminderMillis = nowMillis + REMIND_MILLIS;
             gossip.announceAgain(own.nextToAnnounce(Gossip.ANNOUNCED_MAX, mempool), out);
+            gossip.announceAgain(overdue.nextToAnnounce(nowMillis), out);
         }
     }
 

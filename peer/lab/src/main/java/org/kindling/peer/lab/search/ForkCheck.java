@@ -26,6 +26,7 @@ import org.kindling.peer.lab.scenario.rules.LedgerAudit;
 import org.kindling.protocol.Check;
 import org.kindling.protocol.crypto.KeyPair;
 import org.kindling.protocol.crypto.PublicKey;
+import org.kindling.protocol.internal.EntryKind;
 import org.kindling.protocol.internal.PayloadKind;
 import org.kindling.protocol.ledger.AccountKeys;
 import org.kindling.protocol.ledger.Address;
@@ -211,16 +212,21 @@ final class ForkCheck {
         }
     }
 
-    /** Whether a delay ends after the last final block and by the head; the fork then names it as left behind. */
+    /**
+     * Whether a delay ends after the last final block, in the time that later blocks keep from being a pause. The fork
+     * then names it as left behind.
+     */
     private boolean isRecoveredInUnfinalBlock(PublicKey account) {
         long delayMillis = StateView.of(old::account).recoveryMillis(account);
         long finalMillis =
                 old.headerAt(old.finality().lastHeight()).orElseThrow().timeMillis();
         long headMillis = old.headerAt(old.head().height()).orElseThrow().timeMillis();
+        long countedMillis = Math.max(headMillis, StateView.of(old::account).number(EntryKind.PAUSE_BEGIN.at()));
         return leftBehind.contains(account)
+                && headMillis > finalMillis
                 && finalBlocks.stream()
                         .filter(block -> block.header().timeMillis() + delayMillis > finalMillis
-                                && block.header().timeMillis() + delayMillis <= headMillis)
+                                && block.header().timeMillis() + delayMillis <= countedMillis)
                         .flatMap(block -> block.transactions().stream())
                         .anyMatch(transaction -> transaction.body().payload() instanceof PayloadV2.RecoverKeys recover
                                 && recover.recovery().content().account().equals(account));

@@ -12,6 +12,7 @@ import org.kindling.peer.lab.scenario.rules.Powers;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.KeyPair;
 import org.kindling.protocol.crypto.PublicKey;
+import org.kindling.protocol.internal.Feature;
 import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Amount;
 import org.kindling.protocol.ledger.BankTransfer;
@@ -51,13 +52,21 @@ record TreasuryCheck(SmallClub club, MemberCommands commands, BooksCheck books, 
             expect(trial.copy(), reversal(Founding.EVE.publicKey(), booking, 1), 0, "another member's booking");
             expect(trial.copy(), charge(member, Purpose.Kind.WITHDRAWAL, Schedule.ONCE), 0, "other money");
             expect(trial.copy().pass(Duration.ofDays(61)), reversal(member, booking, 1), 0, "a late reversal");
+            long reversible = isFromBeforeUpgrade(booking) ? 0 : UNITS - 1;
             trial.sendAlone(member, spending());
-            expect(trial.pass(Duration.ofDays(59)), reversal(member, booking, UNITS - 1), UNITS - 1, "a reversal");
+            expect(trial.pass(Duration.ofDays(59)), reversal(member, booking, UNITS - 1), reversible, "a reversal");
             expect(trial, reversal(member, booking, 1), 0, "a second reversal");
         });
         office().send(member, spending());
         vote(reversal(member, booking, UNITS - 1));
         vote(reversal(member, booking, 1));
+    }
+
+    private boolean isFromBeforeUpgrade(Hash booking) {
+        return SmallClub.blocksOf(at.view().orElseThrow()).stream()
+                .filter(block -> block.header().version() < Feature.REVERSALS.firstVersion())
+                .flatMap(block -> block.transactions().stream())
+                .anyMatch(transaction -> transaction.id().equals(booking));
     }
 
     void close() {

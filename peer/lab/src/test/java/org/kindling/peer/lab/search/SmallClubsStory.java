@@ -170,6 +170,9 @@ final class SmallClubsStory {
     @ParameterizedTest(name = "{0}")
     @Tag("processes")
     @CsvSource({
+        "a transaction whose peer was restored holds up no later one, 59",
+        "a fork leaves a recovery behind that ends just after the head, 106",
+        "a booking from just before an upgrade is not reversed, 143",
         "a payment may fail because its payer leaves the child, 8200241",
         "validators rejoin no side that needs votes from an earlier source, 8201041",
         "a removed validator is told although it keeps making blocks, 8201173",

@@ -141,6 +141,8 @@ final class LostTabsIT {
             assertThat(club.me().run("tab list ~/ben.wallet").text())
                     .contains("unknown")
                     .doesNotContain("notice");
+            assertThat(club.me().run("tab list ~/ben.wallet --json").json().path("inDoubt"))
+                    .hasSize(1);
         }
     }
 

@@ -1,5 +1,6 @@
 package org.kindling.cli.tab;
 
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -17,6 +18,7 @@ import org.kindling.cli.transaction.Club;
 import org.kindling.cli.transaction.Dispatch;
 import org.kindling.client.tab.HeldTab;
 import org.kindling.client.tab.TabStore;
+import org.kindling.client.tab.Till;
 import org.kindling.protocol.Slug;
 import org.kindling.protocol.Unit;
 import org.kindling.protocol.crypto.Hash;
@@ -59,8 +61,11 @@ final class TabListCommand implements Runnable {
     private final Map<String, String> names = new HashMap<>();
     private Unit unit = Unit.PLAIN;
 
-    /** @param offline whether no peer was reached */
-    private record Output(List<TabLine> tabs, boolean offline) {}
+    /**
+     * @param offline whether no peer was reached
+     * @param inDoubt the ids of {@link Till#inDoubt}, of which no loss is proven
+     */
+    private record Output(List<TabLine> tabs, boolean offline, List<Hash> inDoubt) {}
 
     @Override
     public void run() {
@@ -78,20 +83,24 @@ final class TabListCommand implements Runnable {
         } else {
             fetch(club);
         }
+        List<Hash> inDoubt = new ArrayList<>();
         Set<Hash> lost = new HashSet<>();
         wallet.existingTill().ifPresent(till -> {
             for (HeldTab tab : TabWallet.stored(till::lost)) {
                 lost.add(tab.id());
                 printer.message(new TabWords(till).loss(tab));
             }
-            TabWallet.stored(till::inDoubt).forEach(tab -> printer.message(new TabWords(till).doubt(tab)));
+            for (HeldTab tab : TabWallet.stored(till::inDoubt)) {
+                inDoubt.add(tab.id());
+                printer.message(new TabWords(till).doubt(tab));
+            }
         });
         List<TabLine> shown = lines.values().stream()
                 .filter(line -> areAllListed || line.state() != TabAnswer.State.CLOSED || lost.contains(line.id()))
                 .sorted(Comparator.comparing(TabLine::until))
                 .toList();
         if (printer.isJson()) {
-            printer.json(new Output(shown, club == null));
+            printer.json(new Output(shown, club == null, inDoubt));
         } else if (shown.isEmpty()) {
             printer.message("there are no " + (areAllListed ? "" : "open ") + "tabs");
         } else {

@@ -109,7 +109,7 @@ final class TabWords {
         return "warning: this network does not confirm tab " + Dispatch.shortId(tab.id()) + " of " + name(other(tab))
                 + ", with purchases for " + text(tab.total())
                 + "; use a peer of the tab's network that is up to date; a ledger"
-                + " that continues from an old copy lacks what was paid after that copy";
+                + " that continues from an old copy lacks what was paid after that copy, so then ask the treasurer";
     }
 
     /** The payer for a till, and the payee for a cheque book. */

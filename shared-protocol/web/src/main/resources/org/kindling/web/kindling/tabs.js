@@ -312,7 +312,7 @@ export function storeTabs(store, proven, merge, ledgerMillis = Infinity) {
 
 /**
  * The present state of an account's open tabs, and of the stored ones that a peer no longer lists. A closed one is
- * included if it has changed, as with an old backup. It decides as `TabRecord` of Java does.
+ * included if it has changed, as with an old backup. See decision 77.
  * @type {(client: Client, account: string, stored: (Tab & {cheque?: string})[]) => Promise<Tab[]>}
  */
 export async function presentTabs(client, account, stored) {

@@ -2,6 +2,7 @@ package org.kindling.peer.core.transaction;
 
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -17,6 +18,7 @@ import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.internal.Feature;
 import org.kindling.protocol.internal.PayloadKind;
 import org.kindling.protocol.internal.Payloads;
+import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.PledgeAct;
 import org.kindling.protocol.ledger.Transaction;
 import org.kindling.protocol.ledger.TransactionBody;
@@ -61,13 +63,19 @@ final class VoidTransactions {
         if (chain.state().has(Feature.FAILURES)) {
             Map<Transaction, Fault> all = readmitForeign(removed, added);
             all.putAll(own.voidOnes());
+            Map<Address, Long> lastFailing = new HashMap<>();
             // The last nonce first, because its failure waits behind the earlier ones.
             all.entrySet().stream()
                     .sorted(Comparator.comparingLong(
                             each -> -each.getKey().body().nonce()))
                     .forEachOrdered(each -> {
-                        if (fail(each.getKey(), each.getValue(), added, nowMillis)) {
-                            failing.put(each.getKey().id(), each.getValue());
+                        Transaction transaction = each.getKey();
+                        long nonce = transaction.body().nonce();
+                        boolean isFollowed = mempool.hasFollower(transaction)
+                                || lastFailing.getOrDefault(transaction.sender(), nonce) > nonce;
+                        if (fail(transaction, each.getValue(), isFollowed, added, nowMillis)) {
+                            failing.put(transaction.id(), each.getValue());
+                            lastFailing.putIfAbsent(transaction.sender(), nonce);
                         }
                     });
         }
@@ -101,12 +109,12 @@ final class VoidTransactions {
     }
 
     /** @return whether its failure is in the mempool, or waits for time or room */
-    private boolean fail(Transaction transaction, Fault fault, List<Hash> added, long nowMillis) {
+    private boolean fail(Transaction transaction, Fault fault, boolean isFollowed, List<Hash> added, long nowMillis) {
         Optional<Transaction> rival = mempool.inPlaceOf(transaction);
         if (rival.isPresent()) {
             return rival.get().failed().isPresent();
         }
-        if (OwnTransactions.isNonceUsed(transaction, chain) || !needsFailure(transaction, fault)) {
+        if (OwnTransactions.isNonceUsed(transaction, chain) || !needsFailure(transaction, fault, isFollowed)) {
             return false;
         }
         boolean isDue = OwnTransactions.INCURABLE.contains(fault)
@@ -135,8 +143,10 @@ final class VoidTransactions {
      * Peers sign claims and joins anew, and clients prove an expiry by the unused nonce. So these fail only if they
      * hold up a later transaction, and those of a collector never do. Administration also fails behind a missing nonce,
      * where a later transaction could release it.
+     *
+     * @param isFollowed also by a void transaction whose failure is not due yet
      */
-    private boolean needsFailure(Transaction transaction, Fault fault) {
+    private boolean needsFailure(Transaction transaction, Fault fault, boolean isFollowed) {
         TransactionBody body = transaction.body();
         if (PayloadKind.of(transaction) == PayloadKind.COLLECT
                 || (body.payload().isFree()
@@ -148,8 +158,7 @@ final class VoidTransactions {
         boolean administers = body.payload().isFree() && PayloadKind.of(transaction) != PayloadKind.COSIGN;
         boolean isBehindGap = body.nonce()
                 > mempool.nextNonce(transaction.sender(), chain.state().account(transaction.sender()));
-        return ((!administers || isBehindGap) && fault != Fault.TRANSACTION_EXPIRED)
-                || mempool.hasFollower(transaction);
+        return ((!administers || isBehindGap) && fault != Fault.TRANSACTION_EXPIRED) || isFollowed;
     }
 
     private Verdict add(Transaction transaction, Origin origin, List<Hash> added) {

@@ -173,6 +173,7 @@ final class SmallClubsStory {
         "a transaction whose peer was restored holds up no later one, 59",
         "a fork leaves a recovery behind that ends just after the head, 106",
         "a booking from just before an upgrade is not reversed, 143",
+        "an expired transaction leaves no gap ahead of a void one, 1542",
         "a payment may fail because its payer leaves the child, 8200241",
         "validators rejoin no side that needs votes from an earlier source, 8201041",
         "a removed validator is told although it keeps making blocks, 8201173",

@@ -44,7 +44,7 @@ final class ClubTextIT {
     void theHeightThatARefusalNamesMakesAnOfflinePaymentValid() throws Exception {
         String refusal =
                 club.me().run("wallet submit %s", signed("5000000")).err().strip();
-        assertThat(refusal).containsPattern("--height [0-9]+$");
+        assertThat(refusal).contains("the same --nonce").containsPattern("--height [0-9]+$");
 
         String file = signed(refusal.substring(refusal.lastIndexOf(' ') + 1));
         String id = club.me().run("wallet submit %s --wait available:1", file).text();

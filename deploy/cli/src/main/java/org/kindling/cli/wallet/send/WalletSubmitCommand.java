@@ -82,8 +82,9 @@ public final class WalletSubmitCommand implements Runnable {
                     .isPresent()) {
                 throw new CommandFailed(
                         e.exitCode(),
-                        e.getMessage() + "; sign it again with the present height of the chain: kindling wallet sign …"
-                                + " --height " + peer.query(PeerClient::head).height(),
+                        e.getMessage() + "; sign it again with the same --nonce, so that it cannot be made twice,"
+                                + " and the present height of the chain: kindling wallet sign …" + " --height "
+                                + peer.query(PeerClient::head).height(),
                         e);
             }
             throw e;

@@ -2,7 +2,6 @@ package org.kindling.peer.core.transaction;
 
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -63,7 +62,7 @@ final class VoidTransactions {
         if (chain.state().has(Feature.FAILURES)) {
             Map<Transaction, Fault> all = readmitForeign(removed, added);
             all.putAll(own.voidOnes());
-            Map<Address, Long> lastFailing = new HashMap<>();
+            Map<Address, Long> lastFailing = new LinkedHashMap<>();
             // The last nonce first, because its failure waits behind the earlier ones.
             all.entrySet().stream()
                     .sorted(Comparator.comparingLong(

@@ -63,9 +63,9 @@ final class TabListCommand implements Runnable {
 
     /**
      * @param offline whether no peer was reached
-     * @param inDoubt the ids of {@link Till#inDoubt}, of which no loss is proven
+     * @param inDoubt as {@link Till#inDoubt}
      */
-    private record Output(List<TabLine> tabs, boolean offline, List<Hash> inDoubt) {}
+    private record Output(List<TabLine> tabs, boolean offline, List<TabLine> inDoubt) {}
 
     @Override
     public void run() {
@@ -83,16 +83,17 @@ final class TabListCommand implements Runnable {
         } else {
             fetch(club);
         }
-        List<Hash> inDoubt = new ArrayList<>();
+        List<TabLine> inDoubt = new ArrayList<>();
         Set<Hash> lost = new HashSet<>();
         wallet.existingTill().ifPresent(till -> {
+            TabWords words = new TabWords(till);
             for (HeldTab tab : TabWallet.stored(till::lost)) {
                 lost.add(tab.id());
-                printer.message(new TabWords(till).loss(tab));
+                printer.message(words.loss(tab));
             }
             for (HeldTab tab : TabWallet.stored(till::inDoubt)) {
-                inDoubt.add(tab.id());
-                printer.message(new TabWords(till).doubt(tab));
+                inDoubt.add(TabLine.of(tab, words));
+                printer.message(words.doubt(tab));
             }
         });
         List<TabLine> shown = lines.values().stream()

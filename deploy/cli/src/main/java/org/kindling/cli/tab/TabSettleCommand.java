@@ -361,7 +361,7 @@ final class TabSettleCommand implements Runnable {
                     (attempts.isEmpty() ? "nothing to settle; " : "") + "the till has " + Count.of(open, "open tab"));
             TabWallet.stored(till::tabs).stream()
                     .filter(tab -> tab.isOpen() && tab.isClosing() && tab.collectable() == tab.total())
-                    .filter(tab -> !TabWallet.stored(() -> till.isInDoubt(tab.id())))
+                    .filter(tab -> !words.isInDoubt(tab))
                     .map(tab -> Dispatch.shortId(tab.id()))
                     .forEach(id -> printer.message("tab " + id
                             + " takes no cheques, but is not closed yet; to begin that anew: kindling tab settle "

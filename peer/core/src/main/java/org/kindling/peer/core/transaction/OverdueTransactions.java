@@ -43,7 +43,7 @@ final class OverdueTransactions {
         int stakesMax = chain.votesInBlocks().changesLeft();
         return mempool.select(chain.stateNow(), chain.height().next(), Transaction.BYTES_MAX, stakesMax).stream()
                 .map(Transaction::id)
-                .filter(id -> !own.isWaiting(id))
+                .filter(id -> own.waiting(id).isEmpty())
                 .toList();
     }
 }

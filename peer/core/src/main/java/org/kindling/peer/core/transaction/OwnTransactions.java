@@ -462,10 +462,6 @@ public final class OwnTransactions {
                 .ifPresent(content -> out.report(new Fact.DecisionReverted(transaction.id(), content.member(), fault)));
     }
 
-    boolean isWaiting(Hash id) {
-        return waiting.containsKey(id);
-    }
-
     /**
      * The next waiting transactions or their failures to announce again, only those that the mempool can serve. Each
      * call rotates the order.

@@ -3,6 +3,7 @@ package org.kindling.peer.lab.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.kindling.peer.lab.report.RunReport;
 import org.kindling.peer.lab.scenario.finality.BackdatedBranch;
 import org.kindling.peer.lab.scenario.finality.ClockAhead;
@@ -83,6 +84,18 @@ final class ValidatorsStory {
     @Tag("long")
     void validatorsVoteAgainOnNewAndRestoredDisksInAThousandRuns(long seed) {
         ScenarioAssert.passes(new ValidatorsLoseDisks(), seed, 5);
+    }
+
+    @Test
+    @Tag("processes")
+    void theAdvisedTakeOverHelpsWhenAllValidatorsLackTheirHistory() {
+        ScenarioAssert.passes(new ValidatorsLoseDisks(), 21, 5);
+    }
+
+    @Test
+    @Tag("processes")
+    void repeatingAPaymentThatWasLostWithItsOnlyDiskReleasesTheLaterOnes() {
+        ScenarioAssert.passes(new ValidatorsLoseDisks(), 264, 5);
     }
 
     /** The seed selects one of six lengths, the last two of which take minutes. */

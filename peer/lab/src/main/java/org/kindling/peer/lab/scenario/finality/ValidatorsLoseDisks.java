@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 import org.kindling.peer.boundary.PeerView;
+import org.kindling.peer.boundary.Remedy;
 import org.kindling.peer.lab.engine.LabDisk;
 import org.kindling.peer.lab.engine.LabPeer;
 import org.kindling.peer.lab.engine.Simulation;
@@ -18,7 +19,8 @@ import org.kindling.protocol.ledger.Voting;
 
 /**
  * Validators lose their disks, or have them restored from backups, several times, partly while all validators are down,
- * and partly return without a link. No validator may contradict itself, and all must vote again without help.
+ * and partly return without a link. No validator may contradict itself, and all must vote again without help,
+ * unless the losses overlap so that more than two thirds lack their history. Then the advised take-over must work.
  */
 public final class ValidatorsLoseDisks extends Scenario {
     private static final int LOSSES_MAX = 4;
@@ -31,7 +33,7 @@ public final class ValidatorsLoseDisks extends Scenario {
         super(
                 "validators-lose-disks",
                 5,
-                "Validators lose their disks or restore old backups; none may sign contradicting votes, and all must vote again without help.");
+                "Validators lose their disks or restore old backups; none may sign contradicting votes, and all must vote again, without help while a third knows its history.");
     }
 
     /** The last peer only follows. */
@@ -48,19 +50,42 @@ public final class ValidatorsLoseDisks extends Scenario {
         simulation.addListener(contradictions);
         run.bootstrap(40, 0.2);
         int losses = random.nextInt(1, LOSSES_MAX + 1);
+        OrphanedPayments orphans = new OrphanedPayments(simulation);
+        boolean needsOperator = false;
         for (int i = 0; i < losses; i++) {
-            replaceDisks(run, random);
+            replaceDisks(run, random, orphans);
+            orphans.findDestroyed();
+            needsOperator = 3 * withoutHistory(run).size() > 2 * validators(run).size();
             simulation.run(Slots.of(random.nextDouble() * PAUSE_SLOTS_MAX));
         }
         boolean doAllVote = simulation.runUntil(() -> doAllVote(run), Slots.of(1), CALM);
+        if (!doAllVote && needsOperator) {
+            withoutHistory(run).forEach(peer -> takeOver(run, peer));
+            doAllVote = simulation.runUntil(() -> doAllVote(run), Slots.of(1), CALM);
+        }
+        run.measure("destroyedPayments", orphans.repeatDestroyed());
         run.expect(doAllVote, "not all validators vote again: " + waits(run));
         run.expectAgreement();
         run.expect(contradictions.validators().isEmpty(), "contradicting votes of " + contradictions.validators());
         run.expectFault("peer-killed");
     }
 
-    /** Replaces the disks of less than two thirds of the validators, so that one of the others knows every decision. */
-    private static void replaceDisks(ScenarioRun run, SplittableRandom random) {
+    private static List<LabPeer> withoutHistory(ScenarioRun run) {
+        return validators(run).stream()
+                .filter(peer -> peer.view().orElseThrow().ownValidator().historyWait() != PeerView.HistoryWait.NONE)
+                .toList();
+    }
+
+    private static void takeOver(ScenarioRun run, LabPeer peer) {
+        List<Remedy> advice = peer.view().orElseThrow().remedies();
+        run.expect(advice.contains(Remedy.of(Remedy.Kind.TAKE_OVER)), peer + " advises no take-over: " + advice);
+        run.simulation().crash(peer);
+        peer.disk().takeOver();
+        run.simulation().start(peer);
+    }
+
+    /** Replaces the disks of less than two thirds of the validators, also before earlier losses are overcome. */
+    private static void replaceDisks(ScenarioRun run, SplittableRandom random, OrphanedPayments orphans) {
         Simulation simulation = run.simulation();
         List<LabPeer> validators = validators(run);
         List<LabPeer> chosen = new ArrayList<>(validators);
@@ -72,6 +97,7 @@ public final class ValidatorsLoseDisks extends Scenario {
         boolean isOutage = random.nextInt(4) == 0;
         List<LabPeer> crashed = isOutage ? validators : affected;
         crashed.forEach(simulation::crash);
+        affected.forEach(orphans::noteThoseOf);
         for (int i = 0; i < affected.size(); i++) {
             if (random.nextBoolean()) {
                 affected.get(i).disk().lose();

@@ -1,0 +1,49 @@
+package org.kindling.peer.lab.scenario.finality;
+
+import java.util.LinkedHashMap;
+import java.util.Map;
+import org.kindling.peer.boundary.PeerView;
+import org.kindling.peer.lab.engine.LabPeer;
+import org.kindling.peer.lab.engine.Simulation;
+import org.kindling.protocol.ledger.Address;
+import org.kindling.protocol.ledger.Transaction;
+
+/**
+ * Payments whose peer has lost the disk on which it acknowledged them. The payer repeats only those of which a fault has
+ * destroyed the last copy; all others must reach the ledger by themselves.
+ */
+final class OrphanedPayments {
+    private final Simulation simulation;
+    private final Map<Transaction, LabPeer> orphaned = new LinkedHashMap<>();
+    private final Map<Transaction, LabPeer> destroyed = new LinkedHashMap<>();
+
+    OrphanedPayments(Simulation simulation) {
+        this.simulation = simulation;
+    }
+
+    /** Before the disk of this peer is replaced. */
+    void noteThoseOf(LabPeer peer) {
+        peer.disk().storedState().ownTransactions().forEach(payment -> orphaned.put(payment, peer));
+    }
+
+    /** As soon as all peers run again. */
+    void findDestroyed() {
+        orphaned.forEach((payment, peer) -> {
+            if (simulation.living().stream().noneMatch(any -> has(any.view().orElseThrow(), payment))) {
+                destroyed.put(payment, peer);
+            }
+        });
+    }
+
+    private static boolean has(PeerView view, Transaction payment) {
+        return view.waiting(payment.id()).isPresent()
+                || view.account(Address.of(payment.body().sender())).nonce()
+                        > payment.body().nonce();
+    }
+
+    /** Submits them again, and returns their number. */
+    int repeatDestroyed() {
+        destroyed.forEach((payment, peer) -> simulation.submit(peer, payment));
+        return destroyed.size();
+    }
+}

@@ -17,7 +17,9 @@ import org.kindling.protocol.ledger.Payload;
 /** There are two validators, so that nothing becomes final without the one on the busy line. */
 public final class SaturatedLine extends FileScenario {
 
-    private static final int PAYMENTS = 10;
+    /** Rationale: on an idle line, too, a quarter take some slots longer, which can tip the median of a few. */
+    private static final int PAYMENTS = 30;
+
     private static final double USE_MIN = 0.6;
 
     private final boolean isReceiver;
@@ -62,7 +64,7 @@ public final class SaturatedLine extends FileScenario {
         run.simulation().run(Duration.ofSeconds(10));
         Distribution idle = slotsToFinal(run, club);
 
-        SimulatedFile file = club.add(isReceiver ? club.peer(2) : busy, club.file("film", 12 * MIB));
+        SimulatedFile file = club.add(isReceiver ? club.peer(2) : busy, club.file("film", 36 * MIB));
         Duration from = run.simulation().elapsed();
         Distribution loaded = slotsToFinal(run, club);
         FileStatus.Activity activity = FileClub.status(busy).activity();

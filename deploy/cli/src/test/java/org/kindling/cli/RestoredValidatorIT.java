@@ -10,6 +10,7 @@ import java.time.Instant;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.kindling.peer.shell.disk.store.SignerFile;
 import org.kindling.tracker.Patience;
 
 /**
@@ -51,6 +52,21 @@ final class RestoredValidatorIT {
             network.peer(1).awaitNewFinalBlock();
             network.peer(2).awaitNewFinalBlock();
             assertThat(network.story()).doesNotContain("guilty-validator", "finality-conflict");
+        }
+    }
+
+    @Test
+    void afterACrashTheRecordBesideTheWalletHasEveryVoteThatOthersCounted() throws Exception {
+        try (TestNetwork network = Networks.validatorsInJvm(2, directory, "--slot 1s")) {
+            network.peer(1).awaitNewFinalBlock();
+            network.peer(1).awaitNewFinalBlock();
+            network.peer(2).kill();
+
+            long lastFinal =
+                    network.peer(1).finality().requiredAt("/final/slot").asLong();
+            SignerFile record =
+                    SignerFile.read(directory.resolve(WALLET + ".peer")).orElseThrow();
+            assertThat(record.signed().orElseThrow().source().value()).isGreaterThanOrEqualTo(lastFinal);
         }
     }
 

@@ -10,6 +10,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import org.kindling.peer.boundary.LastSigned;
 import org.kindling.peer.boundary.StorageFault;
 import org.kindling.peer.boundary.step.Action;
 import org.kindling.peer.boundary.step.Event;
@@ -31,6 +32,7 @@ final class DiskWriter {
     private final Store store;
     private final Executor threads;
     private final int questionsMax;
+    private final Consumer<LastSigned> signatures;
     private final Consumer<Event> answers;
     private final Consumer<Throwable> bugs;
     private final ArrayDeque<Action.Persist> waiting = new ArrayDeque<>();
@@ -46,6 +48,7 @@ final class DiskWriter {
     /**
      * @param later runs tasks of the index after a pause
      * @param questionsMax queries that may wait; one more is refused
+     * @param signatures receives what the validator is about to sign, after it is written and before that is answered
      * @param answers receives {@link Event.Persisted} and {@link Event.PersistFailed}, on a thread of the pool
      * @param bugs receives exceptions that only a bug causes, on a thread of the pool
      */
@@ -54,11 +57,13 @@ final class DiskWriter {
             Executor threads,
             Executor later,
             int questionsMax,
+            Consumer<LastSigned> signatures,
             Consumer<Event> answers,
             Consumer<Throwable> bugs) {
         this.store = store;
         this.threads = threads;
         this.questionsMax = questionsMax;
+        this.signatures = signatures;
         this.answers = answers;
         this.bugs = bugs;
         this.follower = new IndexFollower(store.index(), threads, later, bugs);
@@ -187,7 +192,14 @@ final class DiskWriter {
             group.forEach(action -> answers.accept(new Event.PersistFailed(action.token(), cause, reason)));
             return;
         }
-        group.forEach(action -> answers.accept(new Event.Persisted(action.token())));
+        for (Action.Persist action : group) {
+            for (StoredEntry entry : action.entries()) {
+                if (entry instanceof StoredEntry.ValidatorSigned vote) {
+                    signatures.accept(vote.signed());
+                }
+            }
+            answers.accept(new Event.Persisted(action.token()));
+        }
     }
 
     private boolean isDone() {

@@ -114,7 +114,7 @@ public final class PeerNode implements PeerAccess {
     private final Promise<Void> stopped = Promise.promise();
     private volatile Endpoint bound = UNBOUND;
     private volatile boolean isListening;
-    private Optional<SignerRecorder> signerRecorder = Optional.empty();
+    private volatile Optional<SignerRecorder> signerRecorder = Optional.empty();
     private Optional<PortMapper> portMapper = Optional.empty();
     private boolean isEnding;
     private boolean isClosingDown;
@@ -147,6 +147,7 @@ public final class PeerNode implements PeerAccess {
                 facilities.workers().disks(),
                 task -> facilities.vertx().setTimer(INDEX_PAUSE_MILLIS, over -> task.run()),
                 limits.questionsMax(),
+                signed -> signerRecorder.ifPresent(recorder -> recorder.beforeVote(signed)),
                 this::post,
                 this::workThrew);
         this.seeds = new SeedClient(

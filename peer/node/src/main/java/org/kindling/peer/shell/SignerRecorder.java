@@ -19,11 +19,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps the {@link SignerFile} of a running validator up to date. Runs on the event loop of the peer; the file is
- * written in the background.
+ * Keeps the {@link SignerFile} of a running validator up to date: before each vote is sent, and until the first one from
+ * the event loop of the peer.
  *
- * <p>Rationale for the interval: a backup that is younger than the record looks complete, and then the votes that other
- * peers send have to show what is missing.
+ * <p>Rationale: if the record lagged, a copy of the data directory from that time would look complete, and without a
+ * link its next vote would surround the forgotten ones.
  */
 final class SignerRecorder {
     private static final Logger LOG = LoggerFactory.getLogger(SignerRecorder.class);
@@ -34,7 +34,10 @@ final class SignerRecorder {
     private final List<Path> files;
     private final Path directory;
     private final PeerView peer;
+    private final String network;
+    private final String node;
     private final long timer;
+    private volatile boolean isVoting;
     private @Nullable LastSigned recorded;
     private final Set<Path> failing = ConcurrentHashMap.newKeySet();
     private Future<Void> writing = Future.succeededFuture();
@@ -45,6 +48,8 @@ final class SignerRecorder {
         this.files = files;
         this.directory = directory.toAbsolutePath();
         this.peer = peer;
+        this.network = peer.network().hex();
+        this.node = peer.node().hex();
         this.timer = vertx.setPeriodic(INTERVAL_MILLIS, fired -> update());
     }
 
@@ -60,15 +65,35 @@ final class SignerRecorder {
     /** Keeps a record that this peer does not know, also during a take-over, which its operator may break off. */
     void update() {
         PeerView.OwnValidator own = peer.ownValidator();
-        if (own.historyWait() != HistoryWait.NONE || own.signed().equals(recorded)) {
+        if (isVoting || own.historyWait() != HistoryWait.NONE || own.signed().equals(recorded)) {
             return;
         }
         recorded = own.signed();
-        Optional<LastSigned> slots = Optional.of(own.signed()).filter(signed -> !signed.equals(LastSigned.NOTHING));
-        SignerFile record = new SignerFile(peer.network().hex(), peer.node().hex(), directory.toString(), slots);
         writing = writing.transform(before -> Future.fromCompletionStage(
-                CompletableFuture.runAsync(() -> files.forEach(file -> write(record, file)), disks),
-                vertx.getOrCreateContext()));
+                CompletableFuture.runAsync(() -> writeUnlessVoting(own.signed()), disks), vertx.getOrCreateContext()));
+    }
+
+    /**
+     * Blocks until the record is on disk. The data directory must have it already, or a crash would look like a restore.
+     */
+    synchronized void beforeVote(LastSigned signed) {
+        // A second signer is also noted while the history is incomplete, and no vote follows.
+        if (!signed.hasTwin()) {
+            isVoting = true;
+            write(signed);
+        }
+    }
+
+    private synchronized void writeUnlessVoting(LastSigned signed) {
+        if (!isVoting) {
+            write(signed);
+        }
+    }
+
+    private void write(LastSigned signed) {
+        Optional<LastSigned> slots = Optional.of(signed).filter(any -> !any.equals(LastSigned.NOTHING));
+        SignerFile record = new SignerFile(network, node, directory.toString(), slots);
+        files.forEach(file -> write(record, file));
     }
 
     private void write(SignerFile record, Path file) {

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.kindling.peer.boundary.LastSigned;
 import org.kindling.peer.boundary.Token;
 import org.kindling.peer.boundary.step.Action;
 import org.kindling.peer.boundary.step.Event;
@@ -27,6 +28,7 @@ import org.kindling.peer.shell.disk.store.Store;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.ledger.Amount;
 import org.kindling.protocol.ledger.NetworkSpec;
+import org.kindling.protocol.ledger.Slot;
 import org.kindling.protocol.ledger.Target;
 
 final class DiskWriterTest {
@@ -75,6 +77,16 @@ final class DiskWriterTest {
         runPool();
 
         assertThat(happened).containsExactly("first question", "Persisted token=1", "second question");
+    }
+
+    @Test
+    void aVoteIsRecordedOutsideTheDirectoryBeforeItMayBeSent() {
+        LastSigned signed = new LastSigned(Slot.of(4), Slot.of(5), false);
+        disk.persist(new Action.Persist(new Token(1), List.of(new StoredEntry.ValidatorSigned(signed))));
+
+        runPool();
+
+        assertThat(happened).containsExactly("signs 5", "Persisted token=1");
     }
 
     /** The disk may be in the middle of its work when both arrive. */
@@ -161,6 +173,7 @@ final class DiskWriterTest {
                 },
                 Runnable::run,
                 QUESTIONS_MAX,
+                signed -> {},
                 this::heard,
                 bugs::add);
 
@@ -188,7 +201,14 @@ final class DiskWriterTest {
     }
 
     private DiskWriter owner(Store store) {
-        return new DiskWriter(store, pool::add, pool::add, QUESTIONS_MAX, this::heard, bugs::add);
+        return new DiskWriter(
+                store,
+                pool::add,
+                pool::add,
+                QUESTIONS_MAX,
+                signed -> happened.add("signs " + signed.target()),
+                this::heard,
+                bugs::add);
     }
 
     private void heard(Event event) {

@@ -51,9 +51,6 @@ public final class LabDisk implements Archive {
     private static final long SLOW_NANOS_MIN = 100_000_000;
     private static final long SLOW_NANOS_MAX = 1_000_000_000;
 
-    /** How often the record beside the wallet is updated. */
-    private static final long RECORD_NANOS = 3_000_000_000L;
-
     /** How the disk handles writes. */
     public enum Health {
         WORKING,
@@ -74,8 +71,6 @@ public final class LabDisk implements Archive {
     private int replacements;
     /** What the validator key has signed, as recorded outside this disk. */
     private LastSigned recorded = LastSigned.NOTHING;
-
-    private long recordedNanos;
 
     /** What it means that no signature is on this disk: a first start, unless the keys are copies. */
     private Signatures withoutSignature = Signatures.ON_DISK;
@@ -127,7 +122,7 @@ public final class LabDisk implements Archive {
         }
         Action.Persist done = unsynced.remove();
         done.entries().forEach(entry -> entry.fold(synced));
-        record();
+        recorded = recorded.and(synced.signed);
         owner.deliver(new Event.Persisted(done.token()));
     }
 
@@ -159,14 +154,6 @@ public final class LabDisk implements Archive {
     public void deleteAddressBook() {
         synced.book = SavedAddressBook.nothing();
         simulation.faultCounts().count("address-book-lost");
-    }
-
-    private void record() {
-        long nanos = simulation.eventQueue().nanos();
-        if (nanos >= recordedNanos + RECORD_NANOS) {
-            recordedNanos = nanos;
-            recorded = recorded.and(synced.signed);
-        }
     }
 
     /** A copy of what is synced now. */

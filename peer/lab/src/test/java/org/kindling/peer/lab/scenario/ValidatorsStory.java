@@ -98,6 +98,12 @@ final class ValidatorsStory {
         ScenarioAssert.passes(new ValidatorsLoseDisks(), 264, 5);
     }
 
+    @Test
+    @Tag("processes")
+    void aCopyFromSecondsBeforeACrashSignsNothingWithoutALink() {
+        ScenarioAssert.passes(new ValidatorsLoseDisks(), 578, 5);
+    }
+
     /** The seed selects one of six lengths, the last two of which take minutes. */
     @Seeds(3)
     void aNewcomerLearnsWhatIsFinalAfterValidatorsWereSlow(long seed) {

@@ -3,7 +3,9 @@ package org.kindling.peer.shell.disk.store;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Optional;
 import org.kindling.files.Draft;
@@ -29,6 +31,8 @@ import org.kindling.protocol.ledger.Slot;
 public record SignerFile(String network, String node, String directory, Optional<LastSigned> signed) {
     private static final int FIELDS = 3;
     private static final String SLOTS = "[0-9]{1,18} [0-9]{1,18}";
+    /** A disk writes so much wholly or not at all. */
+    private static final int SECTOR_BYTES = 512;
 
     /** The record in this file; empty if there is none, or no valid one. */
     public static Optional<SignerFile> read(Path file) throws IOException {
@@ -67,9 +71,24 @@ public record SignerFile(String network, String node, String directory, Optional
             }
             String slots = signed.map(last -> last.source() + " " + last.target() + "\n")
                     .orElse("");
-            String text = network + " " + node + " " + directory + "\n" + slots;
-            Draft.rewrite(file, text.getBytes(StandardCharsets.UTF_8));
+            byte[] text = (network + " " + node + " " + directory + "\n" + slots).getBytes(StandardCharsets.UTF_8);
+            if (differsOnlyInDigits(file, text)) {
+                // Each vote waits for this, and a new file takes several syncs.
+                Files.write(file, text, StandardOpenOption.WRITE, StandardOpenOption.DSYNC);
+            } else {
+                Draft.rewrite(file, text);
+            }
         }
+    }
+
+    private boolean differsOnlyInDigits(Path file, byte[] text) throws IOException {
+        return text.length <= SECTOR_BYTES
+                && Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)
+                && Files.isWritable(file)
+                && Files.size(file) == text.length
+                && read(file)
+                        .filter(old -> equals(new SignerFile(old.network, old.node, old.directory, signed)))
+                        .isPresent();
     }
 
     private static boolean isRecord(Path file) throws IOException {

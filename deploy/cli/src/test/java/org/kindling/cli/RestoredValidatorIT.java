@@ -10,6 +10,8 @@ import java.time.Instant;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.kindling.peer.shell.disk.store.SignerFile;
 import org.kindling.tracker.Patience;
 
@@ -26,20 +28,34 @@ final class RestoredValidatorIT {
     @TempDir
     private Path directory;
 
-    @Test
-    void itSignsNothingAloneAndNeverContradictsItself() throws Exception {
+    @ParameterizedTest(name = "marked by hand: {0}")
+    @ValueSource(booleans = {false, true})
+    void itSignsNothingAloneAndNeverContradictsItself(boolean isImage) throws Exception {
         try (TestNetwork network = Networks.validatorsInJvm(2, directory, "--slot 1s")) {
             network.peer(2).awaitNewFinalBlock();
-            network.play("peer-2$ backup ~/copy");
+            if (isImage) {
+                network.peer(2).stop();
+                network.peer(2).copyDisk();
+            } else {
+                network.play("peer-2$ backup ~/copy");
+            }
             copy(WALLET, "copy.wallet");
             copy(WALLET + ".peer", "copy.wallet.peer");
+            if (isImage) {
+                network.peer(2).serve("--tracker %s", network.tracker());
+            }
             network.peer(2).awaitNewFinalBlock();
             network.peer(2).awaitNewFinalBlock();
             network.peer(1).kill();
             network.peer(2).kill();
 
-            network.peer(2).loseDisk();
-            Files.move(directory.resolve("copy"), directory.resolve("peer-2"));
+            if (isImage) {
+                network.peer(2).restoreDisk();
+                Files.createFile(directory.resolve("peer-2/backup.mark"));
+            } else {
+                network.peer(2).loseDisk();
+                Files.move(directory.resolve("copy"), directory.resolve("peer-2"));
+            }
             copy("copy.wallet", WALLET);
             copy("copy.wallet.peer", WALLET + ".peer");
             network.peer(2).serve("");

@@ -89,13 +89,17 @@ final class ValidatorsStory {
     @Test
     @Tag("processes")
     void theAdvisedTakeOverHelpsWhenAllValidatorsLackTheirHistory() {
-        ScenarioAssert.passes(new ValidatorsLoseDisks(), 21, 5);
+        assertThat(ScenarioAssert.passes(new ValidatorsLoseDisks(), 21, 5).figures())
+                .containsKey("takeOvers");
     }
 
     @Test
     @Tag("processes")
     void repeatingAPaymentThatWasLostWithItsOnlyDiskReleasesTheLaterOnes() {
-        ScenarioAssert.passes(new ValidatorsLoseDisks(), 264, 5);
+        assertThat(ScenarioAssert.passes(new ValidatorsLoseDisks(), 264, 5)
+                        .figures()
+                        .get("destroyedPayments"))
+                .isPositive();
     }
 
     @Test

@@ -29,16 +29,18 @@ final class OrphanedPayments {
     /** As soon as all peers run again. */
     void findDestroyed() {
         orphaned.forEach((payment, peer) -> {
-            if (simulation.living().stream().noneMatch(any -> has(any.view().orElseThrow(), payment))) {
+            if (simulation.living().stream().noneMatch(any -> has(any, payment))) {
                 destroyed.put(payment, peer);
             }
         });
     }
 
-    private static boolean has(PeerView view, Transaction payment) {
+    private static boolean has(LabPeer peer, Transaction payment) {
+        PeerView view = peer.view().orElseThrow();
         return view.waiting(payment.id()).isPresent()
                 || view.account(Address.of(payment.body().sender())).nonce()
-                        > payment.body().nonce();
+                        > payment.body().nonce()
+                || peer.disk().storedState().ownTransactions().contains(payment);
     }
 
     /** Submits them again, and returns their number. */

@@ -55,11 +55,14 @@ public final class ValidatorsLoseDisks extends Scenario {
         for (int i = 0; i < losses; i++) {
             replaceDisks(run, random, orphans);
             orphans.findDestroyed();
-            needsOperator = 3 * withoutHistory(run).size() > 2 * validators(run).size();
+            List<LabPeer> waiting = withoutHistory(run);
+            run.expect(waiting.stream().allMatch(peer -> peer.disk().replacements() > 0), "an intact validator waits");
+            needsOperator = 3 * waiting.size() > 2 * validators(run).size();
             simulation.run(Slots.of(random.nextDouble() * PAUSE_SLOTS_MAX));
         }
         boolean doAllVote = simulation.runUntil(() -> doAllVote(run), Slots.of(1), CALM);
         if (!doAllVote && needsOperator) {
+            run.measure("takeOvers", withoutHistory(run).size());
             withoutHistory(run).forEach(peer -> takeOver(run, peer));
             doAllVote = simulation.runUntil(() -> doAllVote(run), Slots.of(1), CALM);
         }

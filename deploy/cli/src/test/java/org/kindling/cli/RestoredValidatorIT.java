@@ -68,6 +68,7 @@ final class RestoredValidatorIT {
             network.peer(1).awaitNewFinalBlock();
             network.peer(2).awaitNewFinalBlock();
             assertThat(network.story()).doesNotContain("guilty-validator", "finality-conflict");
+            assertThat(directory.resolve("peer-2/backup.mark")).doesNotExist();
         }
     }
 

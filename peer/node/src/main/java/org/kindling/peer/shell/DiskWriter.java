@@ -194,7 +194,9 @@ final class DiskWriter {
         }
         for (Action.Persist action : group) {
             for (StoredEntry entry : action.entries()) {
-                if (entry instanceof StoredEntry.ValidatorSigned vote) {
+                // A second signer is also noted while the history is incomplete, and no vote follows.
+                if (entry instanceof StoredEntry.ValidatorSigned vote
+                        && !vote.signed().hasTwin()) {
                     signatures.accept(vote.signed());
                 }
             }

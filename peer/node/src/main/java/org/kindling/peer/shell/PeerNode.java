@@ -486,7 +486,7 @@ public final class PeerNode implements PeerAccess {
         absentKey = absent;
         isMining = options.production().makesBlocks(openDirectory.spec().rules());
         loop.start(core);
-        signerRecorder = SignerRecorder.start(facilities, options, core.view());
+        signerRecorder = Optional.of(SignerRecorder.start(facilities, options, core.view()));
         if (options.production().isTakingOver()) {
             LOG.warn("{} {}", node.shortHex(), Production.takenOver(spec()));
         } else if ((options.production().isOn() || spec().membership().isOn())

@@ -3,6 +3,7 @@ package org.kindling.peer.shell;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -14,6 +15,7 @@ import org.jspecify.annotations.Nullable;
 import org.kindling.peer.boundary.LastSigned;
 import org.kindling.peer.boundary.PeerView;
 import org.kindling.peer.boundary.PeerView.HistoryWait;
+import org.kindling.peer.shell.disk.store.BackupMark;
 import org.kindling.peer.shell.disk.store.SignerFile;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -28,6 +30,7 @@ import org.slf4j.LoggerFactory;
 final class SignerRecorder {
     private static final Logger LOG = LoggerFactory.getLogger(SignerRecorder.class);
     private static final long INTERVAL_MILLIS = 3_000;
+    private static final long NO_TIMER = -1;
 
     private final Vertx vertx;
     private final Executor disks;
@@ -50,22 +53,24 @@ final class SignerRecorder {
         this.peer = peer;
         this.network = peer.network().hex();
         this.node = peer.node().hex();
-        this.timer = vertx.setPeriodic(INTERVAL_MILLIS, fired -> update());
+        this.timer = files.isEmpty() ? NO_TIMER : vertx.setPeriodic(INTERVAL_MILLIS, fired -> update());
     }
 
-    /** Starts to record the signatures of this peer; empty if its options name no file. */
-    static Optional<SignerRecorder> start(Facilities facilities, PeerOptions options, PeerView peer) {
-        Optional<SignerRecorder> recorder = Optional.of(options.production().signerRecords())
-                .filter(files -> !files.isEmpty())
-                .map(files -> new SignerRecorder(facilities, files, options.directory(), peer));
-        recorder.ifPresent(SignerRecorder::update);
+    /** Starts to record the signatures of this peer in the files that its options name, if any. */
+    static SignerRecorder start(Facilities facilities, PeerOptions options, PeerView peer) {
+        SignerRecorder recorder =
+                new SignerRecorder(facilities, options.production().signerRecords(), options.directory(), peer);
+        recorder.update();
         return recorder;
     }
 
     /** Keeps a record that this peer does not know, also during a take-over, which its operator may break off. */
     void update() {
         PeerView.OwnValidator own = peer.ownValidator();
-        if (isVoting || own.historyWait() != HistoryWait.NONE || own.signed().equals(recorded)) {
+        if (isVoting
+                || files.isEmpty()
+                || own.historyWait() != HistoryWait.NONE
+                || own.signed().equals(recorded)) {
             return;
         }
         recorded = own.signed();
@@ -77,10 +82,19 @@ final class SignerRecorder {
      * Blocks until the record is on disk. The data directory must have it already, or a crash would look like a restore.
      */
     synchronized void beforeVote(LastSigned signed) {
-        // A second signer is also noted while the history is incomplete, and no vote follows.
-        if (!signed.hasTwin()) {
+        if (!isVoting) {
             isVoting = true;
-            write(signed);
+            removeBackupMark();
+        }
+        write(signed);
+    }
+
+    /** Rationale: in a later image of this directory, a used mark would be in the way of a new one. */
+    private void removeBackupMark() {
+        try {
+            Files.deleteIfExists(BackupMark.in(directory).file());
+        } catch (IOException e) {
+            LOG.warn("cannot remove {} ({})", BackupMark.in(directory).file(), e.getMessage());
         }
     }
 
@@ -98,6 +112,9 @@ final class SignerRecorder {
 
     private void write(SignerFile record, Path file) {
         try {
+            if (!SignerFile.isWritable(file) && Files.exists(file)) {
+                throw new IOException("it is read-only");
+            }
             record.write(file);
             failing.remove(file);
         } catch (IOException e) {

@@ -1,11 +1,11 @@
 package org.kindling.peer.shell.disk.store;
 
 import java.io.IOException;
+import java.io.RandomAccessFile;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Optional;
 import org.kindling.files.Draft;
@@ -60,25 +60,37 @@ public record SignerFile(String network, String node, String directory, Optional
     }
 
     /**
-     * Replaces the file, if its directory is writable.
+     * Replaces the record, if {@link #isWritable} holds.
      *
      * @throws IOException also if the file is something else than a signing history
      */
     public void write(Path file) throws IOException {
-        if (Files.isWritable(file.toAbsolutePath().getParent())) {
+        if (isWritable(file)) {
             if (Draft.isTaken(file) && !isRecord(file)) {
                 throw new IOException("it is not a record of signatures and was not changed; move it away");
             }
             String slots = signed.map(last -> last.source() + " " + last.target() + "\n")
                     .orElse("");
             byte[] text = (network + " " + node + " " + directory + "\n" + slots).getBytes(StandardCharsets.UTF_8);
-            if (differsOnlyInDigits(file, text)) {
-                // Each vote waits for this, and a new file takes several syncs.
-                Files.write(file, text, StandardOpenOption.WRITE, StandardOpenOption.DSYNC);
+            // Each vote waits for this, and a new file takes several syncs.
+            if (differsOnlyInDigits(file, text) || !isReplaceable(file)) {
+                try (RandomAccessFile inPlace = new RandomAccessFile(file.toFile(), "rwd")) {
+                    inPlace.write(text);
+                    inPlace.setLength(text.length);
+                }
             } else {
                 Draft.rewrite(file, text);
             }
         }
+    }
+
+    /** Whether the file or its directory can be changed. */
+    public static boolean isWritable(Path file) {
+        return isReplaceable(file) || Files.isWritable(file);
+    }
+
+    private static boolean isReplaceable(Path file) {
+        return Files.isWritable(file.toAbsolutePath().getParent());
     }
 
     private boolean differsOnlyInDigits(Path file, byte[] text) throws IOException {

@@ -21,8 +21,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps the {@link SignerFile} of a running validator up to date: before each vote is sent, and until the first one from
- * the event loop of the peer.
+ * Keeps the {@link SignerFile} of a running validator up to date: before each vote is sent, and until the first one
+ * from the event loop of the peer.
  *
  * <p>Rationale: if the record lagged, a copy of the data directory from that time would look complete, and without a
  * link its next vote would surround the forgotten ones.
@@ -79,7 +79,7 @@ final class SignerRecorder {
     }
 
     /**
-     * Blocks until the record is on disk. The data directory must have it already, or a crash would look like a restore.
+     * Blocks until the record is on disk. The data directory must have it already, or a crash looks like a restore.
      */
     synchronized void beforeVote(LastSigned signed) {
         if (!isVoting) {

@@ -9,8 +9,8 @@ import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Transaction;
 
 /**
- * Payments whose peer has lost the disk on which it acknowledged them. The payer repeats only those of which a fault has
- * destroyed the last copy; all others must reach the ledger by themselves.
+ * Payments whose peer has lost the disk on which it acknowledged them. The payer repeats only those of which a fault
+ * has destroyed the last copy; all others must reach the ledger by themselves.
  */
 final class OrphanedPayments {
     private final Simulation simulation;

@@ -21,8 +21,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps the {@link SignerFile} of a running validator up to date: before each vote is sent, and until the first one
- * from the event loop of the peer.
+ * Keeps the {@link SignerFile} of a running validator up to date. The disk writer records each vote before it is sent.
+ * Until the first vote, a timer on the event loop updates the file in the background.
  *
  * <p>Rationale: if the record lagged, a copy of the data directory from that time would look complete, and without a
  * link its next vote would surround the forgotten ones.

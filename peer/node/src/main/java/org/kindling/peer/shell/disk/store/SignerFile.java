@@ -31,7 +31,7 @@ import org.kindling.protocol.ledger.Slot;
 public record SignerFile(String network, String node, String directory, Optional<LastSigned> signed) {
     private static final int FIELDS = 3;
     private static final String SLOTS = "[0-9]{1,18} [0-9]{1,18}";
-    /** A disk writes so much wholly or not at all. */
+    /** A write within one sector is atomic. */
     private static final int SECTOR_BYTES = 512;
 
     /** The record in this file; empty if there is none, or no valid one. */

@@ -17,7 +17,7 @@ final class SignerFileTest {
         assertEachIsReadBack(directory.resolve("validator-1.wallet.peer"));
     }
 
-    /** Permissions do not hinder root, for whom this is the test above. */
+    /** Covers the read-only case only in a process without root privileges. */
     @Test
     void aReadOnlyDirectoryDoesNotFreezeTheRecord(@TempDir Path directory) throws IOException {
         Path file = Files.createFile(directory.resolve("validator-1.wallet.peer"));

@@ -18,7 +18,10 @@ import org.kindling.protocol.file.FileStep;
 import org.kindling.protocol.file.HashTree;
 import org.kindling.protocol.file.Slice;
 
-/** Fetches pieces from all partners at once: each piece from one of them, in slices that suit its link. */
+/**
+ * Fetches pieces from all partners at once: each piece from one of them, in slices that suit its link. If that one
+ * breaks off, another continues.
+ */
 final class Downloads {
 
     private static final long TIMEOUT_MILLIS = 30_000;
@@ -62,8 +65,10 @@ final class Downloads {
         /** Null if it is for the disk. */
         final byte @Nullable [] bytes;
 
+        /** The blocks of the piece that are verified and kept. */
+        final BitSet done = new BitSet();
+
         int requestedBytes;
-        int doneBytes;
         boolean isOver;
 
         Job(Holding holding, int piece, boolean isForDisk, boolean isInsisting) {
@@ -76,6 +81,15 @@ final class Downloads {
 
         int length() {
             return holding.content.length(piece);
+        }
+
+        void keep(int offset, int count) {
+            done.set(offset / Content.BLOCK_BYTES, (offset + count + Content.BLOCK_BYTES - 1) / Content.BLOCK_BYTES);
+        }
+
+        /** Up to the first gap. */
+        int doneBytes() {
+            return Math.min(length(), done.nextClearBit(0) * Content.BLOCK_BYTES);
         }
 
         boolean isCurrent() {
@@ -211,11 +225,12 @@ final class Downloads {
             end(job);
             return;
         }
-        job.doneBytes += request.bytes();
+        int offset = (int) (data.slice().offset() - job.piece.offset());
+        job.keep(offset, request.bytes());
         if (job.bytes != null) {
-            data.bytes().copyTo(job.bytes, (int) (data.slice().offset() - job.piece.offset()));
+            data.bytes().copyTo(job.bytes, offset);
         }
-        if (job.doneBytes == job.length()) {
+        if (job.doneBytes() == job.length()) {
             end(job);
             if (job.bytes == null) {
                 shelf.stored(job.holding, job.piece.index());
@@ -277,6 +292,9 @@ final class Downloads {
             reads.released(job.holding, job.piece.index());
         } else if (job.holding.generation == job.generation) {
             job.holding.fetching.clear(job.piece.index());
+            if (job.doneBytes() > 0 && job.doneBytes() < job.length()) {
+                job.holding.begun.put(job.piece.index(), job.doneBytes());
+            }
             reconsider(job.holding);
         }
     }
@@ -396,6 +414,9 @@ final class Downloads {
 
     private static Job forDisk(Holding holding, PiecePicker.Pick pick) {
         holding.fetching.set(pick.piece());
-        return new Job(holding, pick.piece(), /* isForDisk= */ true, pick.isInsisting());
+        Job job = new Job(holding, pick.piece(), /* isForDisk= */ true, pick.isInsisting());
+        job.requestedBytes = Objects.requireNonNullElse(holding.begun.remove(pick.piece()), 0);
+        job.keep(0, job.requestedBytes);
+        return job;
     }
 }

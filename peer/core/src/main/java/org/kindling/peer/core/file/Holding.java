@@ -1,6 +1,8 @@
 package org.kindling.peer.core.file;
 
 import java.util.BitSet;
+import java.util.Map;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.kindling.peer.boundary.file.FileRefusal;
 import org.kindling.protocol.crypto.PublicKey;
@@ -30,6 +32,9 @@ final class Holding {
 
     /** The pieces that are being fetched for the disk. */
     BitSet fetching = new BitSet(0);
+
+    /** By piece whose fetching was broken off: how many of its first bytes are on the disk. */
+    final Map<Integer, Integer> begun = new TreeMap<>();
 
     State state = State.ABSENT;
 

@@ -225,6 +225,7 @@ final class Shelf {
         account(holding, 1);
         holding.generation++;
         holding.fetching = new BitSet(0);
+        holding.begun.clear();
         holding.refusal = null;
         holding.uploadHashes = null;
         if (state == State.ABSENT || state == State.WHOLE) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.kindling.peer.lab.report.RunReport;
 import org.kindling.peer.lab.runner.Scenarios;
 import org.kindling.peer.lab.scenario.files.DisksRot;
@@ -60,6 +61,12 @@ final class FilesStory {
     @Seeds(2)
     void rottenCopiesAreRepaired(long seed) {
         passes(new DisksRot(), seed);
+    }
+
+    @Test
+    @Tag("processes")
+    void aPieceIsContinuedIfItsSourceFindsItsOwnCopyDamaged() {
+        passes(new DisksRot(), 18);
     }
 
     @Seeds(2)

@@ -76,7 +76,7 @@ public record Production(
     }
 
     static String takenOver(NetworkSpec spec) {
-        return "votes again with its validator key; if another copy of the key is still in use, contradicting votes "
+        return "takes over its validator key; if another copy of the key is still in use, contradicting votes "
                 + penalty(spec);
     }
 

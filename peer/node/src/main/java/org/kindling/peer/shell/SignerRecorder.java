@@ -112,7 +112,8 @@ final class SignerRecorder {
 
     private void write(SignerFile record, Path file) {
         try {
-            if (!SignerFile.isWritable(file) && Files.exists(file)) {
+            if (!SignerFile.isWritable(file)
+                    && (Files.exists(file) || files.stream().noneMatch(SignerFile::isWritable))) {
                 throw new IOException("it is read-only");
             }
             record.write(file);

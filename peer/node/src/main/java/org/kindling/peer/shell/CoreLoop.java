@@ -151,12 +151,14 @@ final class CoreLoop {
     }
 
     private void step(Event event) {
+        steppedAt = clock.now();
+        // First, or the core would count the jump as time in which it has listened.
+        clock.takeJump().ifPresent(millis -> step(new Event.ClockJumped(millis)));
         Peer running = peer;
         if (running == null || isStopped) {
             return;
         }
         try {
-            steppedAt = clock.now();
             boolean isSubmission = event instanceof Event.Submitted;
             Step step = isSubmission ? running.submit(steppedAt, submissions) : running.step(steppedAt, event);
             steps.addAndGet(isSubmission ? submissions.size() : 1);
@@ -170,7 +172,6 @@ final class CoreLoop {
         if (done != null) {
             done.tryComplete();
         }
-        clock.takeJump().ifPresent(millis -> mailbox.put(new Event.ClockJumped(millis)));
         setTimer();
     }
 

@@ -11,6 +11,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.kindling.peer.boundary.step.Action;
@@ -31,10 +32,11 @@ final class CoreLoopTest {
     private final Vertx vertx = Vertx.vertx();
     private final Context context = ((VertxInternal) vertx).createEventLoopContext();
     private final List<String> breakdowns = new ArrayList<>();
+    private final AtomicLong wallMillis = new AtomicLong(BIRTH.toEpochMilli());
     private final CoreLoop loop = new CoreLoop(
             context,
             ShellLimits.standard(),
-            new MonotonicClock(BIRTH::toEpochMilli, () -> 0),
+            new MonotonicClock(wallMillis::get, () -> 0),
             new BrokenWorld(),
             this::brokeDown,
             new EventWaits(1_000),
@@ -55,6 +57,15 @@ final class CoreLoopTest {
         Promise<Void> taken = Promise.promise();
         loop.put(new Event.TimerFired(), taken);
         assertThat(taken.future().cause()).isInstanceOf(PeerStopped.class);
+    }
+
+    @Test
+    void theCoreLearnsOfAJumpBeforeItSeesTheNewTime() {
+        wallMillis.addAndGet(120_000);
+
+        loop.start(peer());
+
+        assertThat(breakdowns).containsExactly("ClockJumped: the disk is a figment");
     }
 
     private void brokeDown(Event event, Throwable bug) {

@@ -33,6 +33,7 @@ public final class ClockWatch {
     private long nextUpdateMillis;
     private int linksCompared;
     private boolean isOff;
+    private long behindMillis;
 
     /**
      * @param hasEverAnswered whether a peer has ever answered a dial
@@ -86,8 +87,17 @@ public final class ClockWatch {
                 : offsets.stream().skip(1).min(Comparator.comparing(Math::abs)).orElse(0L);
     }
 
+    /**
+     * How far the local clock is behind the reference clocks, or without those behind all links. Without any link the
+     * last result stays.
+     */
+    public long behindMillis() {
+        return behindMillis;
+    }
+
     /** Handles a change of the local clock, or a suspended machine. */
     public void jumped(long byMillis, long nowMillis, Outbox out) {
+        behindMillis = 0;
         if (byMillis > 0) {
             sessions.established().forEach(session -> session.clockWasSetAhead(byMillis));
         }
@@ -108,6 +118,12 @@ public final class ClockWatch {
         nextUpdateMillis = nowMillis + UPDATE_MILLIS;
         linksCompared = sessions.established().size();
         time.follow();
+        behindMillis = hasReference()
+                ? likelyOffsetMillis()
+                : sessions.established().stream()
+                        .mapToLong(session -> session.clockOffsetMillis() - time.remainingMillis())
+                        .min()
+                        .orElse(behindMillis);
         long offset = offsetMillis();
         boolean wasOff = isOff;
         isOff = Math.abs(offset) > offMillisMax;

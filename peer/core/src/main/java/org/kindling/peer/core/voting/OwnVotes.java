@@ -107,6 +107,9 @@ public final class OwnVotes {
         if (!vote.validator().equals(validator.publicKey())) {
             return;
         }
+        if (isStartUnknown()) {
+            guard.startedAfter(vote.target().slot());
+        }
         boolean wasDetected = hasDoppelganger();
         SigningGuard.Origin origin = guard.onOwnVote(vote);
         if (hasDoppelganger() && !wasDetected) {
@@ -201,6 +204,18 @@ public final class OwnVotes {
 
     public void clockJumped(long nowMillis) {
         clock.jumped(nowMillis);
+        startAgain(nowMillis);
+    }
+
+    private boolean isStartUnknown() {
+        return history.heedsOtherClocks() && clock.isBehind();
+    }
+
+    private void startAgain(long nowMillis) {
+        if (!history.isComplete()) {
+            history.startAgain(nowMillis);
+            guard.startedAfter(history.lastPossible());
+        }
     }
 
     /**
@@ -257,6 +272,9 @@ public final class OwnVotes {
     }
 
     private void updateHistory(long nowMillis) {
+        if (isStartUnknown()) {
+            startAgain(nowMillis);
+        }
         boolean isComplete = history.completes(guard.signed(), !clock.lacksWitness(), nowMillis);
         if (isComplete) {
             guard.closeHistory();

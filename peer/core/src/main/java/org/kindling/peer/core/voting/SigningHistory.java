@@ -31,6 +31,9 @@ import org.kindling.protocol.ledger.Slot;
  *       missing here, and perhaps everywhere.
  * </ul>
  *
+ * <p>The start counts by a right clock: it is no earlier than the last known vote, and is repeated after a jump of the
+ * clock and while other peers show that the clock is behind. Rationale: otherwise old votes pass for new ones.
+ *
  * <p>If nothing but an empty disk in an old network suggests a loss, eight checkpoints with a link are enough, unless a
  * vote of the key appears. Rationale: the validators of a network may be started for the first time long after it was
  * created. Without evidence of a first start this holds only for a key that cannot decide alone, and after the first
@@ -62,8 +65,8 @@ public final class SigningHistory {
     private final NetworkSpec spec;
     private final PublicKey self;
 
-    private final long startMillis;
-    private final Slot start;
+    private long startMillis;
+    private Slot start;
     private Signatures signatures;
     private boolean isComplete;
     private Slot checked;
@@ -95,6 +98,22 @@ public final class SigningHistory {
         this.calm = start;
         this.isComplete =
                 signatures.isWithoutKnownLoss() && (!recovered.lastSigned().equals(LastSigned.NOTHING) || isYoung());
+        if (!isComplete) {
+            this.start = start.orLater(recovered.lastSigned().target());
+        }
+    }
+
+    /** Discards what was seen since the start; only for a history that is not complete. */
+    void startAgain(long nowMillis) {
+        startMillis = nowMillis;
+        calm = spec.slotAt(nowMillis);
+        start = start.orLater(calm);
+        witnessed = Slot.GENESIS;
+    }
+
+    /** Whether the clock of another peer may delay the history; it does not overrule the operator. */
+    boolean heedsOtherClocks() {
+        return !isComplete && signatures != Signatures.ABANDONED;
     }
 
     /** To a clock that is far behind, every network looks young. */

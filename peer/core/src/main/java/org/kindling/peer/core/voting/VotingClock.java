@@ -79,6 +79,11 @@ public final class VotingClock {
         }
     }
 
+    /** Whether the last links have shown that the local clock is far behind, and other votes are needed. */
+    boolean isBehind() {
+        return clock.behindMillis() > isolatedWaitMillis && !isSupermajorityAlone();
+    }
+
     boolean lacksWitness() {
         return witness.isMissing();
     }

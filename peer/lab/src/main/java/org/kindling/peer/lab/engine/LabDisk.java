@@ -72,6 +72,9 @@ public final class LabDisk implements Archive {
     /** What the validator key has signed, as recorded outside this disk. */
     private LastSigned recorded = LastSigned.NOTHING;
 
+    /** What a restored backup knew as signed; its mark holds until the key has signed more. */
+    private @Nullable LastSigned marked;
+
     /** What it means that no signature is on this disk: a first start, unless the keys are copies. */
     private Signatures withoutSignature = Signatures.ON_DISK;
 
@@ -176,6 +179,13 @@ public final class LabDisk implements Archive {
         simulation.faultCounts().count("disk-restored");
     }
 
+    /** Also restores the record beside the wallet, so that only the mark of the backup shows the loss. */
+    public void restoreWithRecord(Backup backup) {
+        restore(backup);
+        recorded = synced.signed;
+        marked = synced.signed;
+    }
+
     /** Replaces the disk of a stopped peer by an empty one; the peer keeps its keys. */
     public void lose() {
         replace(new SyncedContent());
@@ -219,7 +229,7 @@ public final class LabDisk implements Archive {
         if (takeOverAt > 0 && takeOverAt == owner.incarnation()) {
             return Signatures.ABANDONED;
         }
-        if (synced.signed.isBehind(recorded)) {
+        if (synced.signed.isBehind(recorded) || synced.signed.equals(marked)) {
             return Signatures.MISSING;
         }
         return synced.signed.equals(LastSigned.NOTHING) ? withoutSignature : Signatures.ON_DISK;

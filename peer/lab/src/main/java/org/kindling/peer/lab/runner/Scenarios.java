@@ -40,6 +40,7 @@ import org.kindling.peer.lab.scenario.finality.FaultsForMonths;
 import org.kindling.peer.lab.scenario.finality.HollowHeaders;
 import org.kindling.peer.lab.scenario.finality.MajorityAttack;
 import org.kindling.peer.lab.scenario.finality.OperatorsGoOn;
+import org.kindling.peer.lab.scenario.finality.RestoredWithSlowClock;
 import org.kindling.peer.lab.scenario.finality.TwoFinalities;
 import org.kindling.peer.lab.scenario.finality.ValidatorsApartForLong;
 import org.kindling.peer.lab.scenario.finality.ValidatorsDecide;
@@ -146,6 +147,7 @@ public final class Scenarios {
             ValidatorsGone.forADay(),
             new ValidatorsRestart(),
             new ValidatorsLoseDisks(),
+            new RestoredWithSlowClock(),
             ValidatorsLate.bySlowComputation(),
             ValidatorsLate.bySuspension(),
             FaultsAtRandom.byStake(),

@@ -75,6 +75,7 @@ final class ScenarioRunnerTest {
                         "validators-gone-for-a-day",
                         "validators-restart",
                         "validators-lose-disks",
+                        "restored-with-slow-clock",
                         "validators-slow",
                         "validators-silent",
                         "faults-at-random",

@@ -13,6 +13,7 @@ import org.kindling.peer.lab.scenario.finality.FaultsAtRandom;
 import org.kindling.peer.lab.scenario.finality.FaultsForMonths;
 import org.kindling.peer.lab.scenario.finality.HollowHeaders;
 import org.kindling.peer.lab.scenario.finality.OperatorsGoOn;
+import org.kindling.peer.lab.scenario.finality.RestoredWithSlowClock;
 import org.kindling.peer.lab.scenario.finality.TwoFinalities;
 import org.kindling.peer.lab.scenario.finality.ValidatorsDecide;
 import org.kindling.peer.lab.scenario.finality.ValidatorsGone;
@@ -84,6 +85,11 @@ final class ValidatorsStory {
     @Tag("long")
     void validatorsVoteAgainOnNewAndRestoredDisksInAThousandRuns(long seed) {
         ScenarioAssert.passes(new ValidatorsLoseDisks(), seed, 5);
+    }
+
+    @Seeds(15)
+    void aRestoredValidatorSurvivesAClockThatIsBehind(long seed) {
+        ScenarioAssert.passes(new RestoredWithSlowClock(), seed, 4);
     }
 
     @Test

@@ -34,7 +34,7 @@ public final class SigningGuard {
 
     private final PublicKey self;
     private final Slot listensUntil;
-    private final Slot lastBeforeStart;
+    private Slot lastBeforeStart;
     private LastSigned signedBefore;
     private final Deque<Vote.Content> recentOwn = new ArrayDeque<>();
     private LastSigned signed;
@@ -92,6 +92,11 @@ public final class SigningGuard {
         }
         signedBefore = signedBefore.and(vote.content());
         return Origin.FORGOTTEN;
+    }
+
+    /** The clock was behind at the start, so that this key may have signed up to this slot before. */
+    public void startedAfter(Slot slot) {
+        lastBeforeStart = lastBeforeStart.orLater(slot);
     }
 
     /** Excludes all slots before the start, after everything signed for them is known. */

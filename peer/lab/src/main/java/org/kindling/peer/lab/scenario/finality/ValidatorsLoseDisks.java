@@ -133,7 +133,7 @@ public final class ValidatorsLoseDisks extends Scenario {
                 .toList();
     }
 
-    private static boolean doAllVote(ScenarioRun run) {
+    static boolean doAllVote(ScenarioRun run) {
         PeerView.Turnout turnout =
                 run.honest().get(0).view().orElseThrow().turnout(run.honest().size());
         return turnout.votedLately() == 1
@@ -146,7 +146,7 @@ public final class ValidatorsLoseDisks extends Scenario {
                                 .size();
     }
 
-    private static List<String> waits(ScenarioRun run) {
+    static List<String> waits(ScenarioRun run) {
         return validators(run).stream()
                 .map(peer -> {
                     PeerView.OwnValidator own = peer.view().orElseThrow().ownValidator();

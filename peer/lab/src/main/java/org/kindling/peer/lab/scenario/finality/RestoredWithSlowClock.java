@@ -1,0 +1,102 @@
+package org.kindling.peer.lab.scenario.finality;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.SplittableRandom;
+import org.kindling.peer.lab.engine.LabDisk;
+import org.kindling.peer.lab.engine.LabPeer;
+import org.kindling.peer.lab.engine.Simulation;
+import org.kindling.peer.lab.scenario.Scenario;
+import org.kindling.peer.lab.scenario.ScenarioRun;
+import org.kindling.peer.lab.scenario.Slots;
+import org.kindling.peer.lab.scenario.measure.Contradictions;
+import org.kindling.peer.lab.scenario.setup.ConsensusSetup;
+import org.kindling.protocol.ledger.Voting;
+
+/**
+ * After an outage, a validator starts from a backup before its machine has set the clock.
+ *
+ * <p>Rationale: to that validator, the old votes that a stale follower has look as if they were cast since its start.
+ */
+public final class RestoredWithSlowClock extends Scenario {
+    private static final int BEHIND_SLOTS_MIN = 15;
+    private static final int BEHIND_SLOTS_MAX = 120;
+    private static final int PAUSE_SLOTS_MAX = 30;
+    private static final Duration CALM = Duration.ofMinutes(3);
+
+    public RestoredWithSlowClock() {
+        super(
+                "restored-with-slow-clock",
+                4,
+                "A validator starts from a backup with a clock that is behind, and is corrected later; it may sign no contradicting vote, and must vote again without help.");
+    }
+
+    /** The last peer only follows. */
+    @Override
+    public ConsensusSetup consensusSetup(int peers) {
+        return new ConsensusSetup(peers - 1, Slots.MILLIS, Voting.Stall.WAIT);
+    }
+
+    @Override
+    public void execute(ScenarioRun run) {
+        Simulation simulation = run.simulation();
+        SplittableRandom random = simulation.random().stream("faults");
+        Runnable pause = () -> simulation.run(Slots.of(2 + random.nextDouble() * PAUSE_SLOTS_MAX));
+        Contradictions contradictions = new Contradictions();
+        simulation.addListener(contradictions);
+        run.bootstrap(60, 0.05);
+        LabPeer restored = simulation.peers().get(0);
+        LabPeer follower = simulation.peers().get(simulation.peers().size() - 1);
+
+        boolean isFollowerOlder = random.nextBoolean();
+        if (isFollowerOlder) {
+            simulation.crash(follower);
+            pause.run();
+        }
+        LabDisk.Backup backup = restored.disk().backup();
+        pause.run();
+        if (!isFollowerOlder) {
+            simulation.crash(follower);
+            pause.run();
+        }
+        simulation.living().forEach(simulation::crash);
+        restored.disk().restoreWithRecord(backup);
+
+        // If the follower had later blocks and the same wrong clock, nothing would show that they are old.
+        List<LabPeer> slow = isFollowerOlder && random.nextBoolean() ? List.of(restored, follower) : List.of(restored);
+        Duration behind = Slots.of(random.nextInt(BEHIND_SLOTS_MIN, BEHIND_SLOTS_MAX));
+        slow.forEach(peer -> peer.setClockAhead(behind.negated()));
+        simulation.start(follower);
+        simulation.start(restored);
+        pause.run();
+        if (slow.size() == 1 && random.nextInt(3) == 0) {
+            startOthers(simulation);
+            pause.run();
+        }
+        boolean isRestart = random.nextBoolean();
+        slow.forEach(peer -> correct(peer, behind, isRestart));
+        pause.run();
+        startOthers(simulation);
+
+        run.expect(
+                simulation.runUntil(() -> ValidatorsLoseDisks.doAllVote(run), Slots.of(1), CALM),
+                "not all validators vote again: " + ValidatorsLoseDisks.waits(run));
+        run.expectAgreement();
+        run.expect(contradictions.validators().isEmpty(), "contradicting votes of " + contradictions.validators());
+        run.expectFault("disk-restored");
+    }
+
+    private static void correct(LabPeer peer, Duration behind, boolean isRestart) {
+        peer.setClockAhead(Duration.ZERO);
+        if (isRestart) {
+            peer.simulation().crash(peer);
+            peer.simulation().start(peer);
+        } else {
+            peer.wakeAfter(behind);
+        }
+    }
+
+    private static void startOthers(Simulation simulation) {
+        simulation.peers().stream().filter(peer -> !peer.isAlive()).forEach(simulation::start);
+    }
+}

@@ -1,6 +1,7 @@
 package org.kindling.peer.core;
 
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.kindling.peer.boundary.Limits;
 import org.kindling.peer.boundary.step.Outbox;
 import org.kindling.peer.boundary.step.PeerSetup;
@@ -116,7 +117,7 @@ final class Handlers {
         ownTransactions = new OwnTransactionTracker(
                 peer.own, peer.finalHeight, chain, mempool, gossip, peer.storage, operations, out, nowMillis);
 
-        ownVotes = ownVotes(peer, this::keyAt, recovered, nowMillis);
+        ownVotes = ownVotes(peer, this::keyAt, this::mayRun, recovered, nowMillis);
         MemberLedger ledger = ledger(peer);
         carriers = new CarrierHandler(setup, ledger, sessions, out, nowMillis);
         paths = new ValidatorPaths(spec, sessions, carriers, out);
@@ -220,10 +221,26 @@ final class Handlers {
         return carriers.keyAt(link);
     }
 
+    private boolean mayRun(PublicKey validator) {
+        return watch.mayRun(validator);
+    }
+
     private static OwnVotes ownVotes(
-            PeerComponents peer, Function<Session, PublicKey> keyAt, StoredState recovered, long nowMillis) {
+            PeerComponents peer,
+            Function<Session, PublicKey> keyAt,
+            Predicate<PublicKey> mayRun,
+            StoredState recovered,
+            long nowMillis) {
         SigningHistory history = new SigningHistory(
-                peer.setup, recovered, peer.chain, peer.finality, peer.sync, peer.sessions, peer.discovery, nowMillis);
+                peer.setup,
+                recovered,
+                peer.chain,
+                peer.finality,
+                peer.sync,
+                peer.sessions,
+                peer.discovery,
+                mayRun,
+                nowMillis);
         VotingClock votingClock =
                 new VotingClock(peer.setup, peer.chain, peer.clock, peer.witness, keyAt, peer.out, nowMillis);
         return new OwnVotes(

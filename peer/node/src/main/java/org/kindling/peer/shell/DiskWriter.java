@@ -194,7 +194,7 @@ final class DiskWriter {
         }
         for (Action.Persist action : group) {
             for (StoredEntry entry : action.entries()) {
-                // A second signer is also noted while the history is incomplete, and no vote follows.
+                // No vote follows the note of a second signer.
                 if (entry instanceof StoredEntry.ValidatorSigned vote
                         && !vote.signed().hasTwin()) {
                     signatures.accept(vote.signed());

@@ -23,7 +23,7 @@ import org.kindling.protocol.message.ValidatorDistances;
 
 /**
  * Decides the {@link Attendance} from votes and {@link ValidatorPaths}. Votes have the last word, because distances are
- * not signed. The result only informs operators: no block, vote or exclusion depends on it.
+ * not signed. The attendance only informs operators: no block, vote or exclusion depends on it.
  */
 public final class ValidatorWatch {
     /** Time between two checks after news; also the shortest one between two messages to a link. */
@@ -161,6 +161,12 @@ public final class ValidatorWatch {
                 signs.skippedWithPath++;
             }
         }
+    }
+
+    /** False only if the links say that none of them reaches this validator. */
+    public boolean mayRun(PublicKey validator) {
+        long id = ValidatorDistances.idOf(validator);
+        return paths.reaches(id) || !paths.isComplete() || !sought.contains(id);
     }
 
     public Attendance attendance(boolean isCaughtUp, long nowMillis) {

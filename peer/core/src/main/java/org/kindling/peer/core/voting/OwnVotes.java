@@ -107,7 +107,7 @@ public final class OwnVotes {
         if (!vote.validator().equals(validator.publicKey())) {
             return;
         }
-        if (isStartUnknown()) {
+        if (history.mayPrecedeStart(vote.target().slot(), clock.behindMillis())) {
             guard.startedAfter(vote.target().slot());
         }
         boolean wasDetected = hasDoppelganger();
@@ -117,9 +117,7 @@ public final class OwnVotes {
                     validator.publicKey(), vote.target().slot()));
         }
         // A record would pass for a complete history at the next start, also if only later blocks appoint the key.
-        if (origin == SigningGuard.Origin.DOPPELGANGER
-                        && !(isHistoryMissing() && chain.height().isGenesis())
-                || origin == SigningGuard.Origin.FORGOTTEN && history.isComplete()) {
+        if (origin != SigningGuard.Origin.KNOWN && history.isComplete()) {
             persistSigned();
         }
     }
@@ -207,10 +205,6 @@ public final class OwnVotes {
         startAgain(nowMillis);
     }
 
-    private boolean isStartUnknown() {
-        return history.heedsOtherClocks() && clock.isBehind();
-    }
-
     private void startAgain(long nowMillis) {
         if (!history.isComplete()) {
             history.startAgain(nowMillis);
@@ -272,7 +266,7 @@ public final class OwnVotes {
     }
 
     private void updateHistory(long nowMillis) {
-        if (isStartUnknown()) {
+        if (history.heedsOtherClocks() && clock.isBehind()) {
             startAgain(nowMillis);
         }
         boolean isComplete = history.completes(guard.signed(), !clock.lacksWitness(), nowMillis);

@@ -1,6 +1,7 @@
 package org.kindling.peer.core.voting;
 
 import java.util.List;
+import java.util.function.Predicate;
 import org.kindling.peer.boundary.LastSigned;
 import org.kindling.peer.boundary.PeerView.HistoryWait;
 import org.kindling.peer.boundary.step.PeerSetup;
@@ -22,9 +23,9 @@ import org.kindling.protocol.ledger.Slot;
  * <p>A new disk, or one restored from a backup, does not know it. The history is complete again as soon as
  *
  * <ul>
- *   <li>so many validators have voted since the start, for blocks that this peer has, that the others are no
+ *   <li>so many running validators have voted since the start, for blocks that this peer has, that the others are no
  *       supermajority. Rationale: whatever was justified before, one of those who voted took part in it, and the blocks
- *       below its vote contain it;
+ *       below its vote contain it. The vote of one that does not run may be old, and only look new to a wrong clock;
  *   <li>and a checkpoint later than the start is justified, which is later than every source signed before, or eight
  *       checkpoints have passed, in which other peers have sent the earlier votes of this key;
  *   <li>and no source that it is known to have signed is later than the justified checkpoint. Otherwise blocks are
@@ -62,6 +63,7 @@ public final class SigningHistory {
     private final Sync sync;
     private final Sessions sessions;
     private final Discovery discovery;
+    private final Predicate<PublicKey> mayRun;
     private final NetworkSpec spec;
     private final PublicKey self;
 
@@ -75,6 +77,7 @@ public final class SigningHistory {
     /** The latest slot in which this peer lacked a link that it needed, or fetched old blocks. */
     private Slot calm;
 
+    /** @param mayRun false for a validator that no link reaches */
     public SigningHistory(
             PeerSetup setup,
             StoredState recovered,
@@ -83,12 +86,14 @@ public final class SigningHistory {
             Sync sync,
             Sessions sessions,
             Discovery discovery,
+            Predicate<PublicKey> mayRun,
             long nowMillis) {
         this.chain = chain;
         this.finality = finality;
         this.sync = sync;
         this.sessions = sessions;
         this.discovery = discovery;
+        this.mayRun = mayRun;
         this.spec = setup.spec();
         this.self = setup.validator().publicKey();
         this.signatures = recovered.signatures();
@@ -143,6 +148,11 @@ public final class SigningHistory {
         return isComplete ? start : start.plus(spec.voting().checkpointSlots());
     }
 
+    /** Whether a vote for this slot can be from before the start, if the local clock is so far behind. */
+    boolean mayPrecedeStart(Slot target, long behindMillis) {
+        return !isComplete && behindMillis > 0 && !hasPassed(1, spec.slotAt(startMillis + behindMillis), target);
+    }
+
     /** False also for a key that is no validator by the blocks that this peer has so far. */
     boolean isComplete() {
         return isComplete;
@@ -172,7 +182,10 @@ public final class SigningHistory {
         if (!isMissing() || !isTimeTrusted) {
             return false;
         }
-        if (witnessed.equals(Slot.GENESIS) && isWitnessed()) {
+        Hash head = chain.head().block();
+        if (!areEnough(mayRun)) {
+            witnessed = Slot.GENESIS;
+        } else if (witnessed.equals(Slot.GENESIS) && areEnough(mayRun.and(key -> hasVotedSinceStart(key, head)))) {
             witnessed = now;
         }
         isComplete = hasListenedEnough(now) && !lacksSource(known)
@@ -209,11 +222,10 @@ public final class SigningHistory {
                 && (signatures == Signatures.ABANDONED ? arePeersNamed() : !isSupermajorityAlone());
     }
 
-    /** Whether the validators that have not voted since the start, this one included, could decide nothing alone. */
-    private boolean isWitnessed() {
-        Hash head = chain.head().block();
+    /** Whether the validators that are no witnesses, this one included, could decide nothing alone. */
+    private boolean areEnough(Predicate<PublicKey> isWitness) {
         List<PublicKey> silent = voters().keys().stream()
-                .filter(validator -> validator.equals(self) || !hasVotedSinceStart(validator, head))
+                .filter(validator -> validator.equals(self) || !isWitness.test(validator))
                 .toList();
         return !voters().isSupermajority(silent);
     }

@@ -84,6 +84,10 @@ public final class VotingClock {
         return clock.behindMillis() > isolatedWaitMillis && !isSupermajorityAlone();
     }
 
+    long behindMillis() {
+        return clock.behindMillis();
+    }
+
     boolean lacksWitness() {
         return witness.isMissing();
     }

@@ -94,6 +94,12 @@ final class ValidatorsStory {
 
     @Test
     @Tag("processes")
+    void oldVotesAtAFollowerWithTheSameSlowClockCompleteNoHistory() {
+        ScenarioAssert.passes(new RestoredWithSlowClock(), 45, 3);
+    }
+
+    @Test
+    @Tag("processes")
     void theAdvisedTakeOverHelpsWhenAllValidatorsLackTheirHistory() {
         assertThat(ScenarioAssert.passes(new ValidatorsLoseDisks(), 21, 5).figures())
                 .containsKey("takeOvers");

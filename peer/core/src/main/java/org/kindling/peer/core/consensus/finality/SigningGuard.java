@@ -94,9 +94,16 @@ public final class SigningGuard {
         return Origin.FORGOTTEN;
     }
 
-    /** The clock was behind at the start, so that this key may have signed up to this slot before. */
+    /**
+     * The clock was behind at the start, so that this key may have signed up to this slot before. Such votes no longer
+     * show a second signer. Only for a guard that has signed nothing since its start.
+     */
     public void startedAfter(Slot slot) {
         lastBeforeStart = lastBeforeStart.orLater(slot);
+        if (!signedBefore.hasTwin() && !signed.target().isAfter(lastBeforeStart)) {
+            signed = signed.withoutTwin();
+            signedBefore = signed;
+        }
     }
 
     /** Excludes all slots before the start, after everything signed for them is known. */

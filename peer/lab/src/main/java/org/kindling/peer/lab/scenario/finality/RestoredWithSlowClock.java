@@ -19,7 +19,7 @@ import org.kindling.protocol.ledger.Voting;
  * <p>Rationale: to that validator, the old votes that a stale follower has look as if they were cast since its start.
  */
 public final class RestoredWithSlowClock extends Scenario {
-    private static final int BEHIND_SLOTS_MIN = 15;
+    private static final int BEHIND_SLOTS_MIN = 2;
     private static final int BEHIND_SLOTS_MAX = 120;
     private static final int PAUSE_SLOTS_MAX = 30;
     private static final Duration CALM = Duration.ofMinutes(3);
@@ -54,22 +54,33 @@ public final class RestoredWithSlowClock extends Scenario {
             pause.run();
         }
         LabDisk.Backup backup = restored.disk().backup();
+        Duration backedUp = simulation.elapsed();
+        if (random.nextBoolean()) {
+            simulation.crash(restored);
+        }
         pause.run();
         if (!isFollowerOlder) {
             simulation.crash(follower);
-            pause.run();
         }
+        if (!restored.isAlive()) {
+            simulation.start(restored);
+        }
+        pause.run();
         simulation.living().forEach(simulation::crash);
+        OrphanedPayments orphans = new OrphanedPayments(simulation);
+        orphans.noteThoseOf(restored);
         restored.disk().restoreWithRecord(backup);
 
-        // If the follower had later blocks and the same wrong clock, nothing would show that they are old.
-        List<LabPeer> slow = isFollowerOlder && random.nextBoolean() ? List.of(restored, follower) : List.of(restored);
-        Duration behind = Slots.of(random.nextInt(BEHIND_SLOTS_MIN, BEHIND_SLOTS_MAX));
+        List<LabPeer> slow = random.nextBoolean() ? List.of(restored, follower) : List.of(restored);
+        // A machine that is restored as a whole continues at the time of its image.
+        Duration behind = random.nextBoolean()
+                ? simulation.elapsed().minus(backedUp)
+                : Slots.of(random.nextInt(BEHIND_SLOTS_MIN, BEHIND_SLOTS_MAX));
         slow.forEach(peer -> peer.setClockAhead(behind.negated()));
         simulation.start(follower);
         simulation.start(restored);
         pause.run();
-        if (slow.size() == 1 && random.nextInt(3) == 0) {
+        if (random.nextInt(3) == 0) {
             startOthers(simulation);
             pause.run();
         }
@@ -77,10 +88,12 @@ public final class RestoredWithSlowClock extends Scenario {
         slow.forEach(peer -> correct(peer, behind, isRestart));
         pause.run();
         startOthers(simulation);
+        orphans.findDestroyed();
 
         run.expect(
                 simulation.runUntil(() -> ValidatorsLoseDisks.doAllVote(run), Slots.of(1), CALM),
                 "not all validators vote again: " + ValidatorsLoseDisks.waits(run));
+        run.measure("destroyedPayments", orphans.repeatDestroyed());
         run.expectAgreement();
         run.expect(contradictions.validators().isEmpty(), "contradicting votes of " + contradictions.validators());
         run.expectFault("disk-restored");

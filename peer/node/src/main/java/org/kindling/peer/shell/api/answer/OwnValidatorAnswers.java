@@ -17,9 +17,9 @@ final class OwnValidatorAnswers {
                 "stop the other copy for good, then start this peer again with --take-over"),
         CLOCK_OFF("the clock of this machine differs from its neighbours'", "set the clock right"),
         SIGNED_AHEAD(
-                "it has already voted for that time because its clock was wrong",
-                "wait, or stake on another key",
-                "wait, or take the steps that 'kindling status' lists"),
+                "it has already voted for that time, so its clock was ahead then or is behind now",
+                "check the clock, then wait or stake on another key",
+                "check the clock, then wait or take the steps that 'kindling status' lists"),
         GUILTY_VALIDATOR(
                 "its key was proven to have signed two contradicting votes",
                 "half of its stake is lost; withdraw the rest with kindling wallet unstake, then stake on a new key",

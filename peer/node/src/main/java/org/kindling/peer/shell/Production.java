@@ -72,7 +72,8 @@ public record Production(
     /** Logged when another copy of the validator key is in use. */
     static String doppelganger(NetworkSpec spec) {
         return "stopped voting: another process votes with the same validator key, and two votes that contradict each other "
-                + penalty(spec) + ". Stop the other copy for good, then start this peer again with --take-over";
+                + penalty(spec) + ". Stop the other copy for good, then start this peer again with --take-over."
+                + " If there is none, check the clock first";
     }
 
     static String takenOver(NetworkSpec spec) {

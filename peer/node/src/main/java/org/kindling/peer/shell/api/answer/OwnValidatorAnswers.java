@@ -14,7 +14,7 @@ final class OwnValidatorAnswers {
     private enum Obstacle {
         TWIN_VALIDATOR(
                 "another process votes with the same key",
-                "stop the other copy for good, then start this peer again with --take-over"),
+                "stop the other copy for good, then start this peer again with --take-over; if there is none, check the clock first"),
         CLOCK_OFF("the clock of this machine differs from its neighbours'", "set the clock right"),
         SIGNED_AHEAD(
                 "it has already voted for that time, so its clock was ahead then or is behind now",

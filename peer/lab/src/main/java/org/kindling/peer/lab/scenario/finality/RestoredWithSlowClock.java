@@ -41,7 +41,6 @@ public final class RestoredWithSlowClock extends Scenario {
     public void execute(ScenarioRun run) {
         Simulation simulation = run.simulation();
         SplittableRandom random = simulation.random().stream("faults");
-        Runnable pause = () -> simulation.run(Slots.of(2 + random.nextDouble() * PAUSE_SLOTS_MAX));
         Contradictions contradictions = new Contradictions();
         simulation.addListener(contradictions);
         run.bootstrap(60, 0.05);
@@ -51,21 +50,21 @@ public final class RestoredWithSlowClock extends Scenario {
         boolean isFollowerOlder = random.nextBoolean();
         if (isFollowerOlder) {
             simulation.crash(follower);
-            pause.run();
+            pause(simulation, random);
         }
         LabDisk.Backup backup = restored.disk().backup();
         Duration backedUp = simulation.elapsed();
         if (random.nextBoolean()) {
             simulation.crash(restored);
         }
-        pause.run();
+        pause(simulation, random);
         if (!isFollowerOlder) {
             simulation.crash(follower);
         }
         if (!restored.isAlive()) {
             simulation.start(restored);
         }
-        pause.run();
+        pause(simulation, random);
         simulation.living().forEach(simulation::crash);
         OrphanedPayments orphans = new OrphanedPayments(simulation);
         orphans.noteThoseOf(restored);
@@ -79,15 +78,7 @@ public final class RestoredWithSlowClock extends Scenario {
         slow.forEach(peer -> peer.setClockAhead(behind.negated()));
         simulation.start(follower);
         simulation.start(restored);
-        pause.run();
-        if (random.nextInt(3) == 0) {
-            startOthers(simulation);
-            pause.run();
-        }
-        boolean isRestart = random.nextBoolean();
-        slow.forEach(peer -> correct(peer, behind, isRestart));
-        pause.run();
-        startOthers(simulation);
+        correctLater(simulation, random, slow, behind);
         orphans.findDestroyed();
 
         run.expect(
@@ -97,6 +88,24 @@ public final class RestoredWithSlowClock extends Scenario {
         run.expectAgreement();
         run.expect(contradictions.validators().isEmpty(), "contradicting votes of " + contradictions.validators());
         run.expectFault("disk-restored");
+    }
+
+    /** The other validators return before or after that. */
+    private static void correctLater(
+            Simulation simulation, SplittableRandom random, List<LabPeer> slow, Duration behind) {
+        pause(simulation, random);
+        if (random.nextInt(3) == 0) {
+            startOthers(simulation);
+            pause(simulation, random);
+        }
+        boolean isRestart = random.nextBoolean();
+        slow.forEach(peer -> correct(peer, behind, isRestart));
+        pause(simulation, random);
+        startOthers(simulation);
+    }
+
+    private static void pause(Simulation simulation, SplittableRandom random) {
+        simulation.run(Slots.of(2 + random.nextDouble() * PAUSE_SLOTS_MAX));
     }
 
     private static void correct(LabPeer peer, Duration behind, boolean isRestart) {

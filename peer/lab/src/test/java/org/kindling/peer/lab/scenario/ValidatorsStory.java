@@ -116,6 +116,12 @@ final class ValidatorsStory {
 
     @Test
     @Tag("processes")
+    void aPaymentThatWasNeverAcknowledgedIsNotRepeated() {
+        ScenarioAssert.passes(new ValidatorsLoseDisks(), 226, 5);
+    }
+
+    @Test
+    @Tag("processes")
     void aCopyFromSecondsBeforeACrashSignsNothingWithoutALink() {
         ScenarioAssert.passes(new ValidatorsLoseDisks(), 578, 5);
     }

@@ -5,6 +5,8 @@ import java.util.Map;
 import org.kindling.peer.boundary.PeerView;
 import org.kindling.peer.lab.engine.LabPeer;
 import org.kindling.peer.lab.engine.Simulation;
+import org.kindling.peer.lab.scenario.ScenarioRun;
+import org.kindling.peer.lab.scenario.setup.SimulatedPayments;
 import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Transaction;
 
@@ -14,16 +16,20 @@ import org.kindling.protocol.ledger.Transaction;
  */
 final class OrphanedPayments {
     private final Simulation simulation;
+    private final SimulatedPayments payers;
     private final Map<Transaction, LabPeer> orphaned = new LinkedHashMap<>();
     private final Map<Transaction, LabPeer> destroyed = new LinkedHashMap<>();
 
-    OrphanedPayments(Simulation simulation) {
-        this.simulation = simulation;
+    OrphanedPayments(ScenarioRun run) {
+        this.simulation = run.simulation();
+        this.payers = run.paymentLoad();
     }
 
-    /** Before the disk of this peer is replaced. */
+    /** Before the disk of this peer is replaced. A write can survive the crash without being acknowledged. */
     void noteThoseOf(LabPeer peer) {
-        peer.disk().storedState().ownTransactions().forEach(payment -> orphaned.put(payment, peer));
+        peer.disk().storedState().ownTransactions().stream()
+                .filter(payment -> !payers.isPending(payment))
+                .forEach(payment -> orphaned.put(payment, peer));
     }
 
     /** As soon as all peers run again. */

@@ -66,7 +66,7 @@ public final class RestoredWithSlowClock extends Scenario {
         }
         pause(simulation, random);
         simulation.living().forEach(simulation::crash);
-        OrphanedPayments orphans = new OrphanedPayments(simulation);
+        OrphanedPayments orphans = new OrphanedPayments(run);
         orphans.noteThoseOf(restored);
         restored.disk().restoreWithRecord(backup);
 

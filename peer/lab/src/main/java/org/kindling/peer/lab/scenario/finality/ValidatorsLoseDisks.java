@@ -50,7 +50,7 @@ public final class ValidatorsLoseDisks extends Scenario {
         simulation.addListener(contradictions);
         run.bootstrap(40, 0.2);
         int losses = random.nextInt(1, LOSSES_MAX + 1);
-        OrphanedPayments orphans = new OrphanedPayments(simulation);
+        OrphanedPayments orphans = new OrphanedPayments(run);
         boolean needsOperator = false;
         for (int i = 0; i < losses; i++) {
             replaceDisks(run, random, orphans);

@@ -150,6 +150,11 @@ public final class SimulatedPayments implements StepListener {
         }
     }
 
+    /** Whether its payer still waits for the answer. */
+    public boolean isPending(Transaction payment) {
+        return payers.stream().anyMatch(payer -> payment.id().equals(payer.pending));
+    }
+
     /** After a crash the pending payment counts as acknowledged if it reached the disk, and as never sent otherwise. */
     @Override
     public void started(LabPeer peer) {

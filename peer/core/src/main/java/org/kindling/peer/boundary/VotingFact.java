@@ -116,6 +116,19 @@ public sealed interface VotingFact extends Fact {
         }
     }
 
+    /** The corrected clock shows that the votes of the supposed second signer were earlier ones of this validator. */
+    record TwinWithdrawn(PublicKey validator) implements VotingFact {
+        @Override
+        public Level level() {
+            return Level.INFO;
+        }
+
+        @Override
+        public Description description() {
+            return Description.of("twin-withdrawn", Field.of("validator", validator));
+        }
+    }
+
     /**
      * This validator signs nothing until it has learned from other peers what its key has signed, or has learned it.
      */

@@ -1,7 +1,7 @@
 package org.kindling.peer.core;
 
 import java.util.function.Function;
-import java.util.function.Predicate;
+import org.kindling.peer.boundary.Attendance;
 import org.kindling.peer.boundary.Limits;
 import org.kindling.peer.boundary.step.Outbox;
 import org.kindling.peer.boundary.step.PeerSetup;
@@ -117,7 +117,7 @@ final class Handlers {
         ownTransactions = new OwnTransactionTracker(
                 peer.own, peer.finalHeight, chain, mempool, gossip, peer.storage, operations, out, nowMillis);
 
-        ownVotes = ownVotes(peer, this::keyAt, this::mayRun, recovered, nowMillis);
+        ownVotes = ownVotes(peer, this::keyAt, this::stateByPaths, recovered, nowMillis);
         MemberLedger ledger = ledger(peer);
         carriers = new CarrierHandler(setup, ledger, sessions, out, nowMillis);
         paths = new ValidatorPaths(spec, sessions, carriers, out);
@@ -221,14 +221,14 @@ final class Handlers {
         return carriers.keyAt(link);
     }
 
-    private boolean mayRun(PublicKey validator) {
-        return watch.mayRun(validator);
+    private Attendance.State stateByPaths(PublicKey validator) {
+        return watch.stateByPaths(validator);
     }
 
     private static OwnVotes ownVotes(
             PeerComponents peer,
             Function<Session, PublicKey> keyAt,
-            Predicate<PublicKey> mayRun,
+            Function<PublicKey, Attendance.State> stateByPaths,
             StoredState recovered,
             long nowMillis) {
         SigningHistory history = new SigningHistory(
@@ -239,7 +239,7 @@ final class Handlers {
                 peer.sync,
                 peer.sessions,
                 peer.discovery,
-                mayRun,
+                stateByPaths,
                 nowMillis);
         VotingClock votingClock =
                 new VotingClock(peer.setup, peer.chain, peer.clock, peer.witness, keyAt, peer.out, nowMillis);

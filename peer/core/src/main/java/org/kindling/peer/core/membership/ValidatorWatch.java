@@ -163,10 +163,13 @@ public final class ValidatorWatch {
         }
     }
 
-    /** False only if the links say that none of them reaches this validator. */
-    public boolean mayRun(PublicKey validator) {
+    /** What the links say of this validator, whatever votes have arrived. */
+    public Attendance.State stateByPaths(PublicKey validator) {
         long id = ValidatorDistances.idOf(validator);
-        return paths.reaches(id) || !paths.isComplete() || !sought.contains(id);
+        if (paths.reaches(id)) {
+            return Attendance.State.RUNNING;
+        }
+        return paths.isComplete() && sought.contains(id) ? Attendance.State.MISSING : Attendance.State.UNKNOWN;
     }
 
     public Attendance attendance(boolean isCaughtUp, long nowMillis) {

@@ -95,6 +95,13 @@ public final class ClockWatch {
         return behindMillis;
     }
 
+    /** How far the local clock is behind if the latest clock of any link is right. */
+    public long behindMillisMax() {
+        return sessions.established().stream()
+                .mapToLong(session -> session.clockOffsetMillis() - time.remainingMillis())
+                .reduce(behindMillis, Math::max);
+    }
+
     /** Handles a change of the local clock, or a suspended machine. */
     public void jumped(long byMillis, long nowMillis, Outbox out) {
         behindMillis = 0;

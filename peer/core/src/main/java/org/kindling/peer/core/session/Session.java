@@ -99,6 +99,11 @@ public final class Session {
         return hello.seenHost();
     }
 
+    /** The chain tip that the remote end claimed when the link began. */
+    public ChainTip firstTip() {
+        return hello.tip();
+    }
+
     /** The heaviest chain tip that the remote end has claimed. */
     public ChainTip tip() {
         return tip;

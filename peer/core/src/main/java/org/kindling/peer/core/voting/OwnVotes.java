@@ -107,9 +107,8 @@ public final class OwnVotes {
         if (!vote.validator().equals(validator.publicKey())) {
             return;
         }
-        if (history.mayPrecedeStart(vote.target().slot(), clock.behindMillis())) {
-            guard.startedAfter(vote.target().slot());
-        }
+        history.clockIsBehind(clock.behindMillis());
+        explainByClock(vote.target().slot());
         boolean wasDetected = hasDoppelganger();
         SigningGuard.Origin origin = guard.onOwnVote(vote);
         if (hasDoppelganger() && !wasDetected) {
@@ -206,9 +205,23 @@ public final class OwnVotes {
     }
 
     private void startAgain(long nowMillis) {
-        if (!history.isComplete()) {
+        if (history.isOpen()) {
             history.startAgain(nowMillis);
-            guard.startedAfter(history.lastPossible());
+            startedAfter(history.lastPossible());
+        }
+    }
+
+    private void explainByClock(Slot target) {
+        if (history.isOpen() && history.movesStartTo(target, clock.behindMillisMax())) {
+            startedAfter(history.lastPossible());
+        }
+    }
+
+    private void startedAfter(Slot slot) {
+        boolean wasDetected = hasDoppelganger();
+        guard.startedAfter(slot);
+        if (wasDetected && !hasDoppelganger()) {
+            out.report(new VotingFact.TwinWithdrawn(validator.publicKey()));
         }
     }
 
@@ -266,6 +279,10 @@ public final class OwnVotes {
     }
 
     private void updateHistory(long nowMillis) {
+        history.clockIsBehind(clock.behindMillis());
+        if (hasDoppelganger()) {
+            explainByClock(guard.signed().target());
+        }
         if (history.heedsOtherClocks() && clock.isBehind()) {
             startAgain(nowMillis);
         }
@@ -340,6 +357,7 @@ public final class OwnVotes {
     private void persistRecord(Vote.Content content) {
         if (!isWithholding && guard.silence(content).isEmpty()) {
             guard.signs(content);
+            history.signs();
             List<StoredEntry> entries = new ArrayList<>(finality.entriesFor(content.source()));
             entries.add(new StoredEntry.ValidatorSigned(guard.signed()));
             operations.expect(out.persist(entries), new PendingOperation.CastVote(content));

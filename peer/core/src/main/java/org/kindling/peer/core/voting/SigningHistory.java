@@ -1,7 +1,10 @@
 package org.kindling.peer.core.voting;
 
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Predicate;
+import org.kindling.peer.boundary.Attendance;
 import org.kindling.peer.boundary.LastSigned;
 import org.kindling.peer.boundary.PeerView.HistoryWait;
 import org.kindling.peer.boundary.step.PeerSetup;
@@ -9,10 +12,12 @@ import org.kindling.peer.boundary.storage.StoredState;
 import org.kindling.peer.boundary.storage.StoredState.Signatures;
 import org.kindling.peer.core.chain.Chain;
 import org.kindling.peer.core.discovery.Discovery;
+import org.kindling.peer.core.session.Session;
 import org.kindling.peer.core.session.Sessions;
 import org.kindling.peer.core.sync.Sync;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.PublicKey;
+import org.kindling.protocol.ledger.BlockHeader;
 import org.kindling.protocol.ledger.Electorate;
 import org.kindling.protocol.ledger.NetworkSpec;
 import org.kindling.protocol.ledger.Slot;
@@ -25,7 +30,8 @@ import org.kindling.protocol.ledger.Slot;
  * <ul>
  *   <li>so many running validators have voted since the start, for blocks that this peer has, that the others are no
  *       supermajority. Rationale: whatever was justified before, one of those who voted took part in it, and the blocks
- *       below its vote contain it. The vote of one that does not run may be old, and only look new to a wrong clock;
+ *       below its vote contain it. The vote of one that does not run may be old, and only look new to a wrong clock.
+ *       If the links cannot tell whether it runs, its vote must also be later than the blocks that they had stored;
  *   <li>and a checkpoint later than the start is justified, which is later than every source signed before, or eight
  *       checkpoints have passed, in which other peers have sent the earlier votes of this key;
  *   <li>and no source that it is known to have signed is later than the justified checkpoint. Otherwise blocks are
@@ -33,7 +39,8 @@ import org.kindling.protocol.ledger.Slot;
  * </ul>
  *
  * <p>The start counts by a right clock: it is no earlier than the last known vote, and is repeated after a jump of the
- * clock and while other peers show that the clock is behind. Rationale: otherwise old votes pass for new ones.
+ * clock and while other peers show that the clock is behind. Rationale: otherwise old votes pass for new ones. Up to
+ * the first vote, such a correction also shows whether the network was really young.
  *
  * <p>If nothing but an empty disk in an old network suggests a loss, eight checkpoints with a link are enough, unless a
  * vote of the key appears. Rationale: the validators of a network may be started for the first time long after it was
@@ -63,7 +70,7 @@ public final class SigningHistory {
     private final Sync sync;
     private final Sessions sessions;
     private final Discovery discovery;
-    private final Predicate<PublicKey> mayRun;
+    private final Function<PublicKey, Attendance.State> stateByPaths;
     private final NetworkSpec spec;
     private final PublicKey self;
 
@@ -71,13 +78,18 @@ public final class SigningHistory {
     private Slot start;
     private Signatures signatures;
     private boolean isComplete;
+    /** Whether the history is complete only because the network looks young, and no vote is signed yet. */
+    private boolean isPresumed;
+
     private Slot checked;
+    /** The latest slot of a block that a link had when it began, as far as those blocks have arrived. */
+    private Slot storedElsewhere = Slot.GENESIS;
     /** The first slot in which those who had voted left no supermajority; genesis before. */
     private Slot witnessed = Slot.GENESIS;
     /** The latest slot in which this peer lacked a link that it needed, or fetched old blocks. */
     private Slot calm;
 
-    /** @param mayRun false for a validator that no link reaches */
+    /** @param stateByPaths whether a path of links leads to a validator */
     public SigningHistory(
             PeerSetup setup,
             StoredState recovered,
@@ -86,14 +98,14 @@ public final class SigningHistory {
             Sync sync,
             Sessions sessions,
             Discovery discovery,
-            Predicate<PublicKey> mayRun,
+            Function<PublicKey, Attendance.State> stateByPaths,
             long nowMillis) {
         this.chain = chain;
         this.finality = finality;
         this.sync = sync;
         this.sessions = sessions;
         this.discovery = discovery;
-        this.mayRun = mayRun;
+        this.stateByPaths = stateByPaths;
         this.spec = setup.spec();
         this.self = setup.validator().publicKey();
         this.signatures = recovered.signatures();
@@ -103,17 +115,40 @@ public final class SigningHistory {
         this.calm = start;
         this.isComplete =
                 signatures.isWithoutKnownLoss() && (!recovered.lastSigned().equals(LastSigned.NOTHING) || isYoung());
+        this.isPresumed = isComplete && signatures == Signatures.UNKNOWN;
         if (!isComplete) {
             this.start = start.orLater(recovered.lastSigned().target());
         }
     }
 
-    /** Discards what was seen since the start; only for a history that is not complete. */
+    /** Whether a correction of the clock still matters, because no vote relies on the history yet. */
+    boolean isOpen() {
+        return !isComplete || isPresumed;
+    }
+
+    void signs() {
+        isPresumed = false;
+    }
+
+    /** Withdraws the presumption of a first start if the network was not young by a right clock. */
+    void clockIsBehind(long millis) {
+        if (isPresumed && hasPassed(YOUNG_CHECKPOINTS, Slot.GENESIS, spec.slotAt(startMillis + millis))) {
+            endPresumption();
+        }
+    }
+
+    private void endPresumption() {
+        isPresumed = false;
+        isComplete = false;
+    }
+
+    /** Discards what was seen since the start; only while the history {@link #isOpen}. */
     void startAgain(long nowMillis) {
         startMillis = nowMillis;
         calm = spec.slotAt(nowMillis);
         start = start.orLater(calm);
         witnessed = Slot.GENESIS;
+        clockIsBehind(0);
     }
 
     /** Whether the clock of another peer may delay the history; it does not overrule the operator. */
@@ -148,9 +183,24 @@ public final class SigningHistory {
         return isComplete ? start : start.plus(spec.voting().checkpointSlots());
     }
 
-    /** Whether a vote for this slot can be from before the start, if the local clock is so far behind. */
-    boolean mayPrecedeStart(Slot target, long behindMillis) {
-        return !isComplete && behindMillis > 0 && !hasPassed(1, spec.slotAt(startMillis + behindMillis), target);
+    /**
+     * Moves the start behind an own vote that looks later, if it can be an earlier one by a clock that is so far ahead.
+     * Rationale for waiting anew: if that clock is wrong, the votes of a second signer still keep this one silent.
+     *
+     * @return whether the start has moved
+     */
+    boolean movesStartTo(Slot target, long behindMillis) {
+        boolean mayPrecede = isOpen()
+                && behindMillis > 0
+                && target.isAfter(lastPossible())
+                && !hasPassed(1, spec.slotAt(startMillis + behindMillis), target);
+        if (mayPrecede) {
+            endPresumption();
+            start = target;
+            calm = calm.orLater(target);
+            witnessed = Slot.GENESIS;
+        }
+        return mayPrecede;
     }
 
     /** False also for a key that is no validator by the blocks that this peer has so far. */
@@ -182,10 +232,10 @@ public final class SigningHistory {
         if (!isMissing() || !isTimeTrusted) {
             return false;
         }
-        Hash head = chain.head().block();
-        if (!areEnough(mayRun)) {
+        boolean hasStoredBlocks = followStoredBlocks();
+        if (!areEnough(key -> stateByPaths.apply(key) != Attendance.State.MISSING)) {
             witnessed = Slot.GENESIS;
-        } else if (witnessed.equals(Slot.GENESIS) && areEnough(mayRun.and(key -> hasVotedSinceStart(key, head)))) {
+        } else if (witnessed.equals(Slot.GENESIS) && areEnough(key -> isWitness(key, hasStoredBlocks))) {
             witnessed = now;
         }
         isComplete = hasListenedEnough(now) && !lacksSource(known)
@@ -230,10 +280,37 @@ public final class SigningHistory {
         return !voters().isSupermajority(silent);
     }
 
-    private boolean hasVotedSinceStart(PublicKey validator, Hash head) {
+    /** Returns whether this peer has as many blocks as each link had when it began. */
+    private boolean followStoredBlocks() {
+        boolean hasAll = true;
+        for (Session link : sessions.established()) {
+            hasAll &= !link.firstTip().height().isAbove(chain.height());
+            Optional<BlockHeader> header = chain.headerAt(link.firstTip().height());
+            if (header.isPresent()) {
+                storedElsewhere =
+                        storedElsewhere.orLater(spec.slotAt(header.get().timeMillis()));
+            }
+        }
+        return hasAll;
+    }
+
+    private boolean isWitness(PublicKey validator, boolean hasStoredBlocks) {
+        return switch (stateByPaths.apply(validator)) {
+            case RUNNING -> hasVotedAfter(validator, start);
+            case UNKNOWN ->
+                hasStoredBlocks
+                        && hasVotedAfter(
+                                validator,
+                                start.orLater(storedElsewhere.plus(spec.voting().checkpointSlots())));
+            case MISSING -> false;
+        };
+    }
+
+    private boolean hasVotedAfter(PublicKey validator, Slot slot) {
+        Hash head = chain.head().block();
         return finality.book()
                 .latestOf(validator)
-                .filter(vote -> vote.target().slot().isAfter(start))
+                .filter(vote -> vote.target().slot().isAfter(slot))
                 .filter(vote -> chain.checkpoints().isAncestor(vote.target().block(), head))
                 .isPresent();
     }

@@ -88,6 +88,10 @@ public final class VotingClock {
         return clock.behindMillis();
     }
 
+    long behindMillisMax() {
+        return clock.behindMillisMax();
+    }
+
     boolean lacksWitness() {
         return witness.isMissing();
     }

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.kindling.peer.lab.report.RunReport;
 import org.kindling.peer.lab.scenario.finality.BackdatedBranch;
 import org.kindling.peer.lab.scenario.finality.ClockAhead;
@@ -14,6 +16,7 @@ import org.kindling.peer.lab.scenario.finality.FaultsForMonths;
 import org.kindling.peer.lab.scenario.finality.HollowHeaders;
 import org.kindling.peer.lab.scenario.finality.OperatorsGoOn;
 import org.kindling.peer.lab.scenario.finality.RestoredWithSlowClock;
+import org.kindling.peer.lab.scenario.finality.RestoredWithSlowClock.Variant;
 import org.kindling.peer.lab.scenario.finality.TwoFinalities;
 import org.kindling.peer.lab.scenario.finality.ValidatorsDecide;
 import org.kindling.peer.lab.scenario.finality.ValidatorsGone;
@@ -96,6 +99,20 @@ final class ValidatorsStory {
     @Tag("processes")
     void oldVotesAtAFollowerWithTheSameSlowClockCompleteNoHistory() {
         ScenarioAssert.passes(new RestoredWithSlowClock(), 45, 3);
+    }
+
+    /** At 21 and 70, only a minority of the links has the right clock. */
+    @ParameterizedTest
+    @ValueSource(longs = {2, 6, 21, 70})
+    @Tag("processes")
+    void oldVotesAtAFollowerOfAnEarlierReleaseCompleteNoHistory(long seed) {
+        ScenarioAssert.passes(new RestoredWithSlowClock(Variant.EARLIER_RELEASE), seed, 3);
+    }
+
+    @Seeds(3)
+    @Tag("processes")
+    void aSlowClockDoesNotTurnACopiedKeyIntoAFirstStart(long seed) {
+        ScenarioAssert.passes(new RestoredWithSlowClock(Variant.COPIED_KEY), seed, 3);
     }
 
     @Test

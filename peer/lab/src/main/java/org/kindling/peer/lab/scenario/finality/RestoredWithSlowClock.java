@@ -3,9 +3,11 @@ package org.kindling.peer.lab.scenario.finality;
 import java.time.Duration;
 import java.util.List;
 import java.util.SplittableRandom;
+import org.kindling.peer.core.Peer;
 import org.kindling.peer.lab.engine.LabDisk;
 import org.kindling.peer.lab.engine.LabPeer;
 import org.kindling.peer.lab.engine.Simulation;
+import org.kindling.peer.lab.fault.PeerWithoutDistances;
 import org.kindling.peer.lab.scenario.Scenario;
 import org.kindling.peer.lab.scenario.ScenarioRun;
 import org.kindling.peer.lab.scenario.Slots;
@@ -24,11 +26,30 @@ public final class RestoredWithSlowClock extends Scenario {
     private static final int PAUSE_SLOTS_MAX = 30;
     private static final Duration CALM = Duration.ofMinutes(3);
 
+    /** Within the time in which an empty disk is taken for a first start. */
+    private static final int YOUNG_SLOTS_MAX = 20;
+
+    private final Variant variant;
+
+    /** What makes the start harder. */
+    public enum Variant {
+        NONE,
+        /** The follower has the same slow clock, and does not tell which validators run. */
+        EARLIER_RELEASE,
+        /** Only a copy of the key is left, and the clock shows the first slots of the network. */
+        COPIED_KEY
+    }
+
     public RestoredWithSlowClock() {
+        this(Variant.NONE);
+    }
+
+    public RestoredWithSlowClock(Variant variant) {
         super(
                 "restored-with-slow-clock",
                 4,
                 "A validator starts from a backup with a clock that is behind, and is corrected later; it may sign no contradicting vote, and must vote again without help.");
+        this.variant = variant;
     }
 
     /** The last peer only follows. */
@@ -43,6 +64,11 @@ public final class RestoredWithSlowClock extends Scenario {
         SplittableRandom random = simulation.random().stream("faults");
         Contradictions contradictions = new Contradictions();
         simulation.addListener(contradictions);
+        if (variant == Variant.EARLIER_RELEASE) {
+            run.add(
+                    run.participants().newcomer(simulation.peers().size(), trackers(), List.of()),
+                    (setup, stored, now) -> new PeerWithoutDistances(new Peer(setup, stored, now)));
+        }
         run.bootstrap(60, 0.05);
         LabPeer restored = simulation.peers().get(0);
         LabPeer follower = simulation.peers().get(simulation.peers().size() - 1);
@@ -69,12 +95,12 @@ public final class RestoredWithSlowClock extends Scenario {
         OrphanedPayments orphans = new OrphanedPayments(run);
         orphans.noteThoseOf(restored);
         restored.disk().restoreWithRecord(backup);
+        if (variant == Variant.COPIED_KEY) {
+            restored.disk().startFromCopiedKeys();
+        }
 
-        List<LabPeer> slow = random.nextBoolean() ? List.of(restored, follower) : List.of(restored);
-        // A machine that is restored as a whole continues at the time of its image.
-        Duration behind = random.nextBoolean()
-                ? simulation.elapsed().minus(backedUp)
-                : Slots.of(random.nextInt(BEHIND_SLOTS_MIN, BEHIND_SLOTS_MAX));
+        List<LabPeer> slow = isFollowerSlow(random) ? List.of(restored, follower) : List.of(restored);
+        Duration behind = behind(simulation.elapsed(), backedUp, random);
         slow.forEach(peer -> peer.setClockAhead(behind.negated()));
         simulation.start(follower);
         simulation.start(restored);
@@ -88,6 +114,20 @@ public final class RestoredWithSlowClock extends Scenario {
         run.expectAgreement();
         run.expect(contradictions.validators().isEmpty(), "contradicting votes of " + contradictions.validators());
         run.expectFault("disk-restored");
+    }
+
+    private boolean isFollowerSlow(SplittableRandom random) {
+        return variant == Variant.NONE ? random.nextBoolean() : variant == Variant.EARLIER_RELEASE;
+    }
+
+    /** A machine that is restored as a whole continues at the time of its image. */
+    private Duration behind(Duration now, Duration backedUp, SplittableRandom random) {
+        if (variant == Variant.COPIED_KEY) {
+            return now.minus(Slots.of(random.nextInt(YOUNG_SLOTS_MAX)));
+        }
+        return random.nextBoolean()
+                ? now.minus(backedUp)
+                : Slots.of(random.nextInt(BEHIND_SLOTS_MIN, BEHIND_SLOTS_MAX));
     }
 
     /** The other validators return before or after that. */

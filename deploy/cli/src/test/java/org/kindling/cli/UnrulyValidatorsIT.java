@@ -96,6 +96,46 @@ final class UnrulyValidatorsIT {
         }
     }
 
+    /** To both, the votes that the follower has stored look as if they were cast now. */
+    @Test
+    @Tag("interop")
+    void restoredValidatorKeepsItsStakeBesideAFollowerWithTheSameSlowClock() throws Exception {
+        try (NetworkNamespaces namespaces = NetworkNamespaces.apart(3);
+                TestNetwork network = Networks.validators(namespaces, 2, directory, "--slot 1s")) {
+            TestPeer restored = network.peer(2);
+            TestPeer follower = network.peer(3);
+            follower.spawnAsNew();
+            follower.awaitNewFinalBlock();
+            String record = network.validator(2) + ".peer";
+            network.shell("cp " + record + " saved.peer");
+            restored.run("backup ~/saved").ok();
+            Instant saved = Instant.now();
+            long first = follower.finalHeight();
+            Patience.until("the backup is old", () -> follower.finalHeight() >= first + BLOCKS_COUNTED / 4);
+            long stored = follower.finalHeight();
+            follower.kill();
+            Patience.until("the follower is stale", () -> restored.finalHeight() >= stored + BLOCKS_COUNTED / 4);
+            network.running().forEach(TestPeer::kill);
+            restored.loseDisk();
+            network.shell("cp -a saved " + restored.directory() + " && cp saved.peer " + record);
+
+            List<String> slow = ShiftedClock.ahead(Duration.between(Instant.now(), saved));
+            follower.launch(slow, "").ready();
+            restored.launch(slow, "").ready();
+            Patience.until("it has the stored blocks", () -> restored.height() >= stored);
+            Patience.until("no further votes come", () -> restored.story().contains("finality-stalled"));
+            assertThat(restored.story()).doesNotContain("signing-history-complete");
+            network.running().forEach(TestPeer::kill);
+            restored.spawn();
+            network.peer(1).spawn();
+
+            restored.awaitNewFinalBlock();
+            assertThat(network.peer(1).finality().path("validatorCount").asInt())
+                    .isEqualTo(2);
+            assertThat(network.story()).doesNotContain("conflict", "guilty-validator", "twin-validator");
+        }
+    }
+
     @Test
     @Tag("interop")
     void clockDifferencesOfHalfASlotLoseNoBlock() throws Exception {

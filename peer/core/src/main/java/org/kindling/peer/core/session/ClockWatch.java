@@ -95,9 +95,10 @@ public final class ClockWatch {
         return behindMillis;
     }
 
-    /** How far the local clock is behind if the latest clock of any link is right. */
-    public long behindMillisMax() {
+    /** How far the local clock is behind if the latest clock of these links is right; at least {@link #behindMillis}. */
+    public long behindMillisMax(Predicate<Session> counts) {
         return sessions.established().stream()
+                .filter(counts)
                 .mapToLong(session -> session.clockOffsetMillis() - time.remainingMillis())
                 .reduce(behindMillis, Math::max);
     }

@@ -97,7 +97,10 @@ public final class Advice {
             return steps(Kind.CORRECT_CLOCK);
         }
         if (own.hasTwin()) {
-            return steps(Kind.TAKE_OVER);
+            // To a slow clock, the forgotten votes of a restored disk look like those of a second signer.
+            return own.historyWait() == PeerView.HistoryWait.NONE
+                    ? steps(Kind.TAKE_OVER)
+                    : steps(Kind.CORRECT_CLOCK, Kind.TAKE_OVER);
         }
         if (own.silentUntilMillis() > 0) {
             return forTimeAhead(view, own.silentUntilMillis(), nowMillis);

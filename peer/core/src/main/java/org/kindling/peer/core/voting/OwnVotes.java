@@ -212,7 +212,9 @@ public final class OwnVotes {
     }
 
     private void explainByClock(Slot target) {
-        if (history.isOpen() && history.movesStartTo(target, clock.behindMillisMax())) {
+        if (history.isOpen()
+                && history.movesStartTo(
+                        target, history.isAbandoned() ? clock.behindMillis() : clock.behindMillisMax())) {
             startedAfter(history.lastPossible());
         }
     }
@@ -271,7 +273,8 @@ public final class OwnVotes {
         }
         boolean isLate = slot.isAfter(next);
         clock.compare();
-        if (!isLate && isReady && maySign() && clock.isTrusted(nowMillis) && stall.isVoteDue(slot)) {
+        boolean mayVote = maySign() && !history.awaitsFirstLink() && clock.isTrusted(nowMillis);
+        if (!isLate && isReady && mayVote && stall.isVoteDue(slot)) {
             reportSilence();
             content(slot).ifPresent(this::persistRecord);
         }

@@ -126,6 +126,11 @@ public final class SigningHistory {
         return !isComplete || isPresumed;
     }
 
+    /** Rationale: only a link can show that the network is not as young as it looks, and a lone vote is of no use. */
+    boolean awaitsFirstLink() {
+        return isPresumed && needsLink();
+    }
+
     void signs() {
         isPresumed = false;
     }
@@ -153,7 +158,11 @@ public final class SigningHistory {
 
     /** Whether the clock of another peer may delay the history; it does not overrule the operator. */
     boolean heedsOtherClocks() {
-        return !isComplete && signatures != Signatures.ABANDONED;
+        return !isComplete && !isAbandoned();
+    }
+
+    boolean isAbandoned() {
+        return signatures == Signatures.ABANDONED;
     }
 
     /** To a clock that is far behind, every network looks young. */
@@ -235,7 +244,7 @@ public final class SigningHistory {
         boolean hasStoredBlocks = followStoredBlocks();
         if (!areEnough(key -> stateByPaths.apply(key) != Attendance.State.MISSING)) {
             witnessed = Slot.GENESIS;
-        } else if (witnessed.equals(Slot.GENESIS) && areEnough(key -> isWitness(key, hasStoredBlocks))) {
+        } else if (witnessed.equals(Slot.GENESIS) && areEnough(key -> isWitness(key, known, hasStoredBlocks))) {
             witnessed = now;
         }
         isComplete = hasListenedEnough(now) && !lacksSource(known)
@@ -294,14 +303,14 @@ public final class SigningHistory {
         return hasAll;
     }
 
-    private boolean isWitness(PublicKey validator, boolean hasStoredBlocks) {
+    /** A vote beside one of the own key is no witness. Rationale: if a rest follows, a second signer stays unheard. */
+    private boolean isWitness(PublicKey validator, LastSigned known, boolean hasStoredBlocks) {
+        int checkpoint = spec.voting().checkpointSlots();
+        Slot silent = known.hasTwin() ? start : start.orLater(known.target().plus(checkpoint));
         return switch (stateByPaths.apply(validator)) {
-            case RUNNING -> hasVotedAfter(validator, start);
+            case RUNNING -> hasVotedAfter(validator, silent);
             case UNKNOWN ->
-                hasStoredBlocks
-                        && hasVotedAfter(
-                                validator,
-                                start.orLater(storedElsewhere.plus(spec.voting().checkpointSlots())));
+                hasStoredBlocks && hasVotedAfter(validator, silent.orLater(storedElsewhere.plus(checkpoint)));
             case MISSING -> false;
         };
     }

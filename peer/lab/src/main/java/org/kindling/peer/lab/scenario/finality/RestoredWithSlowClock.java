@@ -36,7 +36,7 @@ public final class RestoredWithSlowClock extends Scenario {
         NONE,
         /** The follower has the same slow clock, and does not tell which validators run. */
         EARLIER_RELEASE,
-        /** Only a copy of the key is left, and the clock shows the first slots of the network. */
+        /** Only a copy of the key is left, and the clock shows the first slots of the network; a link may come late. */
         COPIED_KEY
     }
 
@@ -102,8 +102,14 @@ public final class RestoredWithSlowClock extends Scenario {
         List<LabPeer> slow = isFollowerSlow(random) ? List.of(restored, follower) : List.of(restored);
         Duration behind = behind(simulation.elapsed(), backedUp, random);
         slow.forEach(peer -> peer.setClockAhead(behind.negated()));
+        if (variant == Variant.COPIED_KEY && random.nextBoolean()) {
+            simulation.start(restored);
+            pause(simulation, random);
+        }
         simulation.start(follower);
-        simulation.start(restored);
+        if (!restored.isAlive()) {
+            simulation.start(restored);
+        }
         correctLater(simulation, random, slow, behind);
         orphans.findDestroyed();
 

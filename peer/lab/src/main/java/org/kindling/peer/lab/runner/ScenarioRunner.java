@@ -16,12 +16,13 @@ import org.kindling.peer.lab.scenario.Scenario;
 import org.kindling.peer.lab.scenario.ScenarioRun;
 import org.kindling.peer.lab.scenario.setup.HomeShare;
 import org.kindling.protocol.Check;
+import org.kindling.protocol.crypto.SignatureRule;
 
 /**
  * Runs scenarios over ranges of seeds.
  *
- * <p>A run has one thread; several runs execute in parallel, because they share nothing. Results come in the order of
- * the seeds.
+ * <p>A run has one thread; several runs execute in parallel, because they share only verdicts on signatures. Results
+ * come in the order of the seeds.
  */
 public final class ScenarioRunner {
     /** Receives each result as soon as this run and all runs before it are finished. */
@@ -33,6 +34,8 @@ public final class ScenarioRunner {
 
     private static final int LARGE_RUN_PEERS = 500;
     private static final int SHRINKING_RUNS_MAX = 100;
+    /** Rationale: all peers verify the same signatures. */
+    private static final int VERDICTS_MAX = 65_536;
 
     private record Population(int count, HomeShare homes) {}
 
@@ -118,6 +121,7 @@ public final class ScenarioRunner {
     }
 
     private static RunReport attempt(Scenario scenario, long seed, Population peers) {
+        SignatureRule.best().rememberVerdicts(VERDICTS_MAX);
         ScenarioRun run = new ScenarioRun(seed, scenario.founders(peers.count()), scenario, peers.homes());
         try {
             scenario.execute(run);

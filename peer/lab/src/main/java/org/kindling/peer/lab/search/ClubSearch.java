@@ -24,7 +24,7 @@ public final class ClubSearch {
     private static final int BATCH = 256;
 
     /** Rationale: verifying the same signatures at each peer and in each history takes 31 % of a search. */
-    static final int VERDICTS_MAX = 65_536;
+    private static final int VERDICTS_MAX = 65_536;
 
     /** A broken property, and the smallest history that was found to break it. */
     public record Finding(ClubProperty property, String failure, ClubHistory history) {}

@@ -6,7 +6,6 @@ import java.util.SplittableRandom;
 import org.kindling.peer.lab.model.RandomStreams;
 import org.kindling.peer.lab.scenario.Scenario;
 import org.kindling.peer.lab.scenario.ScenarioRun;
-import org.kindling.protocol.crypto.SignatureRule;
 import org.kindling.protocol.ledger.Voting;
 
 /** A history of the search with many events of pledges. Its clubs have their own machines, so the size is ignored. */
@@ -40,7 +39,6 @@ public final class TwoLedgersAtRandom extends Scenario {
 
     @Override
     public void execute(ScenarioRun run) {
-        SignatureRule.best().rememberVerdicts(ClubSearch.VERDICTS_MAX);
         ClubHistory history = history(run.simulation().seed());
         HistoryRun ledgers = new HistoryRun(history);
         HistoryReport report = ledgers.execute();

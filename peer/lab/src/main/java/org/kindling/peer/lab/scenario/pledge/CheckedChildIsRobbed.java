@@ -11,7 +11,6 @@ import org.kindling.peer.lab.scenario.Scenario;
 import org.kindling.peer.lab.scenario.ScenarioRun;
 import org.kindling.peer.lab.scenario.membership.LabClub;
 import org.kindling.protocol.crypto.KeyPair;
-import org.kindling.protocol.crypto.SignatureRule;
 import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Amount;
 import org.kindling.protocol.ledger.Partnership;
@@ -37,7 +36,6 @@ public final class CheckedChildIsRobbed extends Scenario {
 
     @Override
     public void execute(ScenarioRun run) {
-        SignatureRule.best().rememberVerdicts(LedgersDivideLoad.VERDICTS_MAX);
         new Robbery(run).execute();
     }
 

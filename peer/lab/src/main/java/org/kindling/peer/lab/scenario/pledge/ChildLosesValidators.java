@@ -21,7 +21,6 @@ import org.kindling.peer.lab.scenario.rules.LedgerAudit;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.KeyPair;
 import org.kindling.protocol.crypto.PublicKey;
-import org.kindling.protocol.crypto.SignatureRule;
 import org.kindling.protocol.ledger.AccountKeys;
 import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Amount;
@@ -59,7 +58,6 @@ public final class ChildLosesValidators extends Scenario {
 
     @Override
     public void execute(ScenarioRun run) {
-        SignatureRule.best().rememberVerdicts(LedgersDivideLoad.VERDICTS_MAX);
         new Family(run).execute();
     }
 

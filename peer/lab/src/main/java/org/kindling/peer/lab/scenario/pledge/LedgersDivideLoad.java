@@ -13,7 +13,6 @@ import org.kindling.peer.lab.engine.StepListener;
 import org.kindling.peer.lab.scenario.Scenario;
 import org.kindling.peer.lab.scenario.ScenarioRun;
 import org.kindling.protocol.crypto.KeyPair;
-import org.kindling.protocol.crypto.SignatureRule;
 import org.kindling.protocol.internal.Payloads;
 import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Amount;
@@ -29,9 +28,6 @@ import org.kindling.protocol.proof.Evidence;
 
 /** Traffic is what the peer with the first URL of its ledger receives; disk is the size of the blocks. */
 public final class LedgersDivideLoad extends Scenario {
-    /** Rationale: all peers verify the same signatures. */
-    static final int VERDICTS_MAX = 65_536;
-
     private static final int PAYMENTS_A_SECOND = 20;
     private static final int FOREIGN_ONE_IN = 10;
     private static final Duration TICK = Duration.ofMillis(1_000 / PAYMENTS_A_SECOND);
@@ -66,7 +62,6 @@ public final class LedgersDivideLoad extends Scenario {
 
     @Override
     public void execute(ScenarioRun run) {
-        SignatureRule.best().rememberVerdicts(VERDICTS_MAX);
         Load alone = new Federation(run, 1).measure();
         run.measure("paymentsASecondOf1", alone.payments());
         run.measure("trafficBytesASecondOf1", alone.trafficBytes());

@@ -79,12 +79,17 @@ public final class ClockWatch {
         return sessions.established().stream().anyMatch(link);
     }
 
-    /** Estimated offset of other clocks to the local one; with too few clocks to judge, the smallest offset. */
+    /**
+     * Estimated offset of other clocks to the local one; with too few reference clocks to judge, the smallest offset of
+     * any link. Rationale: otherwise one wrong clock silences a validator whose other links are all inbound.
+     */
     public long likelyOffsetMillis() {
-        List<Long> offsets = offsetsMillis();
-        return offsets.size() >= CLOCKS_TO_JUDGE_MIN
+        return offsetsMillis().size() >= CLOCKS_TO_JUDGE_MIN
                 ? offsetMillis()
-                : offsets.stream().skip(1).min(Comparator.comparing(Math::abs)).orElse(0L);
+                : sessions.established().stream()
+                        .map(session -> session.clockOffsetMillis() - time.remainingMillis())
+                        .min(Comparator.comparing(Math::abs))
+                        .orElse(0L);
     }
 
     /**
@@ -93,14 +98,6 @@ public final class ClockWatch {
      */
     public long behindMillis() {
         return behindMillis;
-    }
-
-    /** How far the local clock is behind if the latest clock of these links is right; at least {@link #behindMillis}. */
-    public long behindMillisMax(Predicate<Session> counts) {
-        return sessions.established().stream()
-                .filter(counts)
-                .mapToLong(session -> session.clockOffsetMillis() - time.remainingMillis())
-                .reduce(behindMillis, Math::max);
     }
 
     /** Handles a change of the local clock, or a suspended machine. */

@@ -212,9 +212,7 @@ public final class OwnVotes {
     }
 
     private void explainByClock(Slot target) {
-        if (history.isOpen()
-                && history.movesStartTo(
-                        target, history.isAbandoned() ? clock.behindMillis() : clock.behindMillisMax())) {
+        if (history.movesStartTo(target, clock.behindMillis())) {
             startedAfter(history.lastPossible());
         }
     }

@@ -158,11 +158,7 @@ public final class SigningHistory {
 
     /** Whether the clock of another peer may delay the history; it does not overrule the operator. */
     boolean heedsOtherClocks() {
-        return !isComplete && !isAbandoned();
-    }
-
-    boolean isAbandoned() {
-        return signatures == Signatures.ABANDONED;
+        return !isComplete && signatures != Signatures.ABANDONED;
     }
 
     /** To a clock that is far behind, every network looks young. */
@@ -242,7 +238,7 @@ public final class SigningHistory {
             return false;
         }
         boolean hasStoredBlocks = followStoredBlocks();
-        if (!areEnough(key -> stateByPaths.apply(key) != Attendance.State.MISSING)) {
+        if (!areEnough(key -> stateOf(key, known) != Attendance.State.MISSING)) {
             witnessed = Slot.GENESIS;
         } else if (witnessed.equals(Slot.GENESIS) && areEnough(key -> isWitness(key, known, hasStoredBlocks))) {
             witnessed = now;
@@ -303,11 +299,20 @@ public final class SigningHistory {
         return hasAll;
     }
 
+    /**
+     * Rationale: a complete history puts the alarm of a second signer on disk, where no corrected clock withdraws it.
+     * Only a path to the witnesses shows that their clocks agree with this one.
+     */
+    private Attendance.State stateOf(PublicKey validator, LastSigned known) {
+        Attendance.State state = stateByPaths.apply(validator);
+        return known.hasTwin() && state == Attendance.State.UNKNOWN ? Attendance.State.MISSING : state;
+    }
+
     /** A vote beside one of the own key is no witness. Rationale: if a rest follows, a second signer stays unheard. */
     private boolean isWitness(PublicKey validator, LastSigned known, boolean hasStoredBlocks) {
         int checkpoint = spec.voting().checkpointSlots();
         Slot silent = known.hasTwin() ? start : start.orLater(known.target().plus(checkpoint));
-        return switch (stateByPaths.apply(validator)) {
+        return switch (stateOf(validator, known)) {
             case RUNNING -> hasVotedAfter(validator, silent);
             case UNKNOWN ->
                 hasStoredBlocks && hasVotedAfter(validator, silent.orLater(storedElsewhere.plus(checkpoint)));

@@ -88,12 +88,6 @@ public final class VotingClock {
         return clock.behindMillis();
     }
 
-    /** How far the local clock may be behind by the linked validators, or without those by any link. */
-    long behindMillisMax() {
-        boolean hasVoter = isComparedWithVoter();
-        return clock.behindMillisMax(link -> !hasVoter || isVoter(keyAt.apply(link)));
-    }
-
     boolean lacksWitness() {
         return witness.isMissing();
     }

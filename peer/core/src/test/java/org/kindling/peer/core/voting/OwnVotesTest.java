@@ -82,6 +82,16 @@ final class OwnVotesTest {
     }
 
     @Test
+    void oneOutboundPeerWithAnotherTimeDoesNotOutweighAnInboundOneWithTheSame() {
+        start(validator, CALLER);
+        validator.theirsAheadMillis = -HOUR;
+        validator.linked(LINK);
+
+        assertThat(validator.peer.view().links()).hasSize(2);
+        assertThat(signsWithin(MIN_SLOTS, validator)).isTrue();
+    }
+
+    @Test
     void aDisputedClockStopsVotesAndIsReported() {
         validator.theirsAheadMillis = -HOUR;
 

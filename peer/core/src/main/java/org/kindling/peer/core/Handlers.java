@@ -241,8 +241,8 @@ final class Handlers {
                 peer.discovery,
                 stateByPaths,
                 nowMillis);
-        VotingClock votingClock =
-                new VotingClock(peer.setup, peer.chain, peer.clock, peer.witness, keyAt, peer.out, nowMillis);
+        VotingClock votingClock = new VotingClock(
+                peer.setup, peer.chain, peer.clock, peer.witness, keyAt, stateByPaths, peer.out, nowMillis);
         return new OwnVotes(
                 peer.setup,
                 recovered.lastSigned(),

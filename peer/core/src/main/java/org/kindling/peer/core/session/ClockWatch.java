@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
 import org.kindling.peer.boundary.Fact;
 import org.kindling.peer.boundary.step.Outbox;
@@ -56,6 +57,18 @@ public final class ClockWatch {
         return offsetsMillis().size() > 1;
     }
 
+    /** Whether a single wrong reference clock can decide the {@link #likelyOffsetMillis}. */
+    public boolean hasFewReferences() {
+        return offsetsMillis().size() < CLOCKS_TO_JUDGE_MIN;
+    }
+
+    /** The smallest offset of any link, inbound or outbound; empty without links. */
+    public Optional<Long> smallestOffsetMillis() {
+        return sessions.established().stream()
+                .map(session -> session.clockOffsetMillis() - time.remainingMillis())
+                .min(Comparator.comparing(Math::abs));
+    }
+
     /** Whether the clock of any linked peer, inbound or outbound, agrees with the local one. */
     public boolean isConfirmedByAnyLink() {
         return sessions.established().stream()
@@ -79,17 +92,12 @@ public final class ClockWatch {
         return sessions.established().stream().anyMatch(link);
     }
 
-    /**
-     * Estimated offset of other clocks to the local one; with too few reference clocks to judge, the smallest offset of
-     * any link. Rationale: otherwise one wrong clock silences a validator whose other links are all inbound.
-     */
+    /** Estimated offset of other clocks to the local one; with too few clocks to judge, the smallest offset. */
     public long likelyOffsetMillis() {
-        return offsetsMillis().size() >= CLOCKS_TO_JUDGE_MIN
+        List<Long> offsets = offsetsMillis();
+        return offsets.size() >= CLOCKS_TO_JUDGE_MIN
                 ? offsetMillis()
-                : sessions.established().stream()
-                        .map(session -> session.clockOffsetMillis() - time.remainingMillis())
-                        .min(Comparator.comparing(Math::abs))
-                        .orElse(0L);
+                : offsets.stream().skip(1).min(Comparator.comparing(Math::abs)).orElse(0L);
     }
 
     /**

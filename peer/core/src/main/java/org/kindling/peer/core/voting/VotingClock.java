@@ -1,6 +1,7 @@
 package org.kindling.peer.core.voting;
 
 import java.util.function.Function;
+import org.kindling.peer.boundary.Attendance;
 import org.kindling.peer.boundary.Fact;
 import org.kindling.peer.boundary.step.Outbox;
 import org.kindling.peer.boundary.step.PeerSetup;
@@ -17,6 +18,9 @@ import org.kindling.protocol.ledger.NetworkSpec;
  * clock is right, unless it has a supermajority alone. Rationale: with a clock that is hours ahead it would sign for a
  * future slot, and could not sign again before that time. One inbound peer with the same time is enough to sign, even
  * if it could not be dialled yet: a false confirmation only ends the wait early.
+ *
+ * <p>Inbound peers select themselves, so they outweigh a few reference peers only with a path to another validator.
+ * They dispute the clock only if there is no reference peer and none of them agrees; a vote would then reach no other.
  */
 public final class VotingClock {
     private static final int ISOLATED_INTERVALS = 10;
@@ -25,23 +29,31 @@ public final class VotingClock {
     private final ClockWatch clock;
     private final TimeWitness witness;
     private final Function<Session, PublicKey> keyAt;
+    private final Function<PublicKey, Attendance.State> stateByPaths;
     private final Outbox out;
     private final PublicKey validator;
     private final long isolatedWaitMillis;
     private long isolatedUntilMillis;
     private boolean hasSeenReference;
     private boolean isContradicted;
+    /** Whether only inbound peers have contradicted, so that one of them can also confirm the clock. */
+    private boolean isContradictedByInbound;
 
-    /** @param keyAt the key with which the remote end of a link would vote */
+    /**
+     * @param keyAt the key with which the remote end of a link would vote
+     * @param stateByPaths whether links with agreeing clocks lead to a validator
+     */
     public VotingClock(
             PeerSetup setup,
             Chain chain,
             ClockWatch clock,
             TimeWitness witness,
             Function<Session, PublicKey> keyAt,
+            Function<PublicKey, Attendance.State> stateByPaths,
             Outbox out,
             long nowMillis) {
         this.keyAt = keyAt;
+        this.stateByPaths = stateByPaths;
         this.chain = chain;
         this.clock = clock;
         this.witness = witness;
@@ -65,14 +77,27 @@ public final class VotingClock {
         isolatedUntilMillis = nowMillis + isolatedWaitMillis;
     }
 
-    /** Updates the comparison with other clocks. Without reference peers the last result stays. */
+    /** Updates the comparison with other clocks. A contradiction by reference peers stays after their links end. */
     void compare() {
-        if (!clock.hasReference()) {
-            return;
+        if (clock.hasReference()) {
+            hasSeenReference = true;
+            judge(isConfirmedByValidator() ? 0 : clock.likelyOffsetMillis());
+            isContradictedByInbound = false;
+        } else if (!isContradicted || isContradictedByInbound) {
+            clock.smallestOffsetMillis().ifPresent(this::judge);
+            isContradictedByInbound = isContradicted;
         }
-        hasSeenReference = true;
+    }
+
+    private boolean isConfirmedByValidator() {
+        return clock.hasFewReferences()
+                && clock.isConfirmedByAnyLink()
+                && chain.votesInBlocks().voters().keys().stream()
+                        .anyMatch(key -> !key.equals(validator) && stateByPaths.apply(key) == Attendance.State.RUNNING);
+    }
+
+    private void judge(long offset) {
         boolean wasContradicted = isContradicted;
-        long offset = clock.likelyOffsetMillis();
         isContradicted = Math.abs(offset) > isolatedWaitMillis;
         if (isDisputed() && !wasContradicted && !clock.isOff()) {
             out.report(new Fact.ClockOff(offset));

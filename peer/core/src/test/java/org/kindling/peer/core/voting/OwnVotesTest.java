@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.kindling.peer.core.chain.StakeChainFixture.SLOT_MILLIS;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.kindling.peer.boundary.Direction;
@@ -26,6 +27,8 @@ import org.kindling.protocol.identity.Endpoint;
 import org.kindling.protocol.ledger.NetworkSpec;
 import org.kindling.protocol.ledger.Slot;
 import org.kindling.protocol.ledger.Voting;
+import org.kindling.protocol.message.Message;
+import org.kindling.protocol.message.ValidatorDistances;
 
 /** When one of four validators signs votes. */
 final class OwnVotesTest {
@@ -73,21 +76,37 @@ final class OwnVotesTest {
     }
 
     @Test
-    void anInboundPeerWithAnotherTimeOnlyDelaysVotes() {
+    void anInboundPeerWithAnotherTimeStopsVotesOnlyUntilAnotherAgrees() {
         validator.theirsAheadMillis = -HOUR;
         start(validator, CALLER);
+        assertThat(signsWithin(20, validator)).isFalse();
 
-        assertThat(signsWithin(MIN_SLOTS, validator)).isFalse();
-        assertThat(signsWithin(20, validator)).isTrue();
+        validator.theirsAheadMillis = 0;
+        validator.linked(new LinkId(Direction.INBOUND, 2));
+
+        assertThat(signsWithin(MIN_SLOTS, validator)).isTrue();
     }
 
     @Test
-    void oneOutboundPeerWithAnotherTimeDoesNotOutweighAnInboundOneWithTheSame() {
+    void anInboundFollowerWithTheSameTimeDoesNotOutweighADialledPeer() {
         start(validator, CALLER);
         validator.theirsAheadMillis = -HOUR;
         validator.linked(LINK);
 
         assertThat(validator.peer.view().links()).hasSize(2);
+        assertThat(signsWithin(MIN_SLOTS, validator)).isFalse();
+    }
+
+    @Test
+    void anInboundValidatorWithTheSameTimeOutweighsADialledPeer() {
+        start(validator, CALLER);
+        long second = ValidatorDistances.idOf(BlockFixture.key("second").publicKey());
+        validator.hear(
+                CALLER,
+                new Message.Distances(new ValidatorDistances(ValidatorDistances.UNREACHABLE, Map.of(second, 0))));
+        validator.theirsAheadMillis = -HOUR;
+        validator.linked(LINK);
+
         assertThat(signsWithin(MIN_SLOTS, validator)).isTrue();
     }
 

@@ -36,7 +36,11 @@ final class RemedyAnswers {
                         : "this network has chosen to wait before validators can be excluded: until "
                                 + Instant.ofEpochMilli(remedy.untilMillis() + 999)
                                         .truncatedTo(ChronoUnit.SECONDS);
-            case CORRECT_CLOCK -> "if the clock of this machine is or was wrong, correct it and restart this peer";
+            case CORRECT_CLOCK ->
+                "if the clock of this machine is or was wrong, correct it and restart this peer"
+                        + (view.ownValidator().isClockOff()
+                                ? "; otherwise do that at the peers that are linked to it"
+                                : "");
             case CONFIRM_CLOCK -> "if it is right, confirm it with today's date: kindling confirm date YYYY-MM-DD";
             case LINK ->
                 "if other peers run and are not linked to this one, connect them: kindling peers add HOST:PORT";

@@ -1,6 +1,5 @@
 package org.kindling.peer.core;
 
-import java.util.function.Function;
 import org.kindling.peer.boundary.Attendance;
 import org.kindling.peer.boundary.Limits;
 import org.kindling.peer.boundary.step.Outbox;
@@ -117,7 +116,7 @@ final class Handlers {
         ownTransactions = new OwnTransactionTracker(
                 peer.own, peer.finalHeight, chain, mempool, gossip, peer.storage, operations, out, nowMillis);
 
-        ownVotes = ownVotes(peer, this::keyAt, this::stateByPaths, recovered, nowMillis);
+        ownVotes = ownVotes(peer, recovered, nowMillis);
         MemberLedger ledger = ledger(peer);
         carriers = new CarrierHandler(setup, ledger, sessions, out, nowMillis);
         paths = new ValidatorPaths(spec, sessions, carriers, out);
@@ -225,12 +224,11 @@ final class Handlers {
         return watch.stateByPaths(validator);
     }
 
-    private static OwnVotes ownVotes(
-            PeerComponents peer,
-            Function<Session, PublicKey> keyAt,
-            Function<PublicKey, Attendance.State> stateByPaths,
-            StoredState recovered,
-            long nowMillis) {
+    private boolean isOtherValidator(Session link, PublicKey self) {
+        return paths.isOtherValidatorAt(link.link(), self);
+    }
+
+    private OwnVotes ownVotes(PeerComponents peer, StoredState recovered, long nowMillis) {
         SigningHistory history = new SigningHistory(
                 peer.setup,
                 recovered,
@@ -239,10 +237,17 @@ final class Handlers {
                 peer.sync,
                 peer.sessions,
                 peer.discovery,
-                stateByPaths,
+                this::stateByPaths,
                 nowMillis);
         VotingClock votingClock = new VotingClock(
-                peer.setup, peer.chain, peer.clock, peer.witness, keyAt, stateByPaths, peer.out, nowMillis);
+                peer.setup,
+                peer.chain,
+                peer.clock,
+                peer.witness,
+                this::keyAt,
+                this::isOtherValidator,
+                peer.out,
+                nowMillis);
         return new OwnVotes(
                 peer.setup,
                 recovered.lastSigned(),

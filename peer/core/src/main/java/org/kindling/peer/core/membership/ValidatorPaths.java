@@ -116,6 +116,13 @@ public final class ValidatorPaths {
         return !isOn || !own.toValidators().isEmpty() || !isComplete();
     }
 
+    /** Whether the peer at this link says that it could vote itself, with another key than this one. */
+    public boolean isOtherValidatorAt(LinkId link, PublicKey self) {
+        long id = ValidatorDistances.idOf(self);
+        return told.getOrDefault(link, ValidatorDistances.NONE).toValidators().entrySet().stream()
+                .anyMatch(distance -> distance.getValue() == 0 && distance.getKey() != id);
+    }
+
     boolean hasTellingLink() {
         return !told.isEmpty();
     }

@@ -62,6 +62,16 @@ public final class ClockWatch {
         return offsetsMillis().size() < CLOCKS_TO_JUDGE_MIN;
     }
 
+    /** Whether there are such links, and the clocks of all of them agree with the local one. */
+    public boolean isConfirmedByAll(Predicate<Session> link) {
+        return isComparedWith(link)
+                && sessions.established().stream().filter(link).allMatch(this::agrees);
+    }
+
+    private boolean agrees(Session link) {
+        return Math.abs(link.clockOffsetMillis() - time.remainingMillis()) <= offMillisMax;
+    }
+
     /** The smallest offset of any link, inbound or outbound; empty without links. */
     public Optional<Long> smallestOffsetMillis() {
         return sessions.established().stream()
@@ -71,8 +81,7 @@ public final class ClockWatch {
 
     /** Whether the clock of any linked peer, inbound or outbound, agrees with the local one. */
     public boolean isConfirmedByAnyLink() {
-        return sessions.established().stream()
-                .anyMatch(session -> Math.abs(session.clockOffsetMillis() - time.remainingMillis()) <= offMillisMax);
+        return sessions.established().stream().anyMatch(this::agrees);
     }
 
     /**

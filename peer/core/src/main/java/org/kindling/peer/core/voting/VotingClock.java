@@ -1,7 +1,7 @@
 package org.kindling.peer.core.voting;
 
+import java.util.function.BiPredicate;
 import java.util.function.Function;
-import org.kindling.peer.boundary.Attendance;
 import org.kindling.peer.boundary.Fact;
 import org.kindling.peer.boundary.step.Outbox;
 import org.kindling.peer.boundary.step.PeerSetup;
@@ -19,8 +19,8 @@ import org.kindling.protocol.ledger.NetworkSpec;
  * future slot, and could not sign again before that time. One inbound peer with the same time is enough to sign, even
  * if it could not be dialled yet: a false confirmation only ends the wait early.
  *
- * <p>Inbound peers select themselves, so they outweigh a few reference peers only with a path to another validator.
- * They dispute the clock only if there is no reference peer and none of them agrees; a vote would then reach no other.
+ * <p>A few reference peers do not count if all linked validators agree with the local clock. Inbound peers select
+ * themselves, so they dispute it only if there is no reference peer and none of them agrees.
  */
 public final class VotingClock {
     private static final int ISOLATED_INTERVALS = 10;
@@ -29,7 +29,7 @@ public final class VotingClock {
     private final ClockWatch clock;
     private final TimeWitness witness;
     private final Function<Session, PublicKey> keyAt;
-    private final Function<PublicKey, Attendance.State> stateByPaths;
+    private final BiPredicate<Session, PublicKey> isOtherValidator;
     private final Outbox out;
     private final PublicKey validator;
     private final long isolatedWaitMillis;
@@ -41,7 +41,7 @@ public final class VotingClock {
 
     /**
      * @param keyAt the key with which the remote end of a link would vote
-     * @param stateByPaths whether links with agreeing clocks lead to a validator
+     * @param isOtherValidator whether the remote end says that it could vote, with another key than the given one
      */
     public VotingClock(
             PeerSetup setup,
@@ -49,11 +49,11 @@ public final class VotingClock {
             ClockWatch clock,
             TimeWitness witness,
             Function<Session, PublicKey> keyAt,
-            Function<PublicKey, Attendance.State> stateByPaths,
+            BiPredicate<Session, PublicKey> isOtherValidator,
             Outbox out,
             long nowMillis) {
         this.keyAt = keyAt;
-        this.stateByPaths = stateByPaths;
+        this.isOtherValidator = isOtherValidator;
         this.chain = chain;
         this.clock = clock;
         this.witness = witness;
@@ -81,7 +81,7 @@ public final class VotingClock {
     void compare() {
         if (clock.hasReference()) {
             hasSeenReference = true;
-            judge(isConfirmedByValidator() ? 0 : clock.likelyOffsetMillis());
+            judge(isConfirmedByValidators() ? 0 : clock.likelyOffsetMillis());
             isContradictedByInbound = false;
         } else if (!isContradicted || isContradictedByInbound) {
             clock.smallestOffsetMillis().ifPresent(this::judge);
@@ -89,11 +89,8 @@ public final class VotingClock {
         }
     }
 
-    private boolean isConfirmedByValidator() {
-        return clock.hasFewReferences()
-                && clock.isConfirmedByAnyLink()
-                && chain.votesInBlocks().voters().keys().stream()
-                        .anyMatch(key -> !key.equals(validator) && stateByPaths.apply(key) == Attendance.State.RUNNING);
+    private boolean isConfirmedByValidators() {
+        return clock.hasFewReferences() && clock.isConfirmedByAll(link -> isOtherValidator.test(link, validator));
     }
 
     private void judge(long offset) {

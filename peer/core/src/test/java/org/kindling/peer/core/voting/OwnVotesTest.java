@@ -63,6 +63,13 @@ final class OwnVotesTest {
         return peer.written.stream().anyMatch(StoredEntry.ValidatorSigned.class::isInstance);
     }
 
+    private void callerReachesSecondValidator(int links) {
+        long second = ValidatorDistances.idOf(BlockFixture.key("second").publicKey());
+        validator.hear(
+                CALLER,
+                new Message.Distances(new ValidatorDistances(ValidatorDistances.UNREACHABLE, Map.of(second, links))));
+    }
+
     @Test
     void oneOutboundPeerWithTheSameTimeIsEnough() {
         assertThat(hasSigned(validator)).isTrue();
@@ -90,6 +97,7 @@ final class OwnVotesTest {
     @Test
     void anInboundFollowerWithTheSameTimeDoesNotOutweighADialledPeer() {
         start(validator, CALLER);
+        callerReachesSecondValidator(1);
         validator.theirsAheadMillis = -HOUR;
         validator.linked(LINK);
 
@@ -100,10 +108,7 @@ final class OwnVotesTest {
     @Test
     void anInboundValidatorWithTheSameTimeOutweighsADialledPeer() {
         start(validator, CALLER);
-        long second = ValidatorDistances.idOf(BlockFixture.key("second").publicKey());
-        validator.hear(
-                CALLER,
-                new Message.Distances(new ValidatorDistances(ValidatorDistances.UNREACHABLE, Map.of(second, 0))));
+        callerReachesSecondValidator(0);
         validator.theirsAheadMillis = -HOUR;
         validator.linked(LINK);
 

@@ -102,14 +102,7 @@ public final class RestoredWithSlowClock extends Scenario {
         List<LabPeer> slow = isFollowerSlow(random) ? List.of(restored, follower) : List.of(restored);
         Duration behind = behind(simulation.elapsed(), backedUp, random);
         slow.forEach(peer -> peer.setClockAhead(behind.negated()));
-        if (variant == Variant.COPIED_KEY && random.nextBoolean()) {
-            simulation.start(restored);
-            pause(simulation, random);
-        }
-        simulation.start(follower);
-        if (!restored.isAlive()) {
-            simulation.start(restored);
-        }
+        startBoth(restored, follower, random);
         correctLater(simulation, random, slow, behind);
         orphans.findDestroyed();
 
@@ -120,6 +113,18 @@ public final class RestoredWithSlowClock extends Scenario {
         run.expectAgreement();
         run.expect(contradictions.validators().isEmpty(), "contradicting votes of " + contradictions.validators());
         run.expectFault("disk-restored");
+    }
+
+    private void startBoth(LabPeer restored, LabPeer follower, SplittableRandom random) {
+        Simulation simulation = restored.simulation();
+        if (variant == Variant.COPIED_KEY && random.nextBoolean()) {
+            simulation.start(restored);
+            pause(simulation, random);
+        }
+        simulation.start(follower);
+        if (!restored.isAlive()) {
+            simulation.start(restored);
+        }
     }
 
     private boolean isFollowerSlow(SplittableRandom random) {

@@ -224,8 +224,8 @@ final class Handlers {
         return watch.stateByPaths(validator);
     }
 
-    private boolean isOtherValidator(Session link, PublicKey self) {
-        return paths.isOtherValidatorAt(link.link(), self);
+    private boolean isValidatorAt(Session link, PublicKey key) {
+        return paths.isValidatorAt(link.link(), key);
     }
 
     private OwnVotes ownVotes(PeerComponents peer, StoredState recovered, long nowMillis) {
@@ -245,7 +245,7 @@ final class Handlers {
                 peer.clock,
                 peer.witness,
                 this::keyAt,
-                this::isOtherValidator,
+                this::isValidatorAt,
                 peer.out,
                 nowMillis);
         return new OwnVotes(

@@ -116,11 +116,10 @@ public final class ValidatorPaths {
         return !isOn || !own.toValidators().isEmpty() || !isComplete();
     }
 
-    /** Whether the peer at this link says that it could vote itself, with another key than this one. */
-    public boolean isOtherValidatorAt(LinkId link, PublicKey self) {
-        long id = ValidatorDistances.idOf(self);
-        return told.getOrDefault(link, ValidatorDistances.NONE).toValidators().entrySet().stream()
-                .anyMatch(distance -> distance.getValue() == 0 && distance.getKey() != id);
+    /** Whether the peer at this link says that it could vote itself, with this key. */
+    public boolean isValidatorAt(LinkId link, PublicKey key) {
+        Map<Long, Integer> distances = told.getOrDefault(link, ValidatorDistances.NONE).toValidators();
+        return distances.getOrDefault(ValidatorDistances.idOf(key), ValidatorDistances.UNREACHABLE) == 0;
     }
 
     boolean hasTellingLink() {

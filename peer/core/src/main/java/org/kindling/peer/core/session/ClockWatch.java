@@ -62,13 +62,8 @@ public final class ClockWatch {
         return offsetsMillis().size() < CLOCKS_TO_JUDGE_MIN;
     }
 
-    /** Whether there are such links, and the clocks of all of them agree with the local one. */
-    public boolean isConfirmedByAll(Predicate<Session> link) {
-        return isComparedWith(link)
-                && sessions.established().stream().filter(link).allMatch(this::agrees);
-    }
-
-    private boolean agrees(Session link) {
+    /** Whether the clock at this link agrees with the local one. */
+    public boolean agrees(Session link) {
         return Math.abs(link.clockOffsetMillis() - time.remainingMillis()) <= offMillisMax;
     }
 

@@ -1,7 +1,9 @@
 package org.kindling.peer.core.voting;
 
+import java.util.List;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.kindling.peer.boundary.Fact;
 import org.kindling.peer.boundary.step.Outbox;
 import org.kindling.peer.boundary.step.PeerSetup;
@@ -9,6 +11,7 @@ import org.kindling.peer.core.chain.Chain;
 import org.kindling.peer.core.session.ClockWatch;
 import org.kindling.peer.core.session.Session;
 import org.kindling.protocol.crypto.PublicKey;
+import org.kindling.protocol.ledger.Electorate;
 import org.kindling.protocol.ledger.NetworkSpec;
 
 /**
@@ -19,8 +22,9 @@ import org.kindling.protocol.ledger.NetworkSpec;
  * future slot, and could not sign again before that time. One inbound peer with the same time is enough to sign, even
  * if it could not be dialled yet: a false confirmation only ends the wait early.
  *
- * <p>A few reference peers do not count if all linked validators agree with the local clock. Inbound peers select
- * themselves, so they dispute it only if there is no reference peer and none of them agrees.
+ * <p>A few reference peers, linked or gone, do not count if the linked validators that agree with the local clock
+ * outweigh those that do not. At a tie they count: a silence ends with its cause, but a vote for the future stays.
+ * Inbound peers select themselves, so they dispute the clock only if there is no reference peer and none agrees.
  */
 public final class VotingClock {
     private static final int ISOLATED_INTERVALS = 10;
@@ -29,7 +33,7 @@ public final class VotingClock {
     private final ClockWatch clock;
     private final TimeWitness witness;
     private final Function<Session, PublicKey> keyAt;
-    private final BiPredicate<Session, PublicKey> isOtherValidator;
+    private final BiPredicate<Session, PublicKey> isValidatorAt;
     private final Outbox out;
     private final PublicKey validator;
     private final long isolatedWaitMillis;
@@ -41,7 +45,7 @@ public final class VotingClock {
 
     /**
      * @param keyAt the key with which the remote end of a link would vote
-     * @param isOtherValidator whether the remote end says that it could vote, with another key than the given one
+     * @param isValidatorAt whether the remote end says that it could vote, with the given key
      */
     public VotingClock(
             PeerSetup setup,
@@ -49,11 +53,11 @@ public final class VotingClock {
             ClockWatch clock,
             TimeWitness witness,
             Function<Session, PublicKey> keyAt,
-            BiPredicate<Session, PublicKey> isOtherValidator,
+            BiPredicate<Session, PublicKey> isValidatorAt,
             Outbox out,
             long nowMillis) {
         this.keyAt = keyAt;
-        this.isOtherValidator = isOtherValidator;
+        this.isValidatorAt = isValidatorAt;
         this.chain = chain;
         this.clock = clock;
         this.witness = witness;
@@ -81,16 +85,27 @@ public final class VotingClock {
     void compare() {
         if (clock.hasReference()) {
             hasSeenReference = true;
-            judge(isConfirmedByValidators() ? 0 : clock.likelyOffsetMillis());
+            long offset = clock.likelyOffsetMillis();
+            judge(Math.abs(offset) > isolatedWaitMillis && isConfirmedByValidators() ? 0 : offset);
             isContradictedByInbound = false;
-        } else if (!isContradicted || isContradictedByInbound) {
+        } else if (!isContradicted || isContradictedByInbound || isConfirmedByValidators()) {
             clock.smallestOffsetMillis().ifPresent(this::judge);
             isContradictedByInbound = isContradicted;
         }
     }
 
     private boolean isConfirmedByValidators() {
-        return clock.hasFewReferences() && clock.isConfirmedByAll(link -> isOtherValidator.test(link, validator));
+        return clock.hasFewReferences() && weightAt(clock::agrees) > weightAt(link -> !clock.agrees(link));
+    }
+
+    /** The weight of the other validators at such links; during a change, by the set in which they have more. */
+    private long weightAt(Predicate<Session> links) {
+        Electorate voters = chain.votesInBlocks().voters();
+        List<PublicKey> linked = voters.keys().stream()
+                .filter(key -> !key.equals(validator))
+                .filter(key -> clock.isComparedWith(links.and(link -> isValidatorAt.test(link, key))))
+                .toList();
+        return Math.max(voters.now().weightOf(linked), voters.before().weightOf(linked));
     }
 
     private void judge(long offset) {

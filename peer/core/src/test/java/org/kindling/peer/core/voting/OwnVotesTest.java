@@ -63,11 +63,10 @@ final class OwnVotesTest {
         return peer.written.stream().anyMatch(StoredEntry.ValidatorSigned.class::isInstance);
     }
 
-    private void callerReachesSecondValidator(int links) {
-        long second = ValidatorDistances.idOf(BlockFixture.key("second").publicKey());
+    private void reaches(LinkId link, String name, int links) {
+        long id = ValidatorDistances.idOf(BlockFixture.key(name).publicKey());
         validator.hear(
-                CALLER,
-                new Message.Distances(new ValidatorDistances(ValidatorDistances.UNREACHABLE, Map.of(second, links))));
+                link, new Message.Distances(new ValidatorDistances(ValidatorDistances.UNREACHABLE, Map.of(id, links))));
     }
 
     @Test
@@ -97,7 +96,7 @@ final class OwnVotesTest {
     @Test
     void anInboundFollowerWithTheSameTimeDoesNotOutweighADialledPeer() {
         start(validator, CALLER);
-        callerReachesSecondValidator(1);
+        reaches(CALLER, "second", 1);
         validator.theirsAheadMillis = -HOUR;
         validator.linked(LINK);
 
@@ -108,11 +107,46 @@ final class OwnVotesTest {
     @Test
     void anInboundValidatorWithTheSameTimeOutweighsADialledPeer() {
         start(validator, CALLER);
-        callerReachesSecondValidator(0);
+        reaches(CALLER, "second", 0);
         validator.theirsAheadMillis = -HOUR;
         validator.linked(LINK);
 
         assertThat(signsWithin(MIN_SLOTS, validator)).isTrue();
+    }
+
+    @Test
+    void theHeavierOfTheLinkedValidatorsDecideAboutTheClock() {
+        start(validator, CALLER);
+        reaches(CALLER, "second", 0);
+        validator.theirsAheadMillis = HOUR;
+        validator.linked(LINK);
+        reaches(LINK, "fourth", 0);
+        assertThat(signsWithin(MIN_SLOTS, validator)).as("a vote at a tie").isFalse();
+
+        validator.theirsAheadMillis = 0;
+        LinkId another = new LinkId(Direction.INBOUND, 2);
+        validator.linked(another);
+        reaches(another, "third", 0);
+
+        assertThat(signsWithin(MIN_SLOTS, validator)).isTrue();
+        assertThat(validator.peer.view().links()).hasSize(3);
+    }
+
+    @Test
+    void anInboundValidatorButNoFollowerEndsTheDisputeOfADialledPeerThatHasLeft() {
+        validator.theirsAheadMillis = HOUR;
+        start(validator, LINK);
+        assertThat(signsWithin(MIN_SLOTS, validator)).isFalse();
+        validator.step(new Event.Disconnected(LINK, "the cable"));
+        validator.theirsAheadMillis = 0;
+        validator.linked(CALLER);
+        reaches(CALLER, "second", 1);
+        assertThat(signsWithin(MIN_SLOTS, validator)).as("a vote beside a follower").isFalse();
+
+        reaches(CALLER, "second", 0);
+
+        assertThat(signsWithin(MIN_SLOTS, validator)).isTrue();
+        assertThat(validator.peer.view().ownValidator().isClockOff()).isFalse();
     }
 
     @Test

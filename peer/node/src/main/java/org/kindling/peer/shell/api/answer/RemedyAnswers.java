@@ -39,7 +39,7 @@ final class RemedyAnswers {
             case CORRECT_CLOCK ->
                 "if the clock of this machine is or was wrong, correct it and restart this peer"
                         + (view.ownValidator().isClockOff()
-                                ? "; otherwise do that at the peers that are linked to it"
+                                ? "; otherwise do that at the peers that are linked to it, or restart this peer if they are right"
                                 : "");
             case CONFIRM_CLOCK -> "if it is right, confirm it with today's date: kindling confirm date YYYY-MM-DD";
             case LINK ->

@@ -118,7 +118,8 @@ public final class ValidatorPaths {
 
     /** Whether the peer at this link says that it could vote itself, with this key. */
     public boolean isValidatorAt(LinkId link, PublicKey key) {
-        Map<Long, Integer> distances = told.getOrDefault(link, ValidatorDistances.NONE).toValidators();
+        Map<Long, Integer> distances =
+                told.getOrDefault(link, ValidatorDistances.NONE).toValidators();
         return distances.getOrDefault(ValidatorDistances.idOf(key), ValidatorDistances.UNREACHABLE) == 0;
     }
 

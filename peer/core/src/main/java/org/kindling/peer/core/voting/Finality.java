@@ -56,6 +56,7 @@ public final class Finality {
     private final Chain chain;
     private final PersistedFinality persisted;
     private final VoteBook book;
+    private final FutureVotes future;
     private final VotingRules rules;
 
     /** The latest checkpoint justified by blocks, on any branch that contains the final one. */
@@ -88,6 +89,7 @@ public final class Finality {
         this.justified = known.justified();
         this.certified = lastFinal.orLater(justified);
         this.book = new VoteBook(rules, lastFinal.slot());
+        this.future = new FutureVotes(rules, lastFinal.slot());
         Optional<Certificate> proof = saved.flatMap(LastFinal::proof);
         this.certificate = proof.filter(votes -> rules.makesFinal(votes.content()))
                 .or(() -> lastFinal.slot().isAfter(Slot.GENESIS)
@@ -143,6 +145,10 @@ public final class Finality {
 
     public VoteBook book() {
         return book;
+    }
+
+    FutureVotes future() {
+        return future;
     }
 
     /** The part of this state that has been reported to users. */
@@ -355,8 +361,8 @@ public final class Finality {
     }
 
     /**
-     * Sends the initial state to a new link: the latest certificate, the votes for the latest two checkpoints, and the
-     * last vote of each validator that has not voted since.
+     * Sends the initial state to a new link: the latest certificate, the votes for the latest two checkpoints, the
+     * last vote of each validator that has not voted since, and the {@link FutureVotes}.
      *
      * <p>Rationale: the remote end may be such a validator, on a disk that does not know what it has signed.
      */
@@ -369,6 +375,7 @@ public final class Finality {
                     .filter(vote -> vote.target().slot().value() <= oldest)
                     .ifPresent(latest::add);
         }
+        latest.addAll(future.of(chain.votesInBlocks().voters()));
         for (int from = 0; from < latest.size(); from += BlockVotes.CAST_MAX) {
             int to = Math.min(latest.size(), from + BlockVotes.CAST_MAX);
             out.send(link, new Message.Votes(latest.subList(from, to)));
@@ -390,7 +397,9 @@ public final class Finality {
     /** Advances the vote book to this time; called before each event is handled. */
     public void advanceTo(long nowMillis) {
         if (spec.voting().isOn()) {
-            book.reach(spec.slotAt(nowMillis));
+            Slot now = spec.slotAt(nowMillis);
+            book.reach(now);
+            future.reach(now);
         }
     }
 

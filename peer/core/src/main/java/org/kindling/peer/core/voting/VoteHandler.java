@@ -78,7 +78,8 @@ public final class VoteHandler {
         if (ownVotes.isNews(vote) && !inCheck.contains(vote)) {
             return true;
         }
-        return finality.book().isInTime(vote.target().slot())
+        return (finality.book().isInTime(vote.target().slot())
+                        || finality.future().isNews(vote))
                 && !inCheck.contains(vote)
                 && !finality.book().contains(vote)
                 && !early.contains(vote)
@@ -91,8 +92,7 @@ public final class VoteHandler {
         operation.votes().forEach(inCheck::remove);
         List<Vote> newVotes = new ArrayList<>();
         for (Vote vote : outcome.trulySigned()) {
-            ownVotes.received(vote);
-            if (count(vote, changes)) {
+            if (take(vote, changes)) {
                 newVotes.add(vote);
             }
         }
@@ -101,6 +101,15 @@ public final class VoteHandler {
         }
         boolean isForged = outcome.trulySigned().size() < operation.votes().size();
         return isForged ? Optional.of(Fault.VOTE_FORGED) : Optional.empty();
+    }
+
+    /** @return whether the vote is worth relaying */
+    private boolean take(Vote vote, List<ChainChange> changes) {
+        if (finality.future().isTooEarly(vote) && !ownVotes.isNews(vote)) {
+            return finality.future().add(vote);
+        }
+        ownVotes.received(vote);
+        return count(vote, changes);
     }
 
     /** Counts and publishes an own vote whose record is on disk. */

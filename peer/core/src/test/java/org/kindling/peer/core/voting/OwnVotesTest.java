@@ -141,7 +141,9 @@ final class OwnVotesTest {
         validator.theirsAheadMillis = 0;
         validator.linked(CALLER);
         reaches(CALLER, "second", 1);
-        assertThat(signsWithin(MIN_SLOTS, validator)).as("a vote beside a follower").isFalse();
+        assertThat(signsWithin(MIN_SLOTS, validator))
+                .as("a vote beside a follower")
+                .isFalse();
 
         reaches(CALLER, "second", 0);
 

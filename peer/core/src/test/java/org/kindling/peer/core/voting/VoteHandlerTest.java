@@ -161,16 +161,32 @@ final class VoteHandlerTest {
     }
 
     @Test
-    void aVoteForAFarFutureSlotIsNeitherCountedNorRelayed() {
+    void votesForFarFutureSlotsDoNotCountAndOneASlotIsRelayed() {
         LinkId other = one.linked(2);
+        Vote first = content(5_000, chain.chain().head().block()).sign(VOTER);
 
-        send(content(5_000, chain.chain().head().block()).sign(VOTER));
+        send(first, content(5_002, chain.chain().head().block()).sign(VOTER));
         one.serve();
         one.pass(BATCH_MILLIS);
 
         assertThat(backing()).isZero();
-        assertThat(one.sent(other, Message.Votes.class)).isEmpty();
+        assertThat(one.sent(other, Message.Votes.class)).containsExactly(new Message.Votes(List.of(first)));
         assertThat(one.links()).isEqualTo(2);
+    }
+
+    @Test
+    void aNewLinkIsToldTheLatestFutureVoteOfAValidator() {
+        Vote latest = content(5_002, chain.chain().head().block()).sign(VOTER);
+        send(latest, content(5_000, chain.chain().head().block()).sign(VOTER));
+        one.serve();
+        one.pass(BATCH_MILLIS);
+
+        LinkId other = PeerFixture.inbound(2);
+        one.connect(other);
+        one.hear(other, one.hello(other));
+        one.serve();
+
+        assertThat(one.sent(other, Message.Votes.class)).containsExactly(new Message.Votes(List.of(latest)));
     }
 
     /** Also for a block that arrives later. */

@@ -40,6 +40,7 @@ import org.kindling.peer.lab.scenario.finality.FaultsForMonths;
 import org.kindling.peer.lab.scenario.finality.HollowHeaders;
 import org.kindling.peer.lab.scenario.finality.MajorityAttack;
 import org.kindling.peer.lab.scenario.finality.OperatorsGoOn;
+import org.kindling.peer.lab.scenario.finality.RestoredAfterFastClock;
 import org.kindling.peer.lab.scenario.finality.RestoredWithSlowClock;
 import org.kindling.peer.lab.scenario.finality.TwoFinalities;
 import org.kindling.peer.lab.scenario.finality.ValidatorsApartForLong;
@@ -148,6 +149,7 @@ public final class Scenarios {
             new ValidatorsRestart(),
             new ValidatorsLoseDisks(),
             new RestoredWithSlowClock(),
+            new RestoredAfterFastClock(),
             ValidatorsLate.bySlowComputation(),
             ValidatorsLate.bySuspension(),
             FaultsAtRandom.byStake(),

@@ -76,6 +76,7 @@ final class ScenarioRunnerTest {
                         "validators-restart",
                         "validators-lose-disks",
                         "restored-with-slow-clock",
+                        "restored-after-fast-clock",
                         "validators-slow",
                         "validators-silent",
                         "faults-at-random",

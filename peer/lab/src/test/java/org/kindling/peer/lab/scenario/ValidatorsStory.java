@@ -15,6 +15,7 @@ import org.kindling.peer.lab.scenario.finality.FaultsAtRandom;
 import org.kindling.peer.lab.scenario.finality.FaultsForMonths;
 import org.kindling.peer.lab.scenario.finality.HollowHeaders;
 import org.kindling.peer.lab.scenario.finality.OperatorsGoOn;
+import org.kindling.peer.lab.scenario.finality.RestoredAfterFastClock;
 import org.kindling.peer.lab.scenario.finality.RestoredWithSlowClock;
 import org.kindling.peer.lab.scenario.finality.RestoredWithSlowClock.Variant;
 import org.kindling.peer.lab.scenario.finality.TwoFinalities;
@@ -113,6 +114,11 @@ final class ValidatorsStory {
     @Tag("processes")
     void aSlowClockDoesNotTurnACopiedKeyIntoAFirstStart(long seed) {
         ScenarioAssert.passes(new RestoredWithSlowClock(Variant.COPIED_KEY), seed, 3);
+    }
+
+    @Seeds(4)
+    void aRestoredValidatorLearnsWhatItHasSignedForTheFuture(long seed) {
+        ScenarioAssert.passes(new RestoredAfterFastClock(), seed, 5);
     }
 
     @Test

@@ -79,7 +79,7 @@ public final class ValidatorsLoseDisks extends Scenario {
                 .toList();
     }
 
-    private static void takeOver(ScenarioRun run, LabPeer peer) {
+    static void takeOver(ScenarioRun run, LabPeer peer) {
         List<Remedy> advice = peer.view().orElseThrow().remedies();
         run.expect(advice.contains(Remedy.of(Remedy.Kind.TAKE_OVER)), peer + " advises no take-over: " + advice);
         run.simulation().crash(peer);

@@ -103,13 +103,19 @@ public final class VoteHandler {
         return isForged ? Optional.of(Fault.VOTE_FORGED) : Optional.empty();
     }
 
-    /** @return whether the vote is worth relaying */
+    /**
+     * A vote for the future proves no guilt here. Rationale: it may reach a restored validator after that has voted
+     * again, which would then convict itself.
+     *
+     * @return whether the vote is worth relaying
+     */
     private boolean take(Vote vote, List<ChainChange> changes) {
-        if (finality.future().isTooEarly(vote) && !ownVotes.isNews(vote)) {
+        boolean isTooEarly = finality.future().isTooEarly(vote);
+        if (isTooEarly && !ownVotes.isNews(vote)) {
             return finality.future().add(vote);
         }
         ownVotes.received(vote);
-        return count(vote, changes);
+        return !isTooEarly && count(vote, changes);
     }
 
     /** Counts and publishes an own vote whose record is on disk. */

@@ -1,16 +1,23 @@
 package org.kindling.cli.member;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Duration;
+import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.kindling.cli.TestNetwork;
 import org.kindling.cli.option.CapsuleArgument;
+import org.kindling.peer.boundary.LastSigned;
+import org.kindling.peer.boundary.storage.StoredEntry;
+import org.kindling.peer.shell.disk.store.PeerFiles;
+import org.kindling.peer.shell.disk.store.Store;
 import org.kindling.tracker.Patience;
 
 /** A validator key runs in a directory that does not know all of its signatures, and no other peer can tell them. */
@@ -45,6 +52,30 @@ final class TakeOverIT {
             club.peer("copy").stop();
             club.peer("copy").start(KEY);
             club.peer("copy").awaitNewFinalBlock();
+        }
+    }
+
+    @Test
+    void aTakeOverOutlastsARestartBeforeTheNextVote() throws IOException {
+        try (TestNetwork club = club()) {
+            club.me().awaitNewFinalBlock();
+            club.me().stop();
+            try (PeerFiles files = PeerFiles.open(directory.resolve("me"), report -> {});
+                    Store store = files.store(club.spec(), Runnable::run)) {
+                LastSigned signed = store.storedState().lastSigned();
+                LastSigned ahead =
+                        new LastSigned(signed.source(), signed.target().plus(100_000), true);
+                store.persist(List.of(new StoredEntry.ValidatorSigned(ahead)));
+            }
+            club.me().start(KEY);
+            assertThat(club.me().status().toString()).contains("twin-validator");
+            club.me().stop();
+
+            club.me().start(KEY + " --take-over");
+            club.me().stop();
+            club.me().start(KEY);
+
+            assertThat(club.me().status().toString()).contains("signed-ahead").doesNotContain("twin-validator");
         }
     }
 

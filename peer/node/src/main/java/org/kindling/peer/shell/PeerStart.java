@@ -21,6 +21,7 @@ import org.kindling.files.ShellQuoting;
 import org.kindling.peer.boundary.LastSigned;
 import org.kindling.peer.boundary.PeerView;
 import org.kindling.peer.boundary.step.PeerSetup;
+import org.kindling.peer.boundary.storage.StoredEntry;
 import org.kindling.peer.boundary.storage.StoredState;
 import org.kindling.peer.boundary.storage.StoredState.Signatures;
 import org.kindling.peer.core.Peer;
@@ -239,7 +240,12 @@ record PeerStart(Facilities facilities, PeerOptions options, List<PeerService> s
                         now);
             }
         }
-        return new Restored(core, absentKey(openDirectory, core.view()));
+        Optional<AbsentKey> absent = absentKey(openDirectory, core.view());
+        if (options.production().isTakingOver() && recovered.signatures() == Signatures.ON_DISK) {
+            // The next vote would clear the alarm of a second signer too, but a rest or a pause can delay it for days.
+            openDirectory.store().persist(List.of(new StoredEntry.ValidatorSigned(recovered.lastSigned())));
+        }
+        return new Restored(core, absent);
     }
 
     /**

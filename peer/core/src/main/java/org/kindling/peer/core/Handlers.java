@@ -138,7 +138,7 @@ final class Handlers {
                 new HandshakeHandler(setup, links, admission, sessions, discovery, peer.ownRecord, chain, records, out);
 
         certificates = new CertificateHandler(spec, chain, finality, sessions, sync, operations, out);
-        votes = new VoteHandler(chain, finality, gossip, ownVotes, certificates, operations, out);
+        votes = new VoteHandler(chain, finality, sessions, gossip, ownVotes, certificates, operations, out);
 
         maintenance = new ChainMaintenance(chain, peer.finalHeight, peer.storage, operations, out);
         importer = importer(peer);

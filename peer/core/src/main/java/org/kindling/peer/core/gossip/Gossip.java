@@ -6,6 +6,7 @@ import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
@@ -472,6 +473,11 @@ public final class Gossip {
         newVotes.forEach(vote -> mesh.noteVoteSource(vote.validator(), from));
         newVotes.forEach(shortForms::remember);
         votes.add(from, newVotes);
+    }
+
+    /** Keeps a vote that waits to be relayed from all other links, also from new ones. */
+    public void relayOnlyTo(Set<LinkId> links, Vote waiting) {
+        votes.restrict(waiting, links);
     }
 
     /** Notes that a link has these votes, so that they are not sent to it. */

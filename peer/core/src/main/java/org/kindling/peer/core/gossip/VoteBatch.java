@@ -25,12 +25,19 @@ final class VoteBatch {
     /** Links that have the vote, by vote. */
     private final Map<Vote, Set<LinkId>> waiting = new LinkedHashMap<>();
 
+    /** The only links that may get the vote, for the few waiting ones that are not for all. */
+    private final Map<Vote, Set<LinkId>> restricted = new LinkedHashMap<>();
+
     private long dueMillis = Long.MAX_VALUE;
 
     /** Adds new votes received from this link. */
     void add(LinkId from, List<Vote> votes) {
         votes.forEach(vote ->
                 waiting.computeIfAbsent(vote, any -> new LinkedHashSet<>()).add(from));
+    }
+
+    void restrict(Vote vote, Set<LinkId> links) {
+        restricted.put(vote, links);
     }
 
     /** Notes that this link has these votes. */
@@ -60,13 +67,14 @@ final class VoteBatch {
     void send(List<GossipLink> members, Outbox out) {
         members.forEach(member -> relay(member, out));
         waiting.clear();
+        restricted.clear();
         dueMillis = Long.MAX_VALUE;
     }
 
     private void relay(GossipLink to, Outbox out) {
         List<Vote> missing = new ArrayList<>();
         waiting.forEach((vote, holders) -> {
-            if (!holders.contains(to.link())) {
+            if (!holders.contains(to.link()) && mayGet(to.link(), vote)) {
                 missing.add(vote);
             }
         });
@@ -76,6 +84,11 @@ final class VoteBatch {
             to.shortLink().relayed(missing.size());
             send(to.link(), missing, out);
         }
+    }
+
+    private boolean mayGet(LinkId link, Vote vote) {
+        Set<LinkId> only = restricted.isEmpty() ? null : restricted.get(vote);
+        return only == null || only.contains(link);
     }
 
     static void send(LinkId to, List<Vote> votes, Outbox out) {

@@ -76,7 +76,7 @@ public final class LinkProtocols {
             files.established();
             gossip.shortForms().offer(link, out);
             gossip.established(link, mempool.list(Gossip.ANNOUNCED_MAX), nowMillis, out);
-            finality.sendState(link, nowMillis, out);
+            finality.sendState(session, nowMillis, out);
             rules.established(link);
         } else if (finality.view().hasConflict()) {
             finality.sendCertificate(link, out);

@@ -20,6 +20,7 @@ import org.kindling.peer.core.consensus.finality.VoteBook;
 import org.kindling.peer.core.consensus.finality.VoteResult;
 import org.kindling.peer.core.consensus.finality.VotingRules;
 import org.kindling.peer.core.operation.PendingOperations;
+import org.kindling.peer.core.session.Session;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.ledger.BlockHeader;
@@ -366,7 +367,8 @@ public final class Finality {
      *
      * <p>Rationale: the remote end may be such a validator, on a disk that does not know what it has signed.
      */
-    public void sendState(LinkId link, long nowMillis, Outbox out) {
+    public void sendState(Session session, long nowMillis, Outbox out) {
+        LinkId link = session.link();
         sendCertificate(link, out);
         long oldest = spec.slotAt(nowMillis).value() - 2L * spec.voting().checkpointSlots();
         List<Vote> latest = new ArrayList<>(book.votesAfter(oldest));
@@ -375,7 +377,9 @@ public final class Finality {
                     .filter(vote -> vote.target().slot().value() <= oldest)
                     .ifPresent(latest::add);
         }
-        latest.addAll(future.of(chain.votesInBlocks().voters()));
+        if (FutureVotes.areSafeFor(session)) {
+            latest.addAll(future.of(chain.votesInBlocks().voters()));
+        }
         for (int from = 0; from < latest.size(); from += BlockVotes.CAST_MAX) {
             int to = Math.min(latest.size(), from + BlockVotes.CAST_MAX);
             out.send(link, new Message.Votes(latest.subList(from, to)));

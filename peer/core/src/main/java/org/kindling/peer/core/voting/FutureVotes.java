@@ -6,6 +6,8 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.kindling.peer.core.consensus.finality.VotingRules;
+import org.kindling.peer.core.rules.KnownVersion;
+import org.kindling.peer.core.session.Session;
 import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.ledger.Electorate;
 import org.kindling.protocol.ledger.Slot;
@@ -21,6 +23,9 @@ final class FutureVotes {
     /** Decades; a vote beyond that is no mistake of a clock. */
     private static final long AHEAD_SLOTS_MAX = Integer.MAX_VALUE;
 
+    /** The latest version of the rules that release 0.4 knows. */
+    private static final int UNSAFE_VERSION_MAX = 3;
+
     private final VotingRules rules;
     private final Map<PublicKey, Vote> latest = new TreeMap<>();
     private final Set<PublicKey> relayed = new TreeSet<>();
@@ -29,6 +34,11 @@ final class FutureVotes {
     FutureVotes(VotingRules rules, Slot now) {
         this.rules = rules;
         this.now = now;
+    }
+
+    /** Rationale: a validator of an earlier release counts its own, and convicts itself if it has voted since. */
+    static boolean areSafeFor(Session link) {
+        return KnownVersion.of(link.agent()) > UNSAFE_VERSION_MAX;
     }
 
     /** Moves time forward, and drops the votes whose time has come. */

@@ -5,6 +5,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.kindling.peer.boundary.LinkId;
 import org.kindling.peer.boundary.Token;
 import org.kindling.peer.boundary.step.Outbox;
@@ -14,6 +15,8 @@ import org.kindling.peer.core.consensus.finality.BranchFinality;
 import org.kindling.peer.core.gossip.Gossip;
 import org.kindling.peer.core.operation.PendingOperation;
 import org.kindling.peer.core.operation.PendingOperations;
+import org.kindling.peer.core.session.Session;
+import org.kindling.peer.core.session.Sessions;
 import org.kindling.peer.core.validation.CheckVotes;
 import org.kindling.peer.core.validation.CheckVotes.VotesChecked;
 import org.kindling.protocol.Fault;
@@ -31,6 +34,7 @@ public final class VoteHandler {
 
     private final Chain chain;
     private final Finality finality;
+    private final Sessions sessions;
     private final Gossip gossip;
     private final OwnVotes ownVotes;
     private final CertificateHandler certificates;
@@ -42,6 +46,7 @@ public final class VoteHandler {
     public VoteHandler(
             Chain chain,
             Finality finality,
+            Sessions sessions,
             Gossip gossip,
             OwnVotes ownVotes,
             CertificateHandler certificates,
@@ -49,6 +54,7 @@ public final class VoteHandler {
             Outbox out) {
         this.chain = chain;
         this.finality = finality;
+        this.sessions = sessions;
         this.gossip = gossip;
         this.ownVotes = ownVotes;
         this.certificates = certificates;
@@ -98,6 +104,7 @@ public final class VoteHandler {
         }
         if (!newVotes.isEmpty()) {
             gossip.relay(operation.from(), newVotes);
+            newVotes.stream().filter(finality.future()::isTooEarly).forEach(this::keepFromEarlierReleases);
         }
         boolean isForged = outcome.trulySigned().size() < operation.votes().size();
         return isForged ? Optional.of(Fault.VOTE_FORGED) : Optional.empty();
@@ -116,6 +123,15 @@ public final class VoteHandler {
         }
         ownVotes.received(vote);
         return !isTooEarly && count(vote, changes);
+    }
+
+    private void keepFromEarlierReleases(Vote future) {
+        gossip.relayOnlyTo(
+                sessions.established().stream()
+                        .filter(FutureVotes::areSafeFor)
+                        .map(Session::link)
+                        .collect(Collectors.toSet()),
+                future);
     }
 
     /** Counts and publishes an own vote whose record is on disk. */

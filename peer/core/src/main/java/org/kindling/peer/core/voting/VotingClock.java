@@ -23,7 +23,7 @@ import org.kindling.protocol.ledger.NetworkSpec;
  * if it could not be dialled yet: a false confirmation only ends the wait early.
  *
  * <p>A few reference peers, linked or gone, do not count if the linked validators that agree with the local clock
- * outweigh those that do not. At a tie they count: a silence ends with its cause, but a vote for the future stays.
+ * outweigh those that do not. At a tie they count, because a needless pause can be ended and a vote cannot be undone.
  * Inbound peers select themselves, so they dispute the clock only if there is no reference peer and none agrees.
  */
 public final class VotingClock {

@@ -37,6 +37,9 @@ final class VoteHandlerTest {
     /** Delay before votes are relayed. */
     private static final long BATCH_MILLIS = 50;
 
+    private static final String CURRENT_RELEASE = "kindling/1.0.0 rules/4";
+    private static final String EARLIER_RELEASE = "kindling/0.1.0-SNAPSHOT rules/3";
+
     private static final List<KeyPair> FOUNDERS =
             IntStream.range(0, 4).mapToObj(number -> key("validator " + number)).toList();
     private static final KeyPair VOTER = FOUNDERS.get(0);
@@ -162,6 +165,7 @@ final class VoteHandlerTest {
 
     @Test
     void votesForFarFutureSlotsDoNotCountAndOneASlotIsRelayed() {
+        one.agent = CURRENT_RELEASE;
         LinkId other = one.linked(2);
         Vote first = content(5_000, chain.chain().head().block()).sign(VOTER);
 
@@ -174,8 +178,28 @@ final class VoteHandlerTest {
         assertThat(one.links()).isEqualTo(2);
     }
 
+    /** Its signer would count it, and could convict itself. */
+    @Test
+    void aFutureVoteIsKeptFromEarlierReleases() {
+        one.agent = EARLIER_RELEASE;
+        LinkId early = one.linked(2);
+        Vote inTime = chain.votes(VOTER).get(0);
+        send(inTime, content(5_000, chain.chain().head().block()).sign(VOTER));
+        one.serve();
+        one.pass(BATCH_MILLIS);
+        assertThat(one.sent(early, Message.Votes.class)).containsExactly(new Message.Votes(List.of(inTime)));
+
+        LinkId late = PeerFixture.inbound(3);
+        one.connect(late);
+        one.hear(late, one.hello(late));
+        one.serve();
+
+        assertThat(one.sent(late, Message.Votes.class)).containsExactly(new Message.Votes(List.of(inTime)));
+    }
+
     @Test
     void aNewLinkIsToldTheLatestFutureVoteOfAValidator() {
+        one.agent = CURRENT_RELEASE;
         Vote latest = content(5_002, chain.chain().head().block()).sign(VOTER);
         send(latest, content(5_000, chain.chain().head().block()).sign(VOTER));
         one.serve();

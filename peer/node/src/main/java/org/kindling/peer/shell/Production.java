@@ -73,7 +73,7 @@ public record Production(
     static String doppelganger(NetworkSpec spec) {
         return "stopped voting: another process votes with the same validator key, and two votes that contradict each other "
                 + penalty(spec) + ". Stop the other copy for good, then start this peer again with --take-over."
-                + " If there is none, check the clock first";
+                + " If there is none, the vote is a forgotten one, and this clock is behind or was ahead: check it first";
     }
 
     static String takenOver(NetworkSpec spec) {

@@ -13,7 +13,7 @@ final class OwnValidatorAnswers {
     /** Why it does not vote; the names are those of the events that report it. */
     private enum Obstacle {
         TWIN_VALIDATOR(
-                "another process votes with the same key",
+                "another process votes with the same key, or a wrong clock has made a forgotten vote of this peer look new",
                 "stop the other copy for good, then start this peer again with --take-over; if there is none, check the clock first"),
         CLOCK_OFF("the clock of this machine differs from its neighbours'", "set the clock right"),
         SIGNED_AHEAD(

@@ -59,6 +59,11 @@ final class UnrulyValidatorsIT {
             }
 
             assertThat(blocksToProof(network)).isBetween(1, BLOCKS_TO_PROOF_MAX);
+            assertThat(network.peer(1)
+                            .run("wallet balance ~/village/validator-6.wallet")
+                            .ok()
+                            .err())
+                    .contains("only half can be withdrawn");
             assertThat(network.story()).doesNotContain("conflict");
             List<String> penalised = PENALISED
                     .matcher(network.story())

@@ -131,8 +131,9 @@ final class WalletBalanceCommand implements Runnable {
 
     private void explain(StakeAnswer stake, boolean areAppointed) {
         if (stake.staked() > 0 && !areAppointed) {
-            printer.message("and " + stake.staked()
-                    + " units staked on its own key; unstake them with 'kindling wallet unstake'");
+            printer.message("and " + stake.staked() + " units staked on its own key"
+                    + (stake.isGuilty().orElse(false) ? ", of which only half can be withdrawn" : "")
+                    + "; unstake them with 'kindling wallet unstake'");
         }
         Optional<OwnValidatorStatus> silent = peer.read(PeerRoutes.STATUS)
                 .validator()

@@ -287,7 +287,8 @@ public final class OwnVotes {
         if (history.heedsOtherClocks() && clock.isBehind()) {
             startAgain(nowMillis);
         }
-        boolean isComplete = history.completes(guard.signed(), !clock.lacksWitness(), nowMillis);
+        boolean isComplete =
+                history.completes(guard.signed(), !clock.lacksWitness(), clock::passesComparison, nowMillis);
         if (isComplete) {
             guard.closeHistory();
             persistSigned();

@@ -2,6 +2,7 @@ package org.kindling.peer.core.voting;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import org.kindling.peer.boundary.Attendance;
@@ -223,9 +224,10 @@ public final class SigningHistory {
      *
      * @param known what the key has signed, as far as it is known
      * @param isTimeTrusted false while the clock may be far ahead; the start would then count as signed until that time
+     * @param isClockAccepted the same by the clocks of the links; asked only when nothing else is missing
      * @return whether it has become complete
      */
-    boolean completes(LastSigned known, boolean isTimeTrusted, long nowMillis) {
+    boolean completes(LastSigned known, boolean isTimeTrusted, BooleanSupplier isClockAccepted, long nowMillis) {
         Slot now = spec.slotAt(nowMillis);
         if (isComplete || !now.isAfter(checked)) {
             return false;
@@ -243,9 +245,10 @@ public final class SigningHistory {
         } else if (witnessed.equals(Slot.GENESIS) && areEnough(key -> isWitness(key, known, hasStoredBlocks))) {
             witnessed = now;
         }
-        isComplete = hasListenedEnough(now) && !lacksSource(known)
+        boolean isKnown = hasListenedEnough(now) && !lacksSource(known)
                 || isUnused(known) && hasPassed(CALM_CHECKPOINTS, calm, now)
                 || signatures == Signatures.ABANDONED && hasPassed(CALM_CHECKPOINTS, calm, now);
+        isComplete = isKnown && isClockAccepted.getAsBoolean();
         return isComplete;
     }
 

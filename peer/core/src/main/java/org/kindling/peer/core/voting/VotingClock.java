@@ -94,6 +94,12 @@ public final class VotingClock {
         }
     }
 
+    /** Compares now, which otherwise happens only before a vote. */
+    boolean passesComparison() {
+        compare();
+        return !isDisputed();
+    }
+
     private boolean isConfirmedByValidators() {
         return clock.hasFewReferences() && weightAt(clock::agrees) > weightAt(link -> !clock.agrees(link));
     }

@@ -7,6 +7,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.kindling.peer.boundary.Direction;
 import org.kindling.peer.boundary.Fact;
 import org.kindling.peer.boundary.Instruction;
@@ -221,6 +223,22 @@ final class OwnVotesTest {
         assertThat(waitsFor(late)).isEqualTo(HistoryWait.OWN_VOTES);
         assertThat(signsWithin(20, late)).isTrue();
         assertThat(waitsFor(late)).isEqualTo(HistoryWait.NONE);
+    }
+
+    /** A record of that start would silence the key until then, also after the clock is corrected. */
+    @ParameterizedTest
+    @EnumSource(names = {"UNKNOWN", "ABANDONED"})
+    void aStartWithAFastClockIsRecordedOnlyOnceTheLinksAgree(Signatures signatures) {
+        PeerFixture fast = recovered(signatures);
+        fast.theirsAheadMillis = -HOUR;
+        start(fast, LINK);
+        assertThat(signsWithin(100, fast)).isFalse();
+        assertThat(fast.peer.view().ownValidator().isClockOff()).isTrue();
+
+        fast.theirsAheadMillis = 0;
+        fast.linked(new LinkId(Direction.OUTBOUND, 2));
+
+        assertThat(signsWithin(20, fast)).isTrue();
     }
 
     @Test

@@ -6,7 +6,6 @@ import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
@@ -476,7 +475,7 @@ public final class Gossip {
     }
 
     /** Keeps a vote that waits to be relayed from all other links, also from new ones. */
-    public void relayOnlyTo(Set<LinkId> links, Vote waiting) {
+    public void relayOnlyTo(List<LinkId> links, Vote waiting) {
         votes.restrict(waiting, links);
     }
 

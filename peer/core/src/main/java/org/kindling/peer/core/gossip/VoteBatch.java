@@ -26,7 +26,7 @@ final class VoteBatch {
     private final Map<Vote, Set<LinkId>> waiting = new LinkedHashMap<>();
 
     /** The only links that may get the vote, for the few waiting ones that are not for all. */
-    private final Map<Vote, Set<LinkId>> restricted = new LinkedHashMap<>();
+    private final Map<Vote, List<LinkId>> restricted = new LinkedHashMap<>();
 
     private long dueMillis = Long.MAX_VALUE;
 
@@ -36,7 +36,7 @@ final class VoteBatch {
                 waiting.computeIfAbsent(vote, any -> new LinkedHashSet<>()).add(from));
     }
 
-    void restrict(Vote vote, Set<LinkId> links) {
+    void restrict(Vote vote, List<LinkId> links) {
         restricted.put(vote, links);
     }
 
@@ -87,7 +87,7 @@ final class VoteBatch {
     }
 
     private boolean mayGet(LinkId link, Vote vote) {
-        Set<LinkId> only = restricted.isEmpty() ? null : restricted.get(vote);
+        List<LinkId> only = restricted.isEmpty() ? null : restricted.get(vote);
         return only == null || only.contains(link);
     }
 

@@ -5,7 +5,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 import org.kindling.peer.boundary.LinkId;
 import org.kindling.peer.boundary.Token;
 import org.kindling.peer.boundary.step.Outbox;
@@ -130,7 +129,7 @@ public final class VoteHandler {
                 sessions.established().stream()
                         .filter(FutureVotes::areSafeFor)
                         .map(Session::link)
-                        .collect(Collectors.toSet()),
+                        .toList(),
                 future);
     }
 

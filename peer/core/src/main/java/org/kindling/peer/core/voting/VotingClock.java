@@ -122,9 +122,9 @@ public final class VotingClock {
         }
     }
 
-    /** Whether the last links have shown that the local clock is far behind, and other votes are needed. */
+    /** Whether the last links show the local clock far behind, no validators outweigh them, and others must vote. */
     boolean isBehind() {
-        return clock.behindMillis() > isolatedWaitMillis && !isSupermajorityAlone();
+        return clock.behindMillis() > isolatedWaitMillis && !isSupermajorityAlone() && !isConfirmedByValidators();
     }
 
     long behindMillis() {

@@ -66,8 +66,12 @@ final class OwnVotesTest {
     }
 
     private void reaches(LinkId link, String name, int links) {
+        reaches(validator, link, name, links);
+    }
+
+    private static void reaches(PeerFixture peer, LinkId link, String name, int links) {
         long id = ValidatorDistances.idOf(BlockFixture.key(name).publicKey());
-        validator.hear(
+        peer.hear(
                 link, new Message.Distances(new ValidatorDistances(ValidatorDistances.UNREACHABLE, Map.of(id, links))));
     }
 
@@ -239,6 +243,21 @@ final class OwnVotesTest {
         fast.linked(new LinkId(Direction.OUTBOUND, 2));
 
         assertThat(signsWithin(20, fast)).isTrue();
+    }
+
+    @Test
+    void anInboundValidatorButNoFollowerEndsAnEmptyDisksWaitBesideAFastDialledPeer() {
+        PeerFixture late = recovered(Signatures.UNKNOWN);
+        start(late, CALLER);
+        reaches(late, CALLER, "second", 1);
+        late.theirsAheadMillis = HOUR;
+        late.linked(LINK);
+        assertThat(signsWithin(20, late)).as("a record beside a follower").isFalse();
+
+        reaches(late, CALLER, "second", 0);
+
+        assertThat(signsWithin(20, late)).isTrue();
+        assertThat(waitsFor(late)).isEqualTo(HistoryWait.NONE);
     }
 
     @Test

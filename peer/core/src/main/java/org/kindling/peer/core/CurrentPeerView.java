@@ -283,6 +283,8 @@ final class CurrentPeerView implements PeerView {
         BranchFinality lately = components.chain.votesInBlocks();
         long all = lately.proposers().total();
         double share = all == 0 ? 0 : (double) lately.proposers().weightOf(key) / all;
+        boolean isHeldByLinks = ownVotes.isHeldByOtherClocks()
+                && !components.sessions.established().isEmpty();
         return new OwnValidator(
                 key,
                 Amount.of(lately.stakeOf(key)),
@@ -290,7 +292,7 @@ final class CurrentPeerView implements PeerView {
                 components.chain.state().isGuilty(key),
                 share,
                 ownVotes.hasDoppelganger(),
-                components.clock.isOff() || ownVotes.isClockDisputed(),
+                components.clock.isOff() || ownVotes.isClockDisputed() || isHeldByLinks,
                 ownVotes.silentUntilMillis(),
                 ownVotes.historyWait(),
                 ownVotes.written());

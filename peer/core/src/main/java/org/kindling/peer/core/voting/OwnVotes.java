@@ -199,6 +199,11 @@ public final class OwnVotes {
         return clock.isDisputed() && isVoting();
     }
 
+    /** Whether the history cannot complete, because other clocks are far ahead of the local one. */
+    public boolean isHeldByOtherClocks() {
+        return isHistoryMissing() && history.heedsOtherClocks() && clock.isBehind() && isVoting();
+    }
+
     public void clockJumped(long nowMillis) {
         clock.jumped(nowMillis);
         startAgain(nowMillis);

@@ -122,9 +122,14 @@ public final class VotingClock {
         }
     }
 
-    /** Whether the last links show the local clock far behind, no validators outweigh them, and others must vote. */
+    /**
+     * Whether the last links have shown that the local clock is far behind, and other votes are needed.
+     *
+     * <p>Validators cannot outweigh them here. Rationale: they may share the slow clock, and while {@link #behindMillis}
+     * explains the votes of a second signer away, only this wait keeps the key silent.
+     */
     boolean isBehind() {
-        return clock.behindMillis() > isolatedWaitMillis && !isSupermajorityAlone() && !isConfirmedByValidators();
+        return clock.behindMillis() > isolatedWaitMillis && !isSupermajorityAlone();
     }
 
     long behindMillis() {

@@ -15,6 +15,7 @@ import org.kindling.peer.boundary.Instruction;
 import org.kindling.peer.boundary.LastSigned;
 import org.kindling.peer.boundary.LinkId;
 import org.kindling.peer.boundary.PeerView.HistoryWait;
+import org.kindling.peer.boundary.Remedy;
 import org.kindling.peer.boundary.VotingFact;
 import org.kindling.peer.boundary.step.Event;
 import org.kindling.peer.boundary.storage.SavedAddressBook;
@@ -245,16 +246,18 @@ final class OwnVotesTest {
         assertThat(signsWithin(20, fast)).isTrue();
     }
 
+    /** If that validator ended the wait, a second signer would pass for forgotten votes. */
     @Test
-    void anInboundValidatorButNoFollowerEndsAnEmptyDisksWaitBesideAFastDialledPeer() {
+    void anEmptyDiskWaitsForAFastDialledPeerDespiteAValidatorAndBlamesTheClocks() {
         PeerFixture late = recovered(Signatures.UNKNOWN);
         start(late, CALLER);
-        reaches(late, CALLER, "second", 1);
+        reaches(late, CALLER, "second", 0);
         late.theirsAheadMillis = HOUR;
         late.linked(LINK);
-        assertThat(signsWithin(20, late)).as("a record beside a follower").isFalse();
+        assertThat(signsWithin(20, late)).isFalse();
+        assertThat(late.peer.view().remedies()).containsExactly(Remedy.of(Remedy.Kind.CORRECT_CLOCK));
 
-        reaches(late, CALLER, "second", 0);
+        late.step(new Event.Disconnected(LINK, "stopped to correct its clock"));
 
         assertThat(signsWithin(20, late)).isTrue();
         assertThat(waitsFor(late)).isEqualTo(HistoryWait.NONE);

@@ -15,7 +15,9 @@ final class OwnValidatorAnswers {
         TWIN_VALIDATOR(
                 "another process votes with the same key, or a wrong clock has made a forgotten vote of this peer look new",
                 "stop the other copy for good, then start this peer again with --take-over; if there is none, check the clock first"),
-        CLOCK_OFF("the clock of this machine differs from its neighbours'", "set the clock right, and restart this peer"),
+        CLOCK_OFF(
+                "the clock of this machine differs from its neighbours'",
+                "correct the wrong clock, here or at a linked peer, and restart that peer"),
         SIGNED_AHEAD(
                 "it has already voted for that time, so its clock was ahead then or is behind now",
                 "check the clock, then wait or stake on another key",

@@ -51,6 +51,7 @@ final class OwnLog implements Closeable {
     private final Deque<LastFinal> latestFinals = new ArrayDeque<>();
 
     private final List<Certificate> certificates = new ArrayList<>();
+    private boolean hasLaterRules;
     private long obsoleteBytes;
 
     private OwnLog(LogOpening opening) throws IOException {
@@ -68,6 +69,7 @@ final class OwnLog implements Closeable {
         places.clear();
         certificates.clear();
         latestFinals.clear();
+        hasLaterRules = false;
         obsoleteBytes = 0;
         for (FrameScan.Found<OwnLogEntry> frame : opened.frames()) {
             OwnLogEntry content = frame.content();
@@ -80,6 +82,8 @@ final class OwnLog implements Closeable {
                 sequence = Math.max(sequence, reserved.number());
             } else if (content instanceof OwnLogEntry.Signed vote) {
                 signed = vote.last();
+            } else if (content instanceof OwnLogEntry.LaterRules) {
+                hasLaterRules = true;
             } else {
                 LastFinal checkpoint = ((OwnLogEntry.Final) content).last();
                 note(checkpoint);
@@ -193,6 +197,14 @@ final class OwnLog implements Closeable {
         finals.forEach(this::note);
     }
 
+    /** Appends {@link OwnLogEntry.LaterRules} and syncs, unless the log has it. */
+    void markLaterRules() throws IOException {
+        if (!hasLaterRules) {
+            log.append(List.of(OwnLogEntry.LaterRules.encoded()), LogFrame.Content::of);
+            hasLaterRules = true;
+        }
+    }
+
     /** Rewrites the log without these transactions. */
     void forget(Set<Hash> settled) throws IOException {
         if (log.isStopped() || settled.isEmpty() && obsoleteBytes <= OBSOLETE_BYTES_MAX) {
@@ -226,6 +238,9 @@ final class OwnLog implements Closeable {
                 keptBytes.set(0);
             }
         });
+        if (hasLaterRules) {
+            kept.add(OwnLogEntry.LaterRules.encoded());
+        }
         if (sequence > 0) {
             kept.add(OwnLogEntry.of(sequence));
         }

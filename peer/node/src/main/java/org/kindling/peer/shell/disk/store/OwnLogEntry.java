@@ -20,7 +20,7 @@ import org.kindling.protocol.ledger.Transaction;
  * One frame of {@link OwnLog}: a type byte and, big-endian, for a transaction (1) its canonical encoding; for a
  * sequence number (2) eight bytes; for a signed vote (3) the slots of source and target in eight bytes each, and a byte
  * that is 1 if another copy of the key is in use; for a final checkpoint (4) the slot in eight bytes, the block id, and
- * a canonical certificate or nothing.
+ * a canonical certificate or nothing; for the mark of later rules (5) nothing.
  */
 sealed interface OwnLogEntry {
     /** Length of the longest entry. */
@@ -30,6 +30,7 @@ sealed interface OwnLogEntry {
     byte SEQUENCE = 2;
     byte SIGNED = 3;
     byte FINAL = 4;
+    byte LATER_RULES = 5;
 
     /** An accepted transaction; the transaction itself is read when needed. */
     record Accepted(Hash transaction) implements OwnLogEntry {}
@@ -39,6 +40,13 @@ sealed interface OwnLogEntry {
     record Signed(LastSigned last) implements OwnLogEntry {}
 
     record Final(LastFinal last) implements OwnLogEntry {}
+
+    /** The directory has blocks under rules that releases up to 0.4 lack. These refuse a log with this entry. */
+    record LaterRules() implements OwnLogEntry {
+        static byte[] encoded() {
+            return new byte[] {LATER_RULES};
+        }
+    }
 
     static byte[] of(Transaction transaction) {
         byte[] encoded = LedgerCodec.encode(transaction);
@@ -78,6 +86,9 @@ sealed interface OwnLogEntry {
     static OwnLogEntry read(byte[] content) throws MalformedException {
         ByteBuffer in = ByteBuffer.wrap(content);
         try {
+            if (Arrays.equals(content, LaterRules.encoded())) {
+                return new LaterRules();
+            }
             if (content.length == 1 + Long.BYTES && content[0] == SEQUENCE) {
                 return new Sequence(in.getLong(1));
             }
@@ -108,7 +119,7 @@ sealed interface OwnLogEntry {
     /** The transaction in this frame. */
     static Transaction transaction(byte[] content) throws MalformedException {
         if (content.length == 0 || content[0] != TRANSACTION) {
-            throw new MalformedException(Fault.UNREADABLE, "a type other than " + TRANSACTION + " to " + FINAL);
+            throw new MalformedException(Fault.UNREADABLE, "a type other than " + TRANSACTION + " to " + LATER_RULES);
         }
         return LedgerReader.transaction(Arrays.copyOfRange(content, 1, content.length));
     }

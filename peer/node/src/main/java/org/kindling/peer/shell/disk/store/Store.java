@@ -44,6 +44,9 @@ import org.kindling.protocol.ledger.Transaction;
  * <p>One thread persists and closes; the {@link #archive()} and the {@link #index()} may be read from any thread.
  */
 public final class Store implements Closeable {
+    /** The latest version of the rules that release 0.4 knows. */
+    private static final int EARLIER_RULES = 3;
+
     private final NetworkSpec spec;
     private final BlockLog blocks;
     private final OwnLog own;
@@ -178,6 +181,9 @@ public final class Store implements Closeable {
         if (batch.base != null) {
             baseFiles.write(batch.base);
         }
+        if (batch.blocks.stream().anyMatch(this::misleadsEarlierRelease)) {
+            own.markLaterRules();
+        }
         blocks.append(batch.blocks);
         for (FrozenPage page : batch.pages) {
             blocks.freeze(page);
@@ -198,6 +204,11 @@ public final class Store implements Closeable {
             obsolete.forget(batch.snapshot, own);
         }
         obsolete.proceed(own);
+    }
+
+    /** Such a release refuses a spec with later rules, but after an upgrade it would show and export an empty ledger. */
+    private boolean misleadsEarlierRelease(Block block) {
+        return spec.firstRules().version() <= EARLIER_RULES && block.header().version() > EARLIER_RULES;
     }
 
     /** Why {@link #persistAll} failed. */

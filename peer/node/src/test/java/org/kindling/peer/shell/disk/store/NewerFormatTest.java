@@ -12,6 +12,7 @@ import java.security.SecureRandom;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import java.util.zip.CRC32C;
@@ -34,6 +35,7 @@ import org.kindling.protocol.Bytes;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.MountainRange;
 import org.kindling.protocol.ledger.Block;
+import org.kindling.protocol.ledger.BlockHeader;
 import org.kindling.protocol.ledger.Height;
 import org.kindling.protocol.ledger.LedgerCodec;
 
@@ -176,6 +178,47 @@ final class NewerFormatTest {
                 .anyMatch(line -> line.startsWith("rebuilt file=pages has format 3"))
                 .anyMatch(line -> line.startsWith("ignored file=index.clean the file is of a later format"))
                 .anyMatch(line -> line.endsWith("this version of kindling does not read its format"));
+    }
+
+    @Test
+    void afterAnUpgradeToTheFourthRulesTheOwnLogHasOneEntryThatEarlierReleasesRefuse() throws IOException {
+        Block third = persistUnderRules(3, chain.get(2));
+        assertThat(entriesUnknownToEarlierReleases()).isZero();
+
+        Block fourth = persistUnderRules(4, third);
+        assertThat(entriesUnknownToEarlierReleases()).isOne();
+        persistUnderRules(4, fourth);
+        assertThat(entriesUnknownToEarlierReleases()).isOne();
+
+        try (OwnLog own = OwnLog.open(path.resolve("own.log"), TestBlocks.SPEC.id(), ChannelFile::open, reports)) {
+            own.forget(Set.of(TestBlocks.transaction(1).id()));
+        }
+        assertThat(entriesUnknownToEarlierReleases()).isOne();
+        assertThat(reports.lines()).isEmpty();
+    }
+
+    private Block persistUnderRules(int version, Block parent) throws IOException {
+        Block first = TestBlocks.block(parent.id(), parent.height().value() + 1, 0, List.of());
+        Block block = new Block(new BlockHeader(first.header().fields().with(to -> to.version = version)), List.of());
+        try (PeerFiles directory = PeerFiles.open(path, reports);
+                Store store = directory.store(TestBlocks.SPEC, Runnable::run)) {
+            persist(store, new StoredEntry.CheckedBlock(block));
+        }
+        return block;
+    }
+
+    /** Releases up to 0.4 know the types 1 to 4. */
+    private long entriesUnknownToEarlierReleases() throws IOException {
+        LogOpening.Opened<Byte> own = new LogOpening(
+                        path.resolve("own.log"),
+                        LogHeader.OWN,
+                        TestBlocks.SPEC.id(),
+                        OwnLogEntry.BYTES_MAX,
+                        ChannelFile::open,
+                        reports)
+                .open(content -> content[0]);
+        own.log().close();
+        return own.frames().stream().filter(frame -> frame.content() > 4).count();
     }
 
     private void assertRefused(String name, String reason) throws IOException {

@@ -125,8 +125,8 @@ public final class VotingClock {
     /**
      * Whether the last links have shown that the local clock is far behind, and other votes are needed.
      *
-     * <p>Validators cannot outweigh them here. Rationale: they may share the slow clock, and while {@link #behindMillis}
-     * explains the votes of a second signer away, only this wait keeps the key silent.
+     * <p>Validators cannot outweigh them here. Rationale: they may share the slow clock, and while
+     * {@link #behindMillis} explains the votes of a second signer away, only this wait keeps the key silent.
      */
     boolean isBehind() {
         return clock.behindMillis() > isolatedWaitMillis && !isSupermajorityAlone();

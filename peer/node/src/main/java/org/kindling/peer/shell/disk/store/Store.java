@@ -33,6 +33,7 @@ import org.kindling.peer.shell.disk.snapshot.FetchedFiles;
 import org.kindling.peer.shell.disk.snapshot.LongReplay;
 import org.kindling.peer.shell.disk.snapshot.SnapshotStore;
 import org.kindling.protocol.ledger.Block;
+import org.kindling.protocol.ledger.BlockHeader;
 import org.kindling.protocol.ledger.Checkpoint;
 import org.kindling.protocol.ledger.NetworkSpec;
 import org.kindling.protocol.ledger.RuleChange;
@@ -60,6 +61,8 @@ public final class Store implements Closeable {
     private final Consumer<DiskReport> reports;
     /** As it was found at the start, until the peer has taken it. */
     private Optional<FetchedSnapshot> base = Optional.empty();
+    /** Whether release 0.4 knows the spec but not the blocks, and so would show and export a wrong ledger. */
+    private boolean isUpgraded;
 
     private Store(
             NetworkSpec spec,
@@ -137,6 +140,8 @@ public final class Store implements Closeable {
         obsolete.dropped(droppedBefore);
         Optional<FetchedSnapshot> found = base;
         base = Optional.empty();
+        found.map(FetchedSnapshot::header).ifPresent(this::noteRules);
+        blocks.headers().forEach(this::noteRules);
         return new StoredState(
                 blocks.headers(),
                 snapshot,
@@ -178,11 +183,15 @@ public final class Store implements Closeable {
         for (List<StoredEntry> entries : groups) {
             entries.forEach(entry -> entry.<Batch>fold(batch));
         }
+        batch.blocks.forEach(block -> noteRules(block.header()));
+        if (batch.base != null) {
+            noteRules(batch.base.header());
+        }
+        if (isUpgraded) {
+            own.markLaterRules();
+        }
         if (batch.base != null) {
             baseFiles.write(batch.base);
-        }
-        if (batch.blocks.stream().anyMatch(this::misleadsEarlierRelease)) {
-            own.markLaterRules();
         }
         blocks.append(batch.blocks);
         for (FrozenPage page : batch.pages) {
@@ -206,9 +215,8 @@ public final class Store implements Closeable {
         obsolete.proceed(own);
     }
 
-    /** Such a release refuses a spec with later rules, but after an upgrade it would show and export an empty ledger. */
-    private boolean misleadsEarlierRelease(Block block) {
-        return spec.firstRules().version() <= EARLIER_RULES && block.header().version() > EARLIER_RULES;
+    private void noteRules(BlockHeader header) {
+        isUpgraded |= spec.firstRules().version() <= EARLIER_RULES && header.version() > EARLIER_RULES;
     }
 
     /** Why {@link #persistAll} failed. */

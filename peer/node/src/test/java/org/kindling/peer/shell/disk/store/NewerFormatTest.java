@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
+import java.math.BigInteger;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.kindling.files.NewerFormat;
+import org.kindling.peer.boundary.storage.FetchedSnapshot;
 import org.kindling.peer.boundary.storage.SavedAddressBook;
 import org.kindling.peer.boundary.storage.Snapshot;
 import org.kindling.peer.boundary.storage.StoredEntry;
@@ -38,6 +40,7 @@ import org.kindling.protocol.ledger.Block;
 import org.kindling.protocol.ledger.BlockHeader;
 import org.kindling.protocol.ledger.Height;
 import org.kindling.protocol.ledger.LedgerCodec;
+import org.kindling.protocol.ledger.Slot;
 
 /** A data directory in which a later version has written a file. */
 final class NewerFormatTest {
@@ -195,6 +198,34 @@ final class NewerFormatTest {
         }
         assertThat(entriesUnknownToEarlierReleases()).isOne();
         assertThat(reports.lines()).isEmpty();
+    }
+
+    @Test
+    void aLostOwnLogGetsThatEntryAgainWithoutANewBlock() throws IOException {
+        persistUnderRules(4, chain.get(2));
+        Files.delete(path.resolve("own.log"));
+
+        try (PeerFiles directory = PeerFiles.open(path, reports);
+                Store store = directory.store(TestBlocks.SPEC, Runnable::run)) {
+            assertThat(store.storedState().headers()).hasSize(4);
+            persist(store, new StoredEntry.RecordSequence(1));
+        }
+
+        assertThat(entriesUnknownToEarlierReleases()).isOne();
+    }
+
+    @Test
+    void aFetchedSnapshotUnderTheFourthRulesBringsThatEntryToo() throws IOException {
+        BlockHeader header = new BlockHeader(chain.get(2).header().fields().with(to -> to.version = 4));
+
+        try (PeerFiles directory = PeerFiles.open(path, reports);
+                Store store = directory.store(TestBlocks.SPEC, Runnable::run)) {
+            persist(
+                    store,
+                    new StoredEntry.Fetched(new FetchedSnapshot(header, Slot.of(7), BigInteger.TEN, snapshot())));
+        }
+
+        assertThat(entriesUnknownToEarlierReleases()).isOne();
     }
 
     private Block persistUnderRules(int version, Block parent) throws IOException {

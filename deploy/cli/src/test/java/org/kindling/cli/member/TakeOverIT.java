@@ -68,7 +68,8 @@ final class TakeOverIT {
                 store.persist(List.of(new StoredEntry.ValidatorSigned(ahead)));
             }
             club.me().start(KEY);
-            assertThat(club.me().status().toString()).contains("twin-validator");
+            assertThat(club.me().status().toString())
+                    .contains("twin-validator", "check the clock of this machine first");
             club.me().stop();
 
             club.me().start(KEY + " --take-over");

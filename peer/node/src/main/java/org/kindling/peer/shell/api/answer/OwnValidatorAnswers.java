@@ -33,8 +33,8 @@ final class OwnValidatorAnswers {
         HISTORY_NEEDS_VALIDATORS(
                 "its data directory does not know what the key has signed, and too few other validators have voted since"
                         + " the start to tell",
-                "start the other validators; it then continues by itself. If they have lost their disks too, start this"
-                        + " peer again with --take-over"),
+                "start the other validators if they are off, and make a payment if the network rests; it then continues by"
+                        + " itself. If they have lost their disks too, start this peer again with --take-over"),
         HISTORY_ARRIVES(
                 "its data directory does not know what the key has signed, and earlier votes may still arrive",
                 "wait about ten checkpoints, and a minute more without a link; it then continues by itself"),

@@ -53,7 +53,8 @@ final class RemedyAnswers {
             case TAKE_OVER ->
                 view.ownValidator().historyWait() == PeerView.HistoryWait.FIRST_START
                         ? "only if this network has never run, on any machine: kindling confirm first-start"
-                        : "only if no other machine uses this validator key, and none has later blocks, not even one that is"
+                        : (view.ownValidator().hasTwin() ? "check the clock of this machine first; then, " : "")
+                                + "only if no other machine uses this validator key, and none has later blocks, not even one that is"
                                 + " switched off: restart with 'kindling peer --take-over' and the usual options, without --join if its peers are gone";
             case REPLACE_VALIDATOR ->
                 "this key cannot vote for a long time. If blocks become final at the other validators, "

@@ -41,6 +41,8 @@ final class SteadyPayments implements AutoCloseable {
     private final Map<Integer, Payer> payers = new LinkedHashMap<>();
     private final Set<String> known = new HashSet<>();
     private final CountDownLatch closed = new CountDownLatch(1);
+    /** The known payments are in the blocks up to this height. */
+    private long knownHeight;
 
     /** Pays from a development account through the peer with the same number. */
     private final class Payer implements Runnable {
@@ -135,6 +137,7 @@ final class SteadyPayments implements AutoCloseable {
                 known.add(id);
             }
         }
+        knownHeight = Math.max(knownHeight, network.peer(number).finalHeight());
     }
 
     /** Not yet, if the peer cannot tell because it rebuilds its index after a full disk. */
@@ -155,6 +158,9 @@ final class SteadyPayments implements AutoCloseable {
 
     /** Reads the whole chain of this peer, which must contain every acknowledged payment once. */
     void areInTheLedgerOnce(int number) throws IOException {
+        Patience.until(
+                "height " + knownHeight + " is final at peer " + number,
+                () -> network.peer(number).finalHeight() >= knownHeight);
         ApiClient api = network.peer(number).api();
         List<String> included = new ArrayList<>();
         long height = network.peer(number).finalHeight();

@@ -26,6 +26,7 @@ import org.kindling.protocol.Bytes;
 import org.kindling.protocol.ledger.Payload;
 import org.kindling.protocol.ledger.PaymentReference;
 import org.kindling.protocol.ledger.Transaction;
+import org.kindling.tracker.Patience;
 
 /** The status page of a peer with hostile texts, without answers, and for screen readers. */
 @Tag("ui")
@@ -51,6 +52,7 @@ final class StatusPageInputIT {
         network.peer("a").start(network.entrance() + " --mine");
         network.peer("b").start(network.entrance() + " --mine");
         browserPage = new BrowserPage();
+        Patience.until("block 1 is mined", () -> network.peer("a").height() > 0);
     }
 
     @AfterEach

@@ -30,18 +30,18 @@ import org.kindling.protocol.ledger.Slot;
 @SuppressWarnings("OptionalUsedAsFieldOrParameterType")
 public record SignerFile(String network, String node, String directory, Optional<LastSigned> signed) {
     private static final int FIELDS = 3;
-    private static final String SLOTS = "[0-9]{1,18} [0-9]{1,18}";
+    /** Every number of 15 digits is a {@link Slot}. */
+    private static final String SLOTS = "[0-9]{1,15} [0-9]{1,15}";
     /** A write within one sector is atomic. */
     private static final int SECTOR_BYTES = 512;
 
     /** The record in this file; empty if there is none, or no valid one. */
     public static Optional<SignerFile> read(Path file) throws IOException {
-        if (!Files.exists(file)) {
-            return Optional.empty();
-        }
-        List<String> lines = new String(Files.readAllBytes(file), StandardCharsets.UTF_8)
-                .lines()
-                .toList();
+        return Files.exists(file) ? decode(Files.readAllBytes(file)) : Optional.empty();
+    }
+
+    static Optional<SignerFile> decode(byte[] content) {
+        List<String> lines = new String(content, StandardCharsets.UTF_8).lines().toList();
         List<String> fields =
                 lines.isEmpty() ? List.of() : List.of(lines.get(0).strip().split(" ", FIELDS));
         if (fields.size() < FIELDS) {
@@ -69,9 +69,7 @@ public record SignerFile(String network, String node, String directory, Optional
             if (Draft.isTaken(file) && !isRecord(file)) {
                 throw new IOException("it is not a record of signatures and was not changed; move it away");
             }
-            String slots = signed.map(last -> last.source() + " " + last.target() + "\n")
-                    .orElse("");
-            byte[] text = (network + " " + node + " " + directory + "\n" + slots).getBytes(StandardCharsets.UTF_8);
+            byte[] text = encode();
             // Each vote waits for this, and a new file takes several syncs.
             if (differsOnlyInDigits(file, text) || !isReplaceable(file)) {
                 try (RandomAccessFile inPlace = new RandomAccessFile(file.toFile(), "rwd")) {
@@ -82,6 +80,12 @@ public record SignerFile(String network, String node, String directory, Optional
                 Draft.rewrite(file, text);
             }
         }
+    }
+
+    byte[] encode() {
+        String slots =
+                signed.map(last -> last.source() + " " + last.target() + "\n").orElse("");
+        return (network + " " + node + " " + directory + "\n" + slots).getBytes(StandardCharsets.UTF_8);
     }
 
     /** Whether the file or its directory can be changed. */

@@ -33,7 +33,7 @@ public final class ForwardingProxy implements AutoCloseable {
     private final UnaryOperator<String> paths;
     private volatile Map<String, UnaryOperator<String>> changes = Map.of();
 
-    ForwardingProxy(String target) throws IOException {
+    public ForwardingProxy(String target) throws IOException {
         this(target, path -> path);
     }
 
@@ -56,7 +56,7 @@ public final class ForwardingProxy implements AutoCloseable {
     }
 
     /** Of the answers since the last call. */
-    List<Integer> takeStatuses() {
+    public List<Integer> takeStatuses() {
         List<Integer> taken = new ArrayList<>();
         statuses.drainTo(taken);
         return taken;

@@ -13,6 +13,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.kindling.cli.CommandOutput;
+import org.kindling.cli.ForwardingProxy;
 import org.kindling.cli.Networks;
 import org.kindling.cli.TestNetwork;
 import org.kindling.cli.TestPeer;
@@ -190,9 +191,18 @@ final class KeysIT {
 
         Path files = directory.resolve("club-2");
         club.peer("fork").start("--network ~/club-2 --validator ~/club-2/validator-1.wallet");
-        for (String part : Files.readAllLines(files.resolve("inheritance.txs"))) {
-            Path file = Files.writeString(directory.resolve("part"), part);
-            club.peer("fork").run("wallet submit %s --wait available:1", file).ok();
+        try (ForwardingProxy proxy = new ForwardingProxy(club.peer("fork").api().base())) {
+            for (String part : Files.readAllLines(files.resolve("inheritance.txs"))) {
+                Path file = Files.writeString(directory.resolve("part"), part);
+                club.run(
+                                "wallet submit %s --wait available:1 --api %s --token-file ~/fork/api.token",
+                                file, proxy.url())
+                        .ok();
+                assertThat(proxy.takeStatuses())
+                        .as("a part does not wait for the ledger that it brings")
+                        .isNotEmpty()
+                        .doesNotContain(503);
+            }
         }
         JsonNode network = club.peer("fork").read("/v1/network");
         assertThat(network.at("/forkOf/block")).isEqualTo(fork.path("block"));

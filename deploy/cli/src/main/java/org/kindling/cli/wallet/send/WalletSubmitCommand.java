@@ -22,6 +22,8 @@ import org.kindling.client.http.ProblemException;
 import org.kindling.files.TextFile;
 import org.kindling.protocol.Fault;
 import org.kindling.protocol.MalformedException;
+import org.kindling.protocol.ledger.PayloadV2;
+import org.kindling.protocol.ledger.TransactionBody;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
@@ -91,10 +93,14 @@ public final class WalletSubmitCommand implements Runnable {
         }
     }
 
-    /** A peer takes transactions before it tells of accounts, such as the inheritance of a fork. */
+    /**
+     * A peer takes transactions before it tells of accounts. A part of a fork's inheritance has no rival, and asking
+     * for one would wait for that very part.
+     */
     private static boolean hasKnownRival(PeerClient client, SignedPayload signed) throws IOException {
+        TransactionBody body = signed.transaction().body();
         try {
-            return WalletCosignCommand.hasRival(client, signed.transaction().body());
+            return !(body.payload() instanceof PayloadV2.Inherit) && WalletCosignCommand.hasRival(client, body);
         } catch (ProblemException untold) {
             return false;
         }

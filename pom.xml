@@ -103,15 +103,18 @@
     <!-- Test classes of one module that run at a time, each in its own JVM. Integration tests mostly wait. -->
     <kindling.forks>1</kindling.forks>
     <kindling.it.forks>3</kindling.it.forks>
+    <!-- The same for a large module, during which no other is built. -->
+    <kindling.it.forks.alone>7</kindling.it.forks.alone>
     <!-- Most test JVMs end before the optimising compiler pays off. Without it the code cache would shrink to 48 MB. -->
     <kindling.test.jit>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m</kindling.test.jit>
     <!-- -Dtest and -Dit.test name a class that only one of the modules has. -->
     <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
     <failsafe.failIfNoSpecifiedTests>false</failsafe.failIfNoSpecifiedTests>
     <!-- The serial collector saves a tenth of the time on two cores. Saved fuzzing inputs run as ordinary tests, without
-         instrumentation; a fuzzing run (JAZZER_FUZZ=1) sets -Djazzer.hooks=true. -->
+         instrumentation; a fuzzing run (JAZZER_FUZZ=1) sets -Djazzer.hooks=true. Without nodelay, each answer of a
+         test's HTTP server waits for a delayed TCP acknowledgement. -->
     <jazzer.hooks>false</jazzer.hooks>
-    <kindling.test.jvm>${kindling.newer.jvm} ${kindling.linux.jvm} ${kindling.test.jit} -Djazzer.hooks=${jazzer.hooks} -Djunit.jupiter.extensions.autodetection.enabled=true -Xshare:auto -XX:+UseSerialGC -XX:MetaspaceSize=256m -XX:+EnableDynamicAgentLoading --add-opens=java.base/java.nio=ALL-UNNAMED --add-opens=java.base/sun.nio.ch=ALL-UNNAMED</kindling.test.jvm>
+    <kindling.test.jvm>${kindling.newer.jvm} ${kindling.linux.jvm} ${kindling.test.jit} -Djazzer.hooks=${jazzer.hooks} -Djunit.jupiter.extensions.autodetection.enabled=true -Dsun.net.httpserver.nodelay=true -Xshare:auto -XX:+UseSerialGC -XX:MetaspaceSize=256m -XX:+EnableDynamicAgentLoading --add-opens=java.base/java.nio=ALL-UNNAMED --add-opens=java.base/sun.nio.ch=ALL-UNNAMED</kindling.test.jvm>
 
     <kindling.filled.by.picocli>picocli.CommandLine.Spec,picocli.CommandLine.Option,picocli.CommandLine.Parameters,picocli.CommandLine.Mixin,picocli.CommandLine.ParentCommand,picocli.CommandLine.ArgGroup</kindling.filled.by.picocli>
     <kindling.root>${maven.multiModuleProjectDirectory}</kindling.root>
@@ -903,6 +906,7 @@
         <kindling.without.processes>nothing</kindling.without.processes>
         <kindling.long>true</kindling.long>
         <kindling.it.forks>2</kindling.it.forks>
+        <kindling.it.forks.alone>2</kindling.it.forks.alone>
         <kindling.test.jit/>
         <kindling.seeds.all>true</kindling.seeds.all>
       </properties>
@@ -912,6 +916,7 @@
       <properties>
         <kindling.without.bench>nothing</kindling.without.bench>
         <kindling.it.forks>1</kindling.it.forks>
+        <kindling.it.forks.alone>1</kindling.it.forks.alone>
         <kindling.test.jit/>
       </properties>
     </profile>
@@ -919,6 +924,8 @@
     <profile>
       <id>processes</id>
       <properties>
+        <!-- Running peers use CPU time while they wait, so a longer queue makes every test dearer. -->
+        <kindling.it.forks.alone>3</kindling.it.forks.alone>
         <kindling.without.processes>nothing</kindling.without.processes>
         <kindling.seeds.all>true</kindling.seeds.all>
       </properties>

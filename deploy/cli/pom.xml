@@ -16,7 +16,7 @@
 
   <properties>
     <kindling.forks>2</kindling.forks>
-    <kindling.it.forks>5</kindling.it.forks>
+    <kindling.it.forks>${kindling.it.forks.alone}</kindling.it.forks>
     <!-- The time of the entries in repacked jars. ZIP stores local times, so only this form is equal in all zones. -->
     <kindling.repacked.time>01/01/2025 12:00 PM</kindling.repacked.time>
   </properties>

@@ -17,6 +17,7 @@
   <properties>
     <!-- No other module is built meanwhile. -->
     <kindling.forks>2</kindling.forks>
+    <kindling.it.forks>${kindling.it.forks.alone}</kindling.it.forks>
   </properties>
 
   <dependencies>

@@ -187,13 +187,8 @@ record ContentStore(Volume volume) {
 
     /** Verifies every piece, and gives the file the name that fits the result. */
     Examined examine(Content content) {
-        if (length(name(content) + UPLOAD) >= content.size()) {
-            // A power cut may undo the rename of an upload that was acknowledged.
-            append(
-                    new FileRequest.Upload(content, content.size(), Bytes.EMPTY),
-                    new UploadHashes(),
-                    0,
-                    /* isSynced= */ false);
+        if (length(name(content) + UPLOAD) >= content.size() && !exists(name(content))) {
+            finishUpload(content);
         }
         BitSet pieces = reading(content, file -> Optional.of(valid(file, content, 0, content.pieces())))
                 .orElseGet(BitSet::new);
@@ -203,6 +198,17 @@ record ContentStore(Volume volume) {
             volume.rename(name(content), name(content) + PART);
         }
         return new Examined(pieces, Math.min(content.size(), length(name(content) + UPLOAD)));
+    }
+
+    /** A power cut may undo the rename of an upload that was acknowledged. If it is damaged, its sound pieces stay. */
+    private void finishUpload(Content content) {
+        if (addPaths(content, new UploadHashes())) {
+            makeWhole(content, UPLOAD);
+        } else if (exists(name(content) + PART)) {
+            volume.delete(name(content) + UPLOAD);
+        } else {
+            volume.rename(name(content) + UPLOAD, name(content) + PART);
+        }
     }
 
     /** Continues an upload. With its last byte it is verified, and becomes the whole content or is discarded. */

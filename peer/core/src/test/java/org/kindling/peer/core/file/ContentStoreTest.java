@@ -138,6 +138,17 @@ final class ContentStoreTest {
     }
 
     @Test
+    void damageAfterTheLossOfItsRenameCostsAnUploadOnePiece() {
+        append(0, BYTES);
+        byte[] stored = Objects.requireNonNull(files.remove(NAME));
+        stored[Content.PIECE_BYTES] ^= 1;
+        files.put(NAME + ".upload", stored);
+
+        assertThat(store.examine(CONTENT).pieces().stream()).containsExactly(0, 2);
+        assertThat(files).containsOnlyKeys(NAME + ".part");
+    }
+
+    @Test
     void wrongBytesAreNeverKept() {
         FileStep.Delivery other = delivery(CONTENT.piece(1));
 

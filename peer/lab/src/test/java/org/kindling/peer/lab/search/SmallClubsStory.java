@@ -208,6 +208,18 @@ final class SmallClubsStory {
     }
 
     @Test
+    void aCopiedKeyStaysSilentIfItsSourceSleepsBeforeTheBlockWithItsFirstVote() {
+        expectNoFinding(
+                Stream.of(history(3, Voting.Stall.OPERATOR, 900867, "remove:3 alone:2 off restore:1 sleep write-off")));
+    }
+
+    @Test
+    void aDamagedUploadWhoseRenameIsUndoneStaysOnTheDisk() {
+        expectNoFinding(Stream.of(history(
+                1, Voting.Stall.WAIT, 901754, "rent:1 lose rent:2 rent power-cut:1 remove-file rot:2 behind:2")));
+    }
+
+    @Test
     void aMemberThatABranchHasRemovedGetsOnlyTheEvidenceOfAConflict() {
         expectNoFinding(Stream.of(history(3, Voting.Stall.WAIT, 1, "sleep:3 split remove:3 exclude")));
     }

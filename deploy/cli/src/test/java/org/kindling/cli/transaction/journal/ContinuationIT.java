@@ -30,6 +30,7 @@ import org.kindling.cli.CommandOutput;
 import org.kindling.cli.InJvm;
 import org.kindling.cli.Kindling;
 import org.kindling.cli.TestNetwork;
+import org.kindling.cli.TestPeer;
 import org.kindling.cli.books.Clubs;
 import org.kindling.cli.transaction.journal.BreakingGateway.Fate;
 import org.kindling.client.KindlingClient;
@@ -509,6 +510,24 @@ final class ContinuationIT {
                         .err()
                         .contains("this replaces"))
                 .containsExactly(false, false, true);
+    }
+
+    @Test
+    void aSignedFileSaysThatItReplacesAPaymentBehindAMissingNonce(@TempDir Path directory) throws IOException {
+        try (TestNetwork village = TestNetwork.found(directory, "village", "--validators 4")) {
+            TestPeer peer = village.peer("me").start("--network ~/village");
+            String sign = "wallet sign ~/village/founder.wallet --network ~/village --to ~/village/validator-1.wallet=";
+            village.run(sign + "1 --nonce 2 --fee 10 --save ~/first.tx").ok();
+            village.run(sign + "2 --nonce 3 --fee 10 --save ~/later.tx").ok();
+            village.run(sign + "3 --nonce 2 --fee 100 --save ~/second.tx").ok();
+
+            assertThat(Stream.of("first", "first", "later", "second"))
+                    .map(name -> peer.run("wallet submit ~/" + name + ".tx")
+                            .ok()
+                            .err()
+                            .contains("this replaces"))
+                    .containsExactly(false, false, false, true);
+        }
     }
 
     private static void assertCancellingEndsACallWithAnId(TestNetwork stalled) throws IOException {

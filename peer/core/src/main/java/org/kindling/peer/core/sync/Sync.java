@@ -289,6 +289,14 @@ public final class Sync {
                         syncPeer.tip().work().compareTo(chain.bestHeader().work()) > 0);
     }
 
+    /** Whether a link claims more work than is known here, and has let its last request time out. */
+    public boolean isLeftUnanswered() {
+        return peers.values().stream()
+                .filter(syncPeer -> syncPeer.isLate() || !syncPeer.hasSentAllHeaders() && syncPeer.headerTimeouts() > 0)
+                .anyMatch(syncPeer ->
+                        syncPeer.tip().work().compareTo(chain.bestHeader().work()) > 0);
+    }
+
     /** @param isExpected false while the network rests */
     public void expectBlocks(boolean isExpected) {
         isBlockExpected = isExpected;

@@ -43,10 +43,11 @@ import org.kindling.protocol.ledger.Slot;
  * clock and while other peers show that the clock is behind. Rationale: otherwise old votes pass for new ones. Up to
  * the first vote, such a correction also shows whether the network was really young.
  *
- * <p>If nothing but an empty disk in an old network suggests a loss, eight checkpoints with a link and all its blocks
- * are enough, unless a vote of the key appears. Rationale: the validators of a network may be started for the first
- * time long after it was created. Without evidence of a first start this holds only for a key that cannot decide alone,
- * and after the first week of the network only on the blocks of others.
+ * <p>If nothing but an empty disk in an old network suggests a loss, eight checkpoints with a link are enough, unless a
+ * vote of the key appears. Rationale: the validators of a network may be started for the first time long after it was
+ * created. Without evidence of a first start this holds only for a key that cannot decide alone, and after the first
+ * week of the network only on the blocks of others. No time counts while a link with later blocks is silent, because
+ * these may have the first vote of the key.
  *
  * <p>A key with a supermajority never meets the first condition; its operator has to confirm that no other peer has
  * later blocks. That confirmation also helps if all validators have lost their disks. It takes effect after eight
@@ -236,7 +237,7 @@ public final class SigningHistory {
         if (isFetching(nowMillis)
                 || needsLink()
                 || isFirstLinkPending(nowMillis)
-                || isUnused(known) && isBehindLink()) {
+                || isUnused(known) && sync.isLeftUnanswered()) {
             calm = now;
         }
         if (!isMissing() || !isTimeTrusted) {
@@ -257,13 +258,6 @@ public final class SigningHistory {
 
     private boolean isFetching(long nowMillis) {
         return sync.isAwaitingHeaders() || chain.isBehindBestHeader() && !lacksOnlyTheBlockOf(spec.slotAt(nowMillis));
-    }
-
-    /** Rationale: the headers of a silent link are dropped, and their blocks may have the first vote of the key. */
-    private boolean isBehindLink() {
-        return sessions.established().stream()
-                .anyMatch(link ->
-                        link.firstTip().work().compareTo(chain.bestHeader().work()) > 0);
     }
 
     /** Rationale: the arrival of that block may be the first event of every slot. */

@@ -5,14 +5,21 @@ import static org.kindling.peer.core.voting.LoneValidator.running;
 import static org.kindling.peer.core.voting.LoneValidator.signedWithin;
 import static org.kindling.peer.core.voting.LoneValidator.spec;
 
+import java.math.BigInteger;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.kindling.peer.boundary.Instruction;
 import org.kindling.peer.boundary.LastSigned;
+import org.kindling.peer.boundary.LinkId;
 import org.kindling.peer.boundary.Remedy;
 import org.kindling.peer.boundary.step.Event;
 import org.kindling.peer.boundary.storage.StoredState;
 import org.kindling.peer.core.PeerFixture;
+import org.kindling.protocol.crypto.Hash;
+import org.kindling.protocol.ledger.Height;
+import org.kindling.protocol.message.ChainTip;
+import org.kindling.protocol.message.Message;
 
 /** The only validator starts with an empty disk, an hour after its network was created. */
 final class FirstStartTest {
@@ -35,6 +42,20 @@ final class FirstStartTest {
         copy.step(new Event.Instructed(new Instruction.ConfirmFirstStart()));
 
         assertThat(signedWithin(20, copy)).isNotEmpty();
+    }
+
+    @Test
+    void itWaitsForASilentLinkWithMoreBlocksButNotForOneWhoseBlocksAreOfNoUse() {
+        PeerFixture first = started(StoredState.Signatures.ON_DISK);
+        LinkId link = PeerFixture.inbound(1);
+        first.connect(link);
+        first.hear(link, first.hello(link, new ChainTip(Height.of(34), Hash.ZERO, BigInteger.TWO.pow(100))));
+        assertThat(signedWithin(20, first)).isEmpty();
+
+        first.hear(link, new Message.Headers(List.of()));
+
+        assertThat(signedWithin(12, first)).isNotEmpty();
+        assertThat(first.links()).isOne();
     }
 
     @Test

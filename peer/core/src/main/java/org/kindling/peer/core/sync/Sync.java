@@ -54,6 +54,8 @@ public final class Sync {
     private long quietSinceMillis;
     private long catchingUpUntilMillis;
     private BigInteger bestWork;
+    /** The most work that a link claimed which ended during a download. */
+    private BigInteger undeliveredWork = BigInteger.ZERO;
     /** No link times out or ends its pause before this; it may be too early after a response. */
     private long peersDeadlineMillis = Long.MAX_VALUE;
     /** Whether the input of the link selection has changed, and the values it was based on. */
@@ -80,7 +82,10 @@ public final class Sync {
     }
 
     public void lost(LinkId link) {
-        peers.remove(link);
+        SyncPeer gone = peers.remove(link);
+        if (gone != null && (!gone.hasSentAllHeaders() || gone.isLate() || gone.openBlocks() > 0)) {
+            undeliveredWork = undeliveredWork.max(gone.tip().work());
+        }
         isSelectionStale = true;
         requests.lost(link);
     }
@@ -295,6 +300,11 @@ public final class Sync {
                 .filter(syncPeer -> syncPeer.isLate() || !syncPeer.hasSentAllHeaders() && syncPeer.headerTimeouts() > 0)
                 .anyMatch(syncPeer ->
                         syncPeer.tip().work().compareTo(chain.bestHeader().work()) > 0);
+    }
+
+    /** Whether a link that has ended claimed more work than is known here, and had no time to prove it. */
+    public boolean isBrokenOff() {
+        return undeliveredWork.compareTo(chain.bestHeader().work()) > 0;
     }
 
     /** @param isExpected false while the network rests */

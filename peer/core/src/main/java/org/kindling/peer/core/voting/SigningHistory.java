@@ -45,9 +45,9 @@ import org.kindling.protocol.ledger.Slot;
  *
  * <p>If nothing but an empty disk in an old network suggests a loss, eight checkpoints with a link are enough, unless a
  * vote of the key appears. Rationale: the validators of a network may be started for the first time long after it was
- * created. Without evidence of a first start this holds only for a key that cannot decide alone, and after the first
- * week of the network only on the blocks of others. No time counts while a link with later blocks is silent, because
- * these may have the first vote of the key.
+ * created. Without evidence of a first start this holds only for a key that cannot decide alone, not after a download
+ * has broken off, and after the first week of the network only on the blocks of others. No time counts while a link
+ * with later blocks is silent, because these may have the first vote of the key.
  *
  * <p>A key with a supermajority never meets the first condition; its operator has to confirm that no other peer has
  * later blocks. That confirmation also helps if all validators have lost their disks. It takes effect after eight
@@ -355,6 +355,7 @@ public final class SigningHistory {
     private boolean mayStartSecondHistory() {
         return signatures == Signatures.UNKNOWN
                 && (isSupermajorityAlone()
+                        || sync.isBrokenOff()
                         || chain.height().isGenesis() && startMillis - spec.genesisTimeMillis() > FOUNDING_MILLIS);
     }
 

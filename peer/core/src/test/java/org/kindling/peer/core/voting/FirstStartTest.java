@@ -21,7 +21,7 @@ import org.kindling.protocol.ledger.Height;
 import org.kindling.protocol.message.ChainTip;
 import org.kindling.protocol.message.Message;
 
-/** The only validator starts with an empty disk, an hour after its network was created. */
+/** A validator starts with an empty disk, an hour after its network was created. */
 final class FirstStartTest {
     private static PeerFixture started(StoredState.Signatures signatures) {
         return running(new PeerFixture(
@@ -47,15 +47,51 @@ final class FirstStartTest {
     @Test
     void itWaitsForASilentLinkWithMoreBlocksButNotForOneWhoseBlocksAreOfNoUse() {
         PeerFixture first = started(StoredState.Signatures.ON_DISK);
-        LinkId link = PeerFixture.inbound(1);
-        first.connect(link);
-        first.hear(link, first.hello(link, new ChainTip(Height.of(34), Hash.ZERO, BigInteger.TWO.pow(100))));
+        LinkId link = linkedWithMoreBlocks(first);
         assertThat(signedWithin(20, first)).isEmpty();
 
         first.hear(link, new Message.Headers(List.of()));
 
         assertThat(signedWithin(12, first)).isNotEmpty();
         assertThat(first.links()).isOne();
+    }
+
+    @Test
+    void aCopiedKeyWhoseDownloadBreaksOffWaitsForItsOperator() {
+        PeerFixture copy = oneOfTwoCopiedKeys();
+        LinkId source = linkedWithMoreBlocks(copy);
+        copy.step(new Event.Disconnected(source, "gone"));
+        assertThat(signedWithin(20, copy)).isEmpty();
+
+        copy.step(new Event.Instructed(new Instruction.ConfirmFirstStart()));
+
+        assertThat(signedWithin(12, copy)).isNotEmpty();
+    }
+
+    @Test
+    void aCopiedKeyDoesNotWaitForALinkThatHadNothingOfUse() {
+        PeerFixture copy = oneOfTwoCopiedKeys();
+        LinkId source = linkedWithMoreBlocks(copy);
+        copy.hear(source, new Message.Headers(List.of()));
+
+        copy.step(new Event.Disconnected(source, "gone"));
+
+        assertThat(signedWithin(20, copy)).isNotEmpty();
+    }
+
+    /** It is linked to a peer without blocks. */
+    private static PeerFixture oneOfTwoCopiedKeys() {
+        StoredState copied = StoredState.nothing().with(LastSigned.NOTHING, StoredState.Signatures.UNKNOWN);
+        PeerFixture copy = running(new PeerFixture(spec(2), copied, id -> Optional.empty()));
+        copy.linked(2);
+        return copy;
+    }
+
+    private static LinkId linkedWithMoreBlocks(PeerFixture peer) {
+        LinkId link = PeerFixture.inbound(1);
+        peer.connect(link);
+        peer.hear(link, peer.hello(link, new ChainTip(Height.of(34), Hash.ZERO, BigInteger.TWO.pow(100))));
+        return link;
     }
 
     @Test

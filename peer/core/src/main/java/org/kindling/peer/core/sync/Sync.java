@@ -5,9 +5,11 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
@@ -43,6 +45,8 @@ public final class Sync {
     /** While the network rests, a random link is asked at most so often. */
     private static final long RESTING_MILLIS = 60_000;
 
+    private static final int UNDELIVERED_MAX = 16;
+
     private final Limits.Sync limits;
     private final Chain chain;
     private final RandomGenerator random;
@@ -50,12 +54,13 @@ public final class Sync {
     private final TreeMap<LinkId, SyncPeer> peers = new TreeMap<>();
     private final BlockRequests requests = new BlockRequests();
     private final FailedRequests failedRequests = new FailedRequests();
+    /** The tips of links that ended during a download. */
+    private final Set<Hash> undelivered = new LinkedHashSet<>();
+
     private boolean isBlockExpected = true;
     private long quietSinceMillis;
     private long catchingUpUntilMillis;
     private BigInteger bestWork;
-    /** The most work that a link claimed which ended during a download. */
-    private BigInteger undeliveredWork = BigInteger.ZERO;
     /** No link times out or ends its pause before this; it may be too early after a response. */
     private long peersDeadlineMillis = Long.MAX_VALUE;
     /** Whether the input of the link selection has changed, and the values it was based on. */
@@ -84,7 +89,10 @@ public final class Sync {
     public void lost(LinkId link) {
         SyncPeer gone = peers.remove(link);
         if (gone != null && (!gone.hasSentAllHeaders() || gone.isLate() || gone.openBlocks() > 0)) {
-            undeliveredWork = undeliveredWork.max(gone.tip().work());
+            undelivered.removeIf(chain::hasBlock);
+            if (undelivered.size() < UNDELIVERED_MAX) {
+                undelivered.add(gone.tip().block());
+            }
         }
         isSelectionStale = true;
         requests.lost(link);
@@ -302,9 +310,9 @@ public final class Sync {
                         syncPeer.tip().work().compareTo(chain.bestHeader().work()) > 0);
     }
 
-    /** Whether a link that has ended claimed more work than is known here, and had no time to prove it. */
+    /** Whether a link that has ended offered a block that is still missing. Another branch does not replace it. */
     public boolean isBrokenOff() {
-        return undeliveredWork.compareTo(chain.bestHeader().work()) > 0;
+        return !undelivered.stream().allMatch(chain::hasBlock);
     }
 
     /** @param isExpected false while the network rests */

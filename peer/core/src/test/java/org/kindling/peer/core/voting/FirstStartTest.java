@@ -69,6 +69,18 @@ final class FirstStartTest {
     }
 
     @Test
+    void itAlsoWaitsIfTheMissingBlocksWeighNoMoreThanItsOwn() {
+        PeerFixture copy = oneOfTwoCopiedKeys();
+        LinkId source = PeerFixture.inbound(1);
+        copy.connect(source);
+        copy.hear(source, copy.hello(source, new ChainTip(Height.of(1), Hash.ZERO, BigInteger.ZERO)));
+
+        copy.step(new Event.Disconnected(source, "gone"));
+
+        assertThat(signedWithin(20, copy)).isEmpty();
+    }
+
+    @Test
     void aCopiedKeyDoesNotWaitForALinkThatHadNothingOfUse() {
         PeerFixture copy = oneOfTwoCopiedKeys();
         LinkId source = linkedWithMoreBlocks(copy);

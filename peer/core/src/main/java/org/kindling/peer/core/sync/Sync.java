@@ -305,14 +305,17 @@ public final class Sync {
     /** Whether a link claims more work than is known here, and has let its last request time out. */
     public boolean isLeftUnanswered() {
         return peers.values().stream()
-                .filter(syncPeer -> syncPeer.isLate() || !syncPeer.hasSentAllHeaders() && syncPeer.headerTimeouts() > 0)
+                .filter(SyncPeer::isSilent)
                 .anyMatch(syncPeer ->
                         syncPeer.tip().work().compareTo(chain.bestHeader().work()) > 0);
     }
 
-    /** Whether a link that has ended offered a block that is still missing. Another branch does not replace it. */
+    /** Whether a link that has ended or is silent offered a block that is missing. No other branch replaces it. */
     public boolean isBrokenOff() {
-        return !undelivered.stream().allMatch(chain::hasBlock);
+        return !undelivered.stream().allMatch(chain::hasBlock)
+                || peers.values().stream()
+                        .anyMatch(syncPeer -> syncPeer.isSilent()
+                                && !chain.hasBlock(syncPeer.tip().block()));
     }
 
     /** @param isExpected false while the network rests */

@@ -173,6 +173,11 @@ final class SyncPeer {
         return isLate;
     }
 
+    /** Whether a request has timed out, and no answer has made up for it. */
+    boolean isSilent() {
+        return isLate || !hasSentAllHeaders && headerTimeouts > 0;
+    }
+
     /** Number of time-outs since the last delivered block. */
     int consecutiveTimeouts() {
         return consecutiveTimeouts;

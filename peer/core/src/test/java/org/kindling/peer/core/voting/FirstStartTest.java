@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.kindling.peer.boundary.Instruction;
 import org.kindling.peer.boundary.LastSigned;
 import org.kindling.peer.boundary.LinkId;
+import org.kindling.peer.boundary.PeerView;
 import org.kindling.peer.boundary.Remedy;
 import org.kindling.peer.boundary.step.Event;
 import org.kindling.peer.boundary.storage.StoredState;
@@ -78,6 +79,16 @@ final class FirstStartTest {
         copy.step(new Event.Disconnected(source, "gone"));
 
         assertThat(signedWithin(20, copy)).isEmpty();
+    }
+
+    @Test
+    void aCopiedKeyNamesItsRemedyWhileItsSourceIsSilent() {
+        PeerFixture copy = oneOfTwoCopiedKeys();
+        linkedWithMoreBlocks(copy);
+
+        assertThat(signedWithin(20, copy)).isEmpty();
+
+        assertThat(copy.peer.view().ownValidator().historyWait()).isEqualTo(PeerView.HistoryWait.FIRST_START);
     }
 
     @Test

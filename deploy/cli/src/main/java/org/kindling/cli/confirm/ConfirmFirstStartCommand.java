@@ -7,12 +7,12 @@ import org.kindling.cli.support.Printer;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-/** {@code kindling confirm first-start}: the operator's word that a network has no blocks anywhere. */
+/** {@code kindling confirm first-start}: the operator's word that a copied key has never signed. */
 @Command(
         name = "first-start",
         description = {
-            "Confirm to a validator with a copied key that its network has never run.",
-            "If it has run, on any machine, this starts a second history without the earlier payments."
+            "Confirm to a validator that its copied key has never signed.",
+            "If it has, on any machine, this can start a second history without the earlier payments, and cost its stake."
         },
         mixinStandardHelpOptions = true,
         footerHeading = "%nExample:%n",

@@ -111,7 +111,7 @@ public sealed interface Instruction {
         }
     }
 
-    /** States that the network has never run; has an effect only during {@link PeerView.HistoryWait#FIRST_START}. */
+    /** States that the key has never signed; has an effect only during {@link PeerView.HistoryWait#FIRST_START}. */
     record ConfirmFirstStart() implements Instruction {
         @Override
         public <R> R fold(Cases<R> cases) {

@@ -450,7 +450,7 @@ public interface PeerView {
         OWN_VOTES,
         /** The operator: its votes alone decide, so no other validator knows what is final. */
         OPERATOR,
-        /** The blocks of another peer, or the word of the operator that the network has never run. */
+        /** Other validators, their blocks, or the word of the operator that the key has never signed. */
         FIRST_START
     }
 

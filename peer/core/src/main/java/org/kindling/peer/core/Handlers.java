@@ -220,15 +220,26 @@ final class Handlers {
         return carriers.keyAt(link);
     }
 
-    private Attendance.State stateByPaths(PublicKey validator) {
-        return watch.stateByPaths(validator);
-    }
+    /** Asks parts that are created after the own votes. */
+    private final class OtherValidators implements SigningHistory.Others {
+        @Override
+        public Attendance.State stateByPaths(PublicKey validator) {
+            return watch.stateByPaths(validator);
+        }
 
-    private boolean isValidatorAt(Session link, PublicKey key) {
-        return paths.isValidatorAt(link.link(), key);
+        @Override
+        public boolean reachesBeginner(PublicKey validator) {
+            return paths.reachesBeginner(validator);
+        }
+
+        @Override
+        public boolean isValidatorAt(Session link, PublicKey key) {
+            return paths.isValidatorAt(link.link(), key);
+        }
     }
 
     private OwnVotes ownVotes(PeerComponents peer, StoredState recovered, long nowMillis) {
+        OtherValidators others = new OtherValidators();
         SigningHistory history = new SigningHistory(
                 peer.setup,
                 recovered,
@@ -237,7 +248,7 @@ final class Handlers {
                 peer.sync,
                 peer.sessions,
                 peer.discovery,
-                this::stateByPaths,
+                others,
                 nowMillis);
         VotingClock votingClock = new VotingClock(
                 peer.setup,
@@ -245,7 +256,7 @@ final class Handlers {
                 peer.clock,
                 peer.witness,
                 this::keyAt,
-                this::isValidatorAt,
+                others::isValidatorAt,
                 peer.out,
                 nowMillis);
         return new OwnVotes(

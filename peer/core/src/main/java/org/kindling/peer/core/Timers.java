@@ -90,7 +90,9 @@ final class Timers {
                 Timer.withoutDeadline(handlers.blocks::requestMissing).onlyWhile(isWritable),
                 Timer.withoutDeadline(handlers.damagedBlocks::request).onlyWhile(isWritable),
                 Timer.of(handlers.production::wake, handlers.production::nextDeadline),
-                Timer.of(now -> handlers.watch.wake(now, handlers.production::canVote), handlers.watch::nextDeadline),
+                Timer.of(
+                        now -> handlers.watch.wake(now, handlers.production::canVote, handlers.ownVotes.isBeginner()),
+                        handlers.watch::nextDeadline),
                 new Timer(this::exchangeFiles, handlers.files::nextDeadlineMillis));
     }
 

@@ -12,7 +12,7 @@ import org.kindling.protocol.crypto.PublicKey;
  * Over how many links the sender reaches each validator that could vote now: a distance vector, as in RIP (RFC 2453).
  *
  * @param toSilentPeer links to the nearest peer that sends no distances, or {@link #UNREACHABLE}
- * @param toValidators by {@link #idOf}; 0 for the sender's own key. Unreachable ones are left out
+ * @param toValidators by {@link #idOf} or {@link #asBeginner}; 0 for the sender's own key. Unreachable ones are left out
  */
 public record ValidatorDistances(int toSilentPeer, Map<Long, Integer> toValidators) {
     /** The distance that stands for no path. */
@@ -41,6 +41,11 @@ public record ValidatorDistances(int toSilentPeer, Map<Long, Integer> toValidato
     /** The first eight bytes of the key. */
     public static long idOf(PublicKey validator) {
         return ByteBuffer.wrap(validator.toArray()).getLong();
+    }
+
+    /** The id of a validator that cannot vote yet, because it does not know whether its key has signed before. */
+    public static long asBeginner(long id) {
+        return ~id;
     }
 
     /** @throws IllegalArgumentException if the bytes are not the one encoding of some distances */

@@ -1,10 +1,12 @@
 package org.kindling.peer.core.membership;
 
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.kindling.peer.boundary.LinkId;
 import org.kindling.peer.boundary.step.Outbox;
 import org.kindling.peer.core.session.Session;
@@ -32,6 +34,7 @@ public final class ValidatorPaths {
     private final Map<LinkId, Long> linkedSinceMillis = new LinkedHashMap<>();
     private final Map<LinkId, ValidatorDistances> told = new LinkedHashMap<>();
     private ValidatorDistances own = ValidatorDistances.NONE;
+    private boolean reachesAny;
     private boolean hasNews;
 
     public ValidatorPaths(NetworkSpec spec, Sessions sessions, CarrierHandler carriers, Outbox out) {
@@ -70,11 +73,11 @@ public final class ValidatorPaths {
 
     /**
      * @param validators the ids of those to look for
-     * @param here the key of this peer, if it could vote
+     * @param here the id of this peer's key, if it could vote or is a beginner
      */
-    void update(Set<Long> validators, Optional<PublicKey> here, long nowMillis) {
+    void update(Set<Long> validators, Optional<Long> here, long nowMillis) {
         Map<Long, Integer> nearest = new LinkedHashMap<>();
-        here.ifPresent(key -> nearest.put(ValidatorDistances.idOf(key), 0));
+        here.ifPresent(id -> nearest.put(id, 0));
         int toSilentPeer = ValidatorDistances.UNREACHABLE;
         // Validators whose clocks disagree do not vote together, and half of them cannot tell which clock is wrong.
         List<LinkId> outOfStep = sessions.established().stream()
@@ -101,8 +104,12 @@ public final class ValidatorPaths {
                                 ValidatorDistances.idOf(said.carrier().validator()), 1, Math::min));
             }
         }
-        nearest.keySet().retainAll(validators);
         nearest.values().removeIf(links -> links == ValidatorDistances.UNREACHABLE);
+        Set<Long> wanted = validators.stream()
+                .map(id -> nearest.containsKey(id) ? id : ValidatorDistances.asBeginner(id))
+                .collect(Collectors.toCollection(LinkedHashSet::new));
+        nearest.keySet().retainAll(wanted);
+        reachesAny = nearest.keySet().stream().anyMatch(validators::contains);
         hasNews = false;
         if (toSilentPeer != own.toSilentPeer() || !nearest.equals(own.toValidators())) {
             own = new ValidatorDistances(toSilentPeer, nearest);
@@ -113,7 +120,7 @@ public final class ValidatorPaths {
 
     /** Whether links with agreeing clocks lead to a validator, or peers of earlier releases may hide such a path. */
     boolean mayReachAny() {
-        return !isOn || !own.toValidators().isEmpty() || !isComplete();
+        return !isOn || reachesAny || !isComplete();
     }
 
     /** Whether the peer at this link says that it could vote itself, with this key. */
@@ -121,6 +128,11 @@ public final class ValidatorPaths {
         Map<Long, Integer> distances =
                 told.getOrDefault(link, ValidatorDistances.NONE).toValidators();
         return distances.getOrDefault(ValidatorDistances.idOf(key), ValidatorDistances.UNREACHABLE) == 0;
+    }
+
+    /** Whether links with agreeing clocks lead to this validator, and its key waits to begin. */
+    public boolean reachesBeginner(PublicKey validator) {
+        return reaches(ValidatorDistances.asBeginner(ValidatorDistances.idOf(validator)));
     }
 
     boolean hasTellingLink() {

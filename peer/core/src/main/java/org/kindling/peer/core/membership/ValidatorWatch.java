@@ -100,8 +100,11 @@ public final class ValidatorWatch {
         return paths.hasNews() ? checkedMillis + NEWS_MILLIS : Long.MAX_VALUE;
     }
 
-    /** @param canVote whether the own key could vote at a time */
-    public void wake(long nowMillis, LongPredicate canVote) {
+    /**
+     * @param canVote whether the own key could vote at a time
+     * @param isBeginner whether it waits for others to begin with
+     */
+    public void wake(long nowMillis, LongPredicate canVote, boolean isBeginner) {
         if (!spec.voting().isOn() || nowMillis < Math.min(nextDeadline(), checkedMillis + CHECK_MILLIS)) {
             return;
         }
@@ -109,8 +112,15 @@ public final class ValidatorWatch {
         // A link that only claims more blocks delays the start, but does not hinder a validator that runs.
         isOwnAble = canVote.test(nowMillis) && (isOwnAble || !ledger.isBehind());
         followVoters(nowMillis);
-        paths.update(sought, Optional.of(self).filter(key -> isOwnAble), nowMillis);
+        paths.update(sought, ownId(isBeginner), nowMillis);
         validators.forEach((key, signs) -> observe(key, signs, nowMillis));
+    }
+
+    private Optional<Long> ownId(boolean isBeginner) {
+        long id = ValidatorDistances.idOf(self);
+        return isOwnAble
+                ? Optional.of(id)
+                : Optional.of(ValidatorDistances.asBeginner(id)).filter(any -> isBeginner);
     }
 
     private void followVoters(long nowMillis) {

@@ -3,6 +3,7 @@ package org.kindling.peer.core.voting;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import org.kindling.peer.boundary.Attendance;
 import org.kindling.peer.boundary.PeerView;
 import org.kindling.peer.boundary.Remedy;
 import org.kindling.peer.boundary.Remedy.Kind;
@@ -108,17 +109,23 @@ public final class Advice {
         return switch (own.historyWait()) {
             case NONE -> List.of();
             case OWN_VOTES -> steps(Kind.WAIT);
-            case LINK, OPERATOR, FIRST_START -> steps(Kind.LINK, Kind.TAKE_OVER);
-            case VALIDATORS ->
-                List.of(
-                        new Remedy(
-                                Kind.START_VALIDATORS,
-                                view.voters().stream()
-                                        .map(Voter::key)
-                                        .filter(key -> !key.equals(own.key()))
-                                        .toList()),
-                        Remedy.of(Kind.TAKE_OVER));
+            case LINK, OPERATOR -> steps(Kind.LINK, Kind.TAKE_OVER);
+            case FIRST_START ->
+                view.voters().size() == 1
+                        ? steps(Kind.LINK, Kind.TAKE_OVER)
+                        : List.of(startOthers(view), Remedy.of(Kind.LINK), Remedy.of(Kind.TAKE_OVER));
+            case VALIDATORS -> List.of(startOthers(view), Remedy.of(Kind.TAKE_OVER));
         };
+    }
+
+    private static Remedy startOthers(PeerView view) {
+        List<PublicKey> running = view.attendance().all(Attendance.State.RUNNING);
+        return new Remedy(
+                Kind.START_VALIDATORS,
+                view.voters().stream()
+                        .map(Voter::key)
+                        .filter(key -> !key.equals(view.ownValidator().key()) && !running.contains(key))
+                        .toList());
     }
 
     /** As long as nothing in the future is final, the other validators can go on without this one. */

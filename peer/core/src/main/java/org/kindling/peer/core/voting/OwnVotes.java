@@ -164,6 +164,11 @@ public final class OwnVotes {
                 && clock.isTrusted(nowMillis);
     }
 
+    /** Whether the local key looks unused, and would begin together with enough others. */
+    public boolean isBeginner() {
+        return isVoting() && history.isBeginner() && !clock.isDisputed();
+    }
+
     public boolean isClockComparedWithVoter() {
         return clock.isComparedWithVoter();
     }

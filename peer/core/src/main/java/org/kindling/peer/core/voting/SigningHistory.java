@@ -3,7 +3,6 @@ package org.kindling.peer.core.voting;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
-import java.util.function.Function;
 import java.util.function.Predicate;
 import org.kindling.peer.boundary.Attendance;
 import org.kindling.peer.boundary.LastSigned;
@@ -45,9 +44,9 @@ import org.kindling.protocol.ledger.Slot;
  *
  * <p>If nothing but an empty disk in an old network suggests a loss, eight checkpoints with a link are enough, unless a
  * vote of the key appears. Rationale: the validators of a network may be started for the first time long after it was
- * created. Without evidence of a first start this holds only for a key that cannot decide alone, not after a download
- * has broken off, and after the first week of the network only on the blocks of others. No time counts while a link
- * with later blocks is silent, because these may have the first vote of the key.
+ * created. No time counts while a link with later blocks is silent, because these may have the first vote of the key.
+ * Without evidence of a first start the key also {@link #hasCompany needs company}, and never begins if it decides
+ * alone, after a download has broken off, or without blocks after the first week of the network.
  *
  * <p>A key with a supermajority never meets the first condition; its operator has to confirm that no other peer has
  * later blocks. That confirmation also helps if all validators have lost their disks. It takes effect after eight
@@ -72,7 +71,7 @@ public final class SigningHistory {
     private final Sync sync;
     private final Sessions sessions;
     private final Discovery discovery;
-    private final Function<PublicKey, Attendance.State> stateByPaths;
+    private final Others others;
     private final NetworkSpec spec;
     private final PublicKey self;
 
@@ -82,6 +81,8 @@ public final class SigningHistory {
     private boolean isComplete;
     /** Whether the history is complete only because the network looks young, and no vote is signed yet. */
     private boolean isPresumed;
+    /** Whether the key looks unused after all calm checkpoints, and nothing proves it. */
+    private boolean isBeginner;
 
     private Slot checked;
     /** The latest slot of a block that a link had when it began, as far as those blocks have arrived. */
@@ -91,7 +92,18 @@ public final class SigningHistory {
     /** The latest slot in which this peer lacked a link that it needed, or fetched old blocks. */
     private Slot calm;
 
-    /** @param stateByPaths whether a path of links leads to a validator */
+    /** What the links say about the other validators. */
+    public interface Others {
+        /** Whether a path of links leads to a validator that could vote. */
+        Attendance.State stateByPaths(PublicKey validator);
+
+        /** Whether a path of links leads to a validator that {@link #isBeginner}. */
+        boolean reachesBeginner(PublicKey validator);
+
+        /** Whether the remote end says that it could vote, with this key. */
+        boolean isValidatorAt(Session link, PublicKey key);
+    }
+
     public SigningHistory(
             PeerSetup setup,
             StoredState recovered,
@@ -100,14 +112,14 @@ public final class SigningHistory {
             Sync sync,
             Sessions sessions,
             Discovery discovery,
-            Function<PublicKey, Attendance.State> stateByPaths,
+            Others others,
             long nowMillis) {
         this.chain = chain;
         this.finality = finality;
         this.sync = sync;
         this.sessions = sessions;
         this.discovery = discovery;
-        this.stateByPaths = stateByPaths;
+        this.others = others;
         this.spec = setup.spec();
         this.self = setup.validator().publicKey();
         this.signatures = recovered.signatures();
@@ -171,6 +183,7 @@ public final class SigningHistory {
 
     void confirmFirstStart() {
         signatures = Signatures.ON_DISK;
+        isBeginner = false;
     }
 
     private boolean hasPassed(int checkpoints, Slot since, Slot now) {
@@ -234,6 +247,7 @@ public final class SigningHistory {
             return false;
         }
         checked = now;
+        isBeginner = false;
         if (isFetching(nowMillis)
                 || needsLink()
                 || isFirstLinkPending(nowMillis)
@@ -249,11 +263,40 @@ public final class SigningHistory {
         } else if (witnessed.equals(Slot.GENESIS) && areEnough(key -> isWitness(key, known, hasStoredBlocks))) {
             witnessed = now;
         }
+        boolean isCalm = hasPassed(CALM_CHECKPOINTS, calm, now);
+        isBeginner = isCalm && isUnused(known) && signatures == Signatures.UNKNOWN;
         boolean isKnown = hasListenedEnough(now) && !lacksSource(known)
-                || isUnused(known) && hasPassed(CALM_CHECKPOINTS, calm, now)
-                || signatures == Signatures.ABANDONED && hasPassed(CALM_CHECKPOINTS, calm, now);
+                || isCalm && isUnused(known) && (!isBeginner || hasCompany(known, hasStoredBlocks))
+                || isCalm && signatures == Signatures.ABANDONED;
         isComplete = isKnown && isClockAccepted.getAsBoolean();
         return isComplete;
+    }
+
+    /** Whether the key has found no vote of its own, and waits for other validators that know of none either. */
+    boolean isBeginner() {
+        return isBeginner && !isComplete;
+    }
+
+    /**
+     * Whether validators that know no more than this peer make a supermajority with it, and the absent ones do not.
+     * Rationale: whatever was justified before, one of the former took part in it. A peer that only lacks the votes of
+     * this key proves nothing, because it may have been off since.
+     */
+    private boolean hasCompany(LastSigned known, boolean hasStoredBlocks) {
+        List<PublicKey> present = voters().keys().stream()
+                .filter(key -> key.equals(self)
+                        || others.reachesBeginner(key)
+                        || isLinkedWithoutMoreBlocks(key)
+                        || isWitness(key, known, hasStoredBlocks))
+                .toList();
+        return voters().isSupermajority(present) && areEnough(present::contains);
+    }
+
+    /** Rationale: in a network that rests, no validator votes. */
+    private boolean isLinkedWithoutMoreBlocks(PublicKey validator) {
+        return sessions.established().stream()
+                .anyMatch(link -> others.isValidatorAt(link, validator)
+                        && chain.hasBlock(link.tip().block()));
     }
 
     private boolean isFetching(long nowMillis) {
@@ -311,7 +354,7 @@ public final class SigningHistory {
      * Only a path to the witnesses shows that their clocks agree with this one.
      */
     private Attendance.State stateOf(PublicKey validator, LastSigned known) {
-        Attendance.State state = stateByPaths.apply(validator);
+        Attendance.State state = others.stateByPaths(validator);
         return known.hasTwin() && state == Attendance.State.UNKNOWN ? Attendance.State.MISSING : state;
     }
 
@@ -376,10 +419,14 @@ public final class SigningHistory {
         }
         boolean isTimed = signatures == Signatures.ABANDONED
                 || !witnessed.equals(Slot.GENESIS) && !lacksSource(known)
-                || isUnused(known);
+                || isUnused(known) && !isBeginner;
         if (isTimed) {
             return HistoryWait.OWN_VOTES;
         }
-        return isSupermajorityAlone() ? HistoryWait.OPERATOR : HistoryWait.VALIDATORS;
+        if (isSupermajorityAlone()) {
+            return HistoryWait.OPERATOR;
+        }
+        boolean mayBeUnused = signatures == Signatures.UNKNOWN && known.equals(LastSigned.NOTHING);
+        return mayBeUnused ? HistoryWait.FIRST_START : HistoryWait.VALIDATORS;
     }
 }

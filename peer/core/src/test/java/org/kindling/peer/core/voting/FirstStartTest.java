@@ -7,7 +7,9 @@ import static org.kindling.peer.core.voting.LoneValidator.spec;
 
 import java.math.BigInteger;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.kindling.peer.boundary.Instruction;
 import org.kindling.peer.boundary.LastSigned;
@@ -17,10 +19,15 @@ import org.kindling.peer.boundary.Remedy;
 import org.kindling.peer.boundary.step.Event;
 import org.kindling.peer.boundary.storage.StoredState;
 import org.kindling.peer.core.PeerFixture;
+import org.kindling.peer.core.chain.BlockFixture;
+import org.kindling.peer.core.chain.StakeChainFixture;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.ledger.Height;
+import org.kindling.protocol.ledger.NetworkSpec;
+import org.kindling.protocol.ledger.Voting;
 import org.kindling.protocol.message.ChainTip;
 import org.kindling.protocol.message.Message;
+import org.kindling.protocol.message.ValidatorDistances;
 
 /** A validator starts with an empty disk, an hour after its network was created. */
 final class FirstStartTest {
@@ -102,12 +109,71 @@ final class FirstStartTest {
         assertThat(signedWithin(20, copy)).isNotEmpty();
     }
 
-    /** It is linked to a peer without blocks. */
-    private static PeerFixture oneOfTwoCopiedKeys() {
-        StoredState copied = StoredState.nothing().with(LastSigned.NOTHING, StoredState.Signatures.UNKNOWN);
-        PeerFixture copy = running(new PeerFixture(spec(2), copied, id -> Optional.empty()));
+    @Test
+    void aPeerThatOnlyLacksItsVotesIsNoEvidence() {
+        PeerFixture copy = copiedKeyOf(spec(2));
         copy.linked(2);
+
+        assertThat(signedWithin(30, copy)).isEmpty();
+        assertThat(LoneValidator.advice(copy))
+                .containsExactly(Remedy.Kind.START_VALIDATORS, Remedy.Kind.LINK, Remedy.Kind.TAKE_OVER);
+
+        copy.step(new Event.Instructed(new Instruction.ConfirmFirstStart()));
+
+        assertThat(signedWithin(12, copy)).isNotEmpty();
+    }
+
+    @Test
+    void aValidatorWithoutMoreBlocksIsEvidenceOnlyOverADirectLink() {
+        PeerFixture copy = copiedKeyOf(spec(2));
+        LinkId link = copy.linked(2);
+        tell(copy, link, Map.of(idOf("second"), 1));
+        assertThat(signedWithin(30, copy)).isEmpty();
+
+        tell(copy, link, Map.of(idOf("second"), 0));
+
+        assertThat(signedWithin(12, copy)).isNotEmpty();
+    }
+
+    @Test
+    void twoLostDisksOfThreeDoNotBeginTogether() {
+        PeerFixture copy = copiedKeyOf(specOf("node", "second", "third"));
+        LinkId link = copy.linked(2);
+        tell(copy, link, Map.of(beginner("second"), 0));
+        assertThat(signedWithin(30, copy)).isEmpty();
+
+        tell(copy, link, Map.of(beginner("second"), 0, beginner("third"), 1));
+
+        assertThat(signedWithin(12, copy)).isNotEmpty();
+    }
+
+    /** It is linked to the other one, which has no blocks either. */
+    private static PeerFixture oneOfTwoCopiedKeys() {
+        PeerFixture copy = copiedKeyOf(spec(2));
+        tell(copy, copy.linked(2), Map.of(beginner("second"), 0));
         return copy;
+    }
+
+    private static PeerFixture copiedKeyOf(NetworkSpec spec) {
+        StoredState copied = StoredState.nothing().with(LastSigned.NOTHING, StoredState.Signatures.UNKNOWN);
+        return running(new PeerFixture(spec, copied, id -> Optional.empty()));
+    }
+
+    private static NetworkSpec specOf(String... validators) {
+        return StakeChainFixture.spec(
+                Voting.Stall.WAIT, Stream.of(validators).map(BlockFixture::key).toList());
+    }
+
+    private static long idOf(String validator) {
+        return ValidatorDistances.idOf(BlockFixture.key(validator).publicKey());
+    }
+
+    private static long beginner(String validator) {
+        return ValidatorDistances.asBeginner(idOf(validator));
+    }
+
+    private static void tell(PeerFixture peer, LinkId link, Map<Long, Integer> distances) {
+        peer.hear(link, new Message.Distances(new ValidatorDistances(ValidatorDistances.UNREACHABLE, distances)));
     }
 
     private static LinkId linkedWithMoreBlocks(PeerFixture peer) {

@@ -66,12 +66,22 @@ final class OwnVotesTest {
         return peer.written.stream().anyMatch(StoredEntry.ValidatorSigned.class::isInstance);
     }
 
+    /** The second validator is at this link, and the third waits behind it. */
+    private static void reachesFounders(PeerFixture peer, LinkId link) {
+        Map<Long, Integer> founders = Map.of(idOf("second"), 0, ValidatorDistances.asBeginner(idOf("third")), 1);
+        peer.hear(link, new Message.Distances(new ValidatorDistances(ValidatorDistances.UNREACHABLE, founders)));
+    }
+
+    private static long idOf(String name) {
+        return ValidatorDistances.idOf(BlockFixture.key(name).publicKey());
+    }
+
     private void reaches(LinkId link, String name, int links) {
         reaches(validator, link, name, links);
     }
 
     private static void reaches(PeerFixture peer, LinkId link, String name, int links) {
-        long id = ValidatorDistances.idOf(BlockFixture.key(name).publicKey());
+        long id = idOf(name);
         peer.hear(
                 link, new Message.Distances(new ValidatorDistances(ValidatorDistances.UNREACHABLE, Map.of(id, links))));
     }
@@ -241,7 +251,7 @@ final class OwnVotesTest {
         assertThat(fast.peer.view().ownValidator().isClockOff()).isTrue();
 
         fast.theirsAheadMillis = 0;
-        fast.linked(new LinkId(Direction.OUTBOUND, 2));
+        reachesFounders(fast, fast.linked(new LinkId(Direction.OUTBOUND, 2)));
 
         assertThat(signsWithin(20, fast)).isTrue();
     }
@@ -251,7 +261,7 @@ final class OwnVotesTest {
     void anEmptyDiskWaitsForAFastDialledPeerDespiteAValidatorAndBlamesTheClocks() {
         PeerFixture late = recovered(Signatures.UNKNOWN);
         start(late, CALLER);
-        reaches(late, CALLER, "second", 0);
+        reachesFounders(late, CALLER);
         late.theirsAheadMillis = HOUR;
         late.linked(LINK);
         assertThat(signsWithin(20, late)).isFalse();

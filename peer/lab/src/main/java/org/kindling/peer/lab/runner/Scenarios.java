@@ -34,6 +34,7 @@ import org.kindling.peer.lab.scenario.files.TransfersBreak;
 import org.kindling.peer.lab.scenario.finality.BackdatedBranch;
 import org.kindling.peer.lab.scenario.finality.ClockAhead;
 import org.kindling.peer.lab.scenario.finality.ClocksApart;
+import org.kindling.peer.lab.scenario.finality.CopiedKeys;
 import org.kindling.peer.lab.scenario.finality.FalseValidators;
 import org.kindling.peer.lab.scenario.finality.FaultsAtRandom;
 import org.kindling.peer.lab.scenario.finality.FaultsForMonths;
@@ -150,6 +151,7 @@ public final class Scenarios {
             new ValidatorsLoseDisks(),
             new RestoredWithSlowClock(),
             new RestoredAfterFastClock(),
+            new CopiedKeys(),
             ValidatorsLate.bySlowComputation(),
             ValidatorsLate.bySuspension(),
             FaultsAtRandom.byStake(),

@@ -77,6 +77,7 @@ final class ScenarioRunnerTest {
                         "validators-lose-disks",
                         "restored-with-slow-clock",
                         "restored-after-fast-clock",
+                        "copied-keys",
                         "validators-slow",
                         "validators-silent",
                         "faults-at-random",

@@ -10,6 +10,7 @@ import org.kindling.peer.lab.report.RunReport;
 import org.kindling.peer.lab.scenario.finality.BackdatedBranch;
 import org.kindling.peer.lab.scenario.finality.ClockAhead;
 import org.kindling.peer.lab.scenario.finality.ClocksApart;
+import org.kindling.peer.lab.scenario.finality.CopiedKeys;
 import org.kindling.peer.lab.scenario.finality.FalseValidators;
 import org.kindling.peer.lab.scenario.finality.FaultsAtRandom;
 import org.kindling.peer.lab.scenario.finality.FaultsForMonths;
@@ -119,6 +120,11 @@ final class ValidatorsStory {
     @Seeds(4)
     void aRestoredValidatorLearnsWhatItHasSignedForTheFuture(long seed) {
         ScenarioAssert.passes(new RestoredAfterFastClock(), seed, 5);
+    }
+
+    @Seeds(6)
+    void copiedKeysBeginTogetherButNotBesideAPeerThatOnlyLacksTheirVotes(long seed) {
+        ScenarioAssert.passes(new CopiedKeys(), seed, 6);
     }
 
     @Test

@@ -78,7 +78,7 @@ paths:
   /v1/first-start:
     post:
       operationId: confirmFirstStart
-      summary: "Confirm that the network has never run, so that a validator with a copied key makes the first block"
+      summary: "Confirm that the copied key of the validator has never signed, so that it begins"
       security: [{token: []}]
       responses:
         "200": {description: "Taken", content: {application/json: {schema: {$ref: "#/components/schemas/FirstStart"}}}}

@@ -39,9 +39,10 @@ final class OwnValidatorAnswers {
                 "its data directory does not know what the key has signed, and earlier votes may still arrive",
                 "wait about ten checkpoints, and a minute more without a link; it then continues by itself"),
         HISTORY_UNKNOWN(
-                "its data directory has no block, and nothing shows that this key has never signed",
-                "if the network has run before, start its data directory or a backup of it, or link to a member's peer"
-                        + " (kindling peers add HOST:PORT). Only if it has never run: kindling confirm first-start"),
+                "its data directory has no vote of this key, and nothing shows that the key has never signed",
+                "start the other validators, link to them (kindling peers add HOST:PORT) and make a payment if the network"
+                        + " rests; or start this key's earlier data directory or a backup of it. Only if the key has never"
+                        + " signed, on any machine: kindling confirm first-start"),
         TIME_UNCONFIRMED(
                 "its newest block is long ago, and nothing confirms the date of this machine",
                 "if that date is right: kindling confirm date YYYY-MM-DD; otherwise correct it, and restart this peer"),

@@ -45,14 +45,15 @@ final class RemedyAnswers {
             case LINK ->
                 "if other peers run and are not linked to this one, connect them: kindling peers add HOST:PORT";
             case START_VALIDATORS ->
-                view.ownValidator().historyWait() == PeerView.HistoryWait.VALIDATORS
+                view.ownValidator().historyWait() != PeerView.HistoryWait.NONE
                         ? "wait a minute for the votes of the other validators; if the network rests, make a"
                                 + " payment; start those that are off"
                         : "start the validators that are away again, and leave them on at the same time";
             case CHECK_VALIDATORS -> "run 'kindling doctor' at the validators that run but do not vote here";
             case TAKE_OVER ->
                 view.ownValidator().historyWait() == PeerView.HistoryWait.FIRST_START
-                        ? "only if this network has never run, on any machine: kindling confirm first-start"
+                        ? "only if this validator key has never signed, on any machine, or all blocks with its votes are"
+                                + " lost for good: kindling confirm first-start"
                         : (view.ownValidator().hasTwin() ? "check the clock of this machine first; then, " : "")
                                 + "only if no other machine uses this validator key, and none has later blocks, not even one that is"
                                 + " switched off: restart with 'kindling peer --take-over' and the usual options, without --join if its peers are gone";

@@ -18,11 +18,17 @@ import org.kindling.protocol.ledger.Validators;
  *     many are missing already
  * @param isSettled false while the peer starts or catches up; it then calls no validator missing
  * @param isOwnHindered whether the key of this peer is a validator and could not vote now
+ * @param beginners those that run, but do not vote until they know that their copied keys have never signed
  */
-public record Attendance(Map<PublicKey, State> validators, int mayFail, boolean isSettled, boolean isOwnHindered) {
+public record Attendance(
+        Map<PublicKey, State> validators,
+        int mayFail,
+        boolean isSettled,
+        boolean isOwnHindered,
+        List<PublicKey> beginners) {
     /** Of a network without validators. */
     public static final Attendance NONE =
-            new Attendance(new LinkedHashMap<>(), 0, /* isSettled= */ false, /* isOwnHindered= */ false);
+            new Attendance(new LinkedHashMap<>(), 0, /* isSettled= */ false, /* isOwnHindered= */ false, List.of());
 
     /** What is known of one validator. */
     public enum State {
@@ -34,6 +40,7 @@ public record Attendance(Map<PublicKey, State> validators, int mayFail, boolean 
 
     public Attendance {
         validators = Collections.unmodifiableMap(new LinkedHashMap<>(validators));
+        beginners = List.copyOf(beginners);
     }
 
     /** The validators in this state, the heaviest first. */

@@ -198,7 +198,8 @@ public final class ValidatorWatch {
                 states,
                 Attendance.tolerance(voters, key -> states.get(key) == Attendance.State.MISSING),
                 isSettled,
-                /* isOwnHindered= */ voters.contains(self) && !isOwnAble);
+                /* isOwnHindered= */ voters.contains(self) && !isOwnAble,
+                states.keySet().stream().filter(paths::reachesBeginner).toList());
     }
 
     private Attendance.State state(PublicKey key, Signs signs, long nowMillis) {

@@ -110,21 +110,26 @@ public final class Advice {
             case NONE -> List.of();
             case OWN_VOTES -> steps(Kind.WAIT);
             case LINK, OPERATOR -> steps(Kind.LINK, Kind.TAKE_OVER);
-            case FIRST_START ->
-                view.voters().size() == 1
+            case FIRST_START -> {
+                Remedy start = startOthers(view);
+                yield start.validators().isEmpty() && view.head().height().isGenesis()
                         ? steps(Kind.LINK, Kind.TAKE_OVER)
-                        : List.of(startOthers(view), Remedy.of(Kind.LINK), Remedy.of(Kind.TAKE_OVER));
+                        : List.of(start, Remedy.of(Kind.LINK), Remedy.of(Kind.TAKE_OVER));
+            }
             case VALIDATORS -> List.of(startOthers(view), Remedy.of(Kind.TAKE_OVER));
         };
     }
 
     private static Remedy startOthers(PeerView view) {
-        List<PublicKey> running = view.attendance().all(Attendance.State.RUNNING);
+        Attendance attendance = view.attendance();
+        List<PublicKey> running = attendance.all(Attendance.State.RUNNING);
         return new Remedy(
                 Kind.START_VALIDATORS,
                 view.voters().stream()
                         .map(Voter::key)
-                        .filter(key -> !key.equals(view.ownValidator().key()) && !running.contains(key))
+                        .filter(key -> !key.equals(view.ownValidator().key()))
+                        .filter(key -> !running.contains(key)
+                                && !attendance.beginners().contains(key))
                         .toList());
     }
 

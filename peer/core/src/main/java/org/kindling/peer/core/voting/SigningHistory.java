@@ -21,6 +21,7 @@ import org.kindling.protocol.ledger.BlockHeader;
 import org.kindling.protocol.ledger.Electorate;
 import org.kindling.protocol.ledger.NetworkSpec;
 import org.kindling.protocol.ledger.Slot;
+import org.kindling.protocol.ledger.Voting;
 
 /**
  * Whether this peer knows what its validator key has signed, so that it can sign without contradicting itself.
@@ -264,7 +265,7 @@ public final class SigningHistory {
             witnessed = now;
         }
         boolean isCalm = hasPassed(CALM_CHECKPOINTS, calm, now);
-        isBeginner = isCalm && isUnused(known) && signatures == Signatures.UNKNOWN;
+        isBeginner = isCalm && mayBeUnused(known) && !sync.isBrokenOff();
         boolean isKnown = hasListenedEnough(now) && !lacksSource(known)
                 || isCalm && isUnused(known) && (!isBeginner || hasCompany(known, hasStoredBlocks))
                 || isCalm && signatures == Signatures.ABANDONED;
@@ -280,7 +281,7 @@ public final class SigningHistory {
     /**
      * Whether validators that know no more than this peer make a supermajority with it, and the absent ones do not.
      * Rationale: whatever was justified before, one of the former took part in it. A peer that only lacks the votes of
-     * this key proves nothing, because it may have been off since.
+     * this key proves nothing, because it may have been off since. A leak needs no supermajority to begin with.
      */
     private boolean hasCompany(LastSigned known, boolean hasStoredBlocks) {
         List<PublicKey> present = voters().keys().stream()
@@ -289,7 +290,8 @@ public final class SigningHistory {
                         || isLinkedWithoutMoreBlocks(key)
                         || isWitness(key, known, hasStoredBlocks))
                 .toList();
-        return voters().isSupermajority(present) && areEnough(present::contains);
+        return areEnough(present::contains)
+                && (voters().isSupermajority(present) || spec.voting().stall() == Voting.Stall.LEAK);
     }
 
     /** Rationale: in a network that rests, no validator votes. */
@@ -390,6 +392,11 @@ public final class SigningHistory {
         return known.source().isAfter(finality.source().slot());
     }
 
+    /** Whether nothing shows that the key has ever signed, nor that it has not. */
+    private boolean mayBeUnused(LastSigned known) {
+        return signatures == Signatures.UNKNOWN && known.equals(LastSigned.NOTHING);
+    }
+
     /** Whether nothing shows that the key has ever signed. */
     private boolean isUnused(LastSigned known) {
         return signatures.isWithoutKnownLoss() && known.equals(LastSigned.NOTHING) && !mayStartSecondHistory();
@@ -426,7 +433,6 @@ public final class SigningHistory {
         if (isSupermajorityAlone()) {
             return HistoryWait.OPERATOR;
         }
-        boolean mayBeUnused = signatures == Signatures.UNKNOWN && known.equals(LastSigned.NOTHING);
-        return mayBeUnused ? HistoryWait.FIRST_START : HistoryWait.VALIDATORS;
+        return mayBeUnused(known) ? HistoryWait.FIRST_START : HistoryWait.VALIDATORS;
     }
 }

@@ -137,12 +137,38 @@ final class FirstStartTest {
 
     @Test
     void twoLostDisksOfThreeDoNotBeginTogether() {
-        PeerFixture copy = copiedKeyOf(specOf("node", "second", "third"));
+        PeerFixture copy = copiedKeyOf(ofThree(Voting.Stall.WAIT));
         LinkId link = copy.linked(2);
         tell(copy, link, Map.of(beginner("second"), 0));
         assertThat(signedWithin(30, copy)).isEmpty();
+        assertThat(copy.peer.view().remedies().get(0).validators())
+                .containsExactly(BlockFixture.key("third").publicKey());
 
         tell(copy, link, Map.of(beginner("second"), 0, beginner("third"), 1));
+
+        assertThat(signedWithin(12, copy)).isNotEmpty();
+    }
+
+    @Test
+    void underALeakTwoOfThreeBeginButNotOne() {
+        PeerFixture copy = copiedKeyOf(ofThree(Voting.Stall.LEAK));
+        LinkId link = copy.linked(2);
+        assertThat(signedWithin(20, copy)).isEmpty();
+
+        tell(copy, link, Map.of(beginner("second"), 0));
+
+        assertThat(signedWithin(12, copy)).isNotEmpty();
+    }
+
+    @Test
+    void afterTheFirstWeekFoundersThatRunAreNotCalledOffAndNeedTheirOperator() {
+        PeerFixture copy = running(
+                PeerFixture.inNewNetwork(spec(2)).restarted(8 * LoneValidator.DAY, StoredState.Signatures.UNKNOWN));
+        tell(copy, copy.linked(2), Map.of(beginner("second"), 0));
+        assertThat(signedWithin(30, copy)).isEmpty();
+        assertThat(LoneValidator.advice(copy)).containsExactly(Remedy.Kind.LINK, Remedy.Kind.TAKE_OVER);
+
+        copy.step(new Event.Instructed(new Instruction.ConfirmFirstStart()));
 
         assertThat(signedWithin(12, copy)).isNotEmpty();
     }
@@ -159,9 +185,10 @@ final class FirstStartTest {
         return running(new PeerFixture(spec, copied, id -> Optional.empty()));
     }
 
-    private static NetworkSpec specOf(String... validators) {
+    private static NetworkSpec ofThree(Voting.Stall stall) {
         return StakeChainFixture.spec(
-                Voting.Stall.WAIT, Stream.of(validators).map(BlockFixture::key).toList());
+                stall,
+                Stream.of("node", "second", "third").map(BlockFixture::key).toList());
     }
 
     private static long idOf(String validator) {

@@ -46,8 +46,9 @@ final class RemedyAnswers {
                 "if other peers run and are not linked to this one, connect them: kindling peers add HOST:PORT";
             case START_VALIDATORS ->
                 view.ownValidator().historyWait() != PeerView.HistoryWait.NONE
-                        ? "wait a minute for the votes of the other validators; if the network rests, make a"
-                                + " payment; start those that are off"
+                        ? "wait a minute for the votes of the other validators"
+                                + (view.head().height().isGenesis() ? "" : "; if the network rests, make a payment")
+                                + (remedy.validators().isEmpty() ? "" : "; start those that are off")
                         : "start the validators that are away again, and leave them on at the same time";
             case CHECK_VALIDATORS -> "run 'kindling doctor' at the validators that run but do not vote here";
             case TAKE_OVER ->

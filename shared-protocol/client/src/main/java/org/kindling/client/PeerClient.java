@@ -42,8 +42,8 @@ public final class PeerClient extends RouteClient {
         super(url, token, kind);
     }
 
-    private PeerClient(Locator locator) {
-        super(locator, ServerKind.PEER);
+    private PeerClient(Locator locator, boolean waitsForLedger) {
+        super(locator, ServerKind.PEER, waitsForLedger);
     }
 
     /** A client that only reads. */
@@ -75,7 +75,12 @@ public final class PeerClient extends RouteClient {
 
     /** A peer that the application finds itself. */
     public static PeerClient of(Locator locator) {
-        return new PeerClient(locator);
+        return new PeerClient(locator, /* waitsForLedger= */ true);
+    }
+
+    /** As {@link #of(Locator)}, but does not wait for a peer that lacks its ledger, as suits a diagnosis. */
+    public static PeerClient forDiagnosis(Locator locator) {
+        return new PeerClient(locator, /* waitsForLedger= */ false);
     }
 
     public StatusAnswer status() throws IOException {

@@ -30,7 +30,8 @@ final class ConfirmFirstStartCommand implements Runnable {
         printer.result(
                 answer,
                 answer.wasAwaited()
-                        ? "confirmed; the validator begins within about ten slots, unless 'kindling status' asks for the date"
+                        ? "confirmed; the validator begins within about ten slots, unless 'kindling status' asks for the"
+                                + " date; if the peer restarts before that, confirm again"
                         : "nothing was changed: the peer does not wait for this; see 'kindling status'");
     }
 }

@@ -60,6 +60,7 @@ public final class PeerOption {
     private TokenOption token;
 
     private @Nullable String addressPrefix;
+    private boolean isDiagnosing;
 
     /** The command that has this option. */
     public CommandSpec command() {
@@ -98,7 +99,12 @@ public final class PeerOption {
      * --token-file} takes precedence over the token in the data directory.
      */
     public PeerClient client() {
-        return PeerClient.of(locator());
+        return isDiagnosing ? PeerClient.forDiagnosis(locator()) : PeerClient.of(locator());
+    }
+
+    /** From now on, no request waits for a peer that lacks its ledger, which may be what the command must explain. */
+    public void diagnose() {
+        isDiagnosing = true;
     }
 
     /** Fails if a change could not even be requested. */

@@ -103,6 +103,7 @@ public final class DoctorCommand implements Runnable {
     }
 
     private DoctorReport peerCheck() {
+        peer.diagnose();
         Answer<StatusAnswer> status = peer.answer(PeerRoutes.STATUS.at());
         return PeerCheck.of(
                 status,

@@ -79,6 +79,7 @@ public final class StatusCommand implements Runnable {
         if (mustBeReady) {
             waitOption.until("the peer to be ready", this::missing);
         }
+        peer.diagnose();
         Answer<StatusAnswer> status = peer.answer(PeerRoutes.STATUS.at());
         if (printer.isJson()) {
             printer.json(status);

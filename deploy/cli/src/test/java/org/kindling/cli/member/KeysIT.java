@@ -10,6 +10,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.kindling.cli.CommandOutput;
@@ -177,6 +178,34 @@ final class KeysIT {
         club.join("Ben");
         club.peer("Cleo").start("--join ~/earlier.invitation");
         club.awaitRole("Cleo", "member");
+    }
+
+    @Test
+    @Tag("processes")
+    void theStatusOfAForkWithoutItsInheritanceDoesNotWaitAndNamesTheFile() throws Exception {
+        club.me().awaitNewFinalBlock();
+        club.me().run("network fork club-3 --out ~/club-3").ok();
+        Path file = directory.resolve("club-3/inheritance.txs");
+        Path aside = Files.move(file, directory.resolve("aside"));
+        String start = "--network ~/club-3 --validator ~/club-3/validator-1.wallet";
+        TestPeer fork = club.peer("bare").start(start);
+
+        try (ForwardingProxy proxy = new ForwardingProxy(fork.api().base())) {
+            assertThat(club.run("status --api %s --token-file ~/bare/api.token", proxy.url())
+                            .ok()
+                            .out())
+                    .contains("inheritance.txs");
+            assertThat(proxy.takeStatuses())
+                    .as("members, partners and books are each asked for once")
+                    .filteredOn(status -> status == 503)
+                    .hasSizeBetween(1, 3);
+        }
+
+        fork.stop();
+        Files.move(aside, file);
+        fork.serve(start);
+        Patience.until("the books are known", () -> fork.run("status").out().contains("the club owes"));
+        fork.kill();
     }
 
     @Test

@@ -8,7 +8,6 @@ import java.net.HttpURLConnection;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import org.kindling.api.ApiRoute;
 import org.kindling.api.ApiRoute.Target;
 import org.kindling.api.json.Answer;
@@ -34,10 +33,10 @@ public class RouteClient {
 
     private static final int RETRIES_MAX = 10;
     private static final Duration RETRY_INTERVAL = Duration.ofSeconds(1);
-    private static final Set<String> NOT_YET = Set.of("indexing", "ledger-behind");
 
     private final Locator locator;
     private final ServerKind kind;
+    private final boolean waitsForLedger;
 
     /**
      * Where a server listens.
@@ -73,6 +72,12 @@ public class RouteClient {
     }
 
     protected RouteClient(Locator locator, ServerKind kind) {
+        this(locator, kind, /* waitsForLedger= */ true);
+    }
+
+    /** @param waitsForLedger whether to repeat a question that is refused with {@code ledger-behind} */
+    protected RouteClient(Locator locator, ServerKind kind, boolean waitsForLedger) {
+        this.waitsForLedger = waitsForLedger;
         this.locator = locator;
         this.kind = kind;
     }
@@ -234,8 +239,10 @@ public class RouteClient {
         }
     }
 
-    private static boolean mayRepeat(ProblemException problem, int retries) {
-        return NOT_YET.contains(problem.code()) && retries < RETRIES_MAX;
+    private boolean mayRepeat(ProblemException problem, int retries) {
+        boolean isEarly = problem.code().equals("indexing")
+                || waitsForLedger && problem.code().equals("ledger-behind");
+        return isEarly && retries < RETRIES_MAX;
     }
 
     private ProblemException problem(Response response) throws MalformedJsonException {

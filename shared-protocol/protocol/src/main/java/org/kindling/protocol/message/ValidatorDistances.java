@@ -12,7 +12,7 @@ import org.kindling.protocol.crypto.PublicKey;
  * Over how many links the sender reaches each validator that could vote now: a distance vector, as in RIP (RFC 2453).
  *
  * @param toSilentPeer links to the nearest peer that sends no distances, or {@link #UNREACHABLE}
- * @param toValidators by {@link #idOf} or {@link #asBeginner}; 0 for the sender's own key. Unreachable ones are left out
+ * @param toValidators by {@link #idOf} or {@link #asBeginner}; 0 for the sender's key. Unreachable ones are left out
  */
 public record ValidatorDistances(int toSilentPeer, Map<Long, Integer> toValidators) {
     /** The distance that stands for no path. */

@@ -147,6 +147,10 @@ public final class FinalityAnswers {
         String words = running + " of " + attendance.validators().size() + " running"
                 + (missing.isEmpty() ? "" : ", " + missing.size() + " missing")
                 + (unknown.isEmpty() ? "" : ", " + unknown.size() + " unknown")
+                + (attendance.beginners().isEmpty()
+                        ? ""
+                        : "; started, but waiting with a copied key: "
+                                + attendance.beginners().size())
                 + "; " + tolerance(attendance.mayFail(), missing.isEmpty() ? "" : " more")
                 + (unknown.isEmpty() || attendance.mayFail() <= 0 ? "" : " if the unknown ones run");
         return Optional.of(new FinalitySummary.Margin(running, missing, unknown, attendance.mayFail(), words));

@@ -48,7 +48,9 @@ final class RemedyAnswers {
                 view.ownValidator().historyWait() != PeerView.HistoryWait.NONE
                         ? "wait a minute for the votes of the other validators"
                                 + (view.head().height().isGenesis() ? "" : "; if the network rests, make a payment")
-                                + (remedy.validators().isEmpty() ? "" : "; start those that are off")
+                                + (remedy.validators().isEmpty()
+                                        ? "; see 'kindling status' at those that run"
+                                        : "; see 'kindling status' at those that run, and start those that are off")
                         : "start the validators that are away again, and leave them on at the same time";
             case CHECK_VALIDATORS -> "run 'kindling doctor' at the validators that run but do not vote here";
             case TAKE_OVER ->

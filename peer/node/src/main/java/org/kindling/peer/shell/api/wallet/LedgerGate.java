@@ -62,7 +62,9 @@ final class LedgerGate {
                     + view.history().vouched().get().height().value() + " blocks");
         }
         if (lacksInheritance(view::account)) {
-            return Optional.of("this fork still lacks balances and members, which the peer of its founder enters");
+            return Optional.of(
+                    "this fork still lacks balances and members, which the peer of its founder enters from the file"
+                            + " inheritance.txs beside its --network");
         }
         isOpen = isOpen || isInheritanceFinal(view);
         if (!isOpen && (route.equals(PeerRoutes.PROOF) || route.path().startsWith(PeerRoutes.STATEMENT.path()))) {

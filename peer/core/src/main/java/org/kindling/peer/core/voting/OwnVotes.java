@@ -152,7 +152,12 @@ public final class OwnVotes {
                 || silentUntilMillis() > 0
                 || clock.lacksWitness()
                 || clock.isUnfitToBegin()
-                || isHistoryMissing() && historyWait() == PeerView.HistoryWait.VALIDATORS;
+                || isHistoryMissing() && waitsForValidators();
+    }
+
+    private boolean waitsForValidators() {
+        PeerView.HistoryWait wait = historyWait();
+        return wait == PeerView.HistoryWait.VALIDATORS || wait == PeerView.HistoryWait.FIRST_START;
     }
 
     /** Whether key and clock would allow a vote now, if one were due. */

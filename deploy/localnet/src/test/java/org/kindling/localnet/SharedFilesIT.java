@@ -8,17 +8,22 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import java.util.stream.Stream;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.kindling.api.ApiRoute;
 import org.kindling.api.PeerRoutes;
 import org.kindling.api.file.FileAnswer;
+import org.kindling.api.file.FilesAnswer;
 import org.kindling.api.file.UploadAnswer;
 import org.kindling.client.KindlingClient;
 import org.kindling.client.PeerClient;
+import org.kindling.client.WaitTarget;
 import org.kindling.client.file.FileException;
+import org.kindling.client.file.FilePeer;
 import org.kindling.client.file.FileProgress;
 import org.kindling.client.file.FileQuery;
 import org.kindling.client.file.FileSigner;
@@ -66,7 +71,43 @@ final class SharedFilesIT {
             nothingIsOverwrittenOrWrittenOutside(added);
             refusalsComeBeforeSigning(client, added.get(0));
             removalsCanBeUndoneUntilTheErasure(added.get(0));
+            aReplacedBlockIsNoRefusal(client);
         }
+    }
+
+    /** The first list after the block of the record lacks it, as if another block had taken its place. */
+    @SuppressWarnings("deprecation")
+    private void aReplacedBlockIsNoRefusal(KindlingClient client) throws IOException {
+        FilePeer changing = new FilePeer() {
+            private int waits;
+
+            @Override
+            public <T> T call(Call<T> call) throws IOException {
+                return call.on(client.peer());
+            }
+
+            @Override
+            public FilesAnswer page(ApiRoute.Target<Void, FilesAnswer> target) throws IOException {
+                FilesAnswer page = client.peer().call(target);
+                return waits == 1 ? new FilesAnswer(List.of(), Optional.empty(), page.height()) : page;
+            }
+
+            @Override
+            public void await(Hash transaction) throws IOException {
+                client.await(transaction, new WaitTarget.Available(1), WAIT);
+                waits++;
+            }
+
+            @Override
+            public int uploadBytes() {
+                return UploadAnswer.BYTES_MAX;
+            }
+        };
+        Path report = Files.writeString(directory.resolve("report"), "report");
+
+        SharedFiles.Added added = new SharedFiles(changing).add(admin, LocalFile.all(report));
+
+        assertThat(added.files()).singleElement().matches(FileAnswer::isWhole);
     }
 
     private Path folder() throws IOException {

@@ -26,6 +26,7 @@ import org.kindling.protocol.ledger.Payload;
 
 /** One call that adds files: hashes them, asks for room, and then alternates between records and uploads. */
 final class FileAddition {
+    private static final int LOOKS_MAX = 3;
 
     private final LedgerAccess peer;
     private final SharedFiles files;
@@ -211,8 +212,7 @@ final class FileAddition {
             transactions.add(sent.get());
             recording.add(0);
             upload(listed, uploading);
-            peer.await(sent.get());
-            listed = listed(entries);
+            listed = listedBy(sent.get(), entries);
             left -= entries.size();
             recording.add(entries.size());
         }
@@ -244,19 +244,23 @@ final class FileAddition {
                         : isOverFreeBytes(failure.getCause()));
     }
 
-    private List<FileAnswer> listed(List<FileEntry> entries) throws IOException {
-        List<FileAnswer> listed = files.find(entries.stream().map(this::id).toList());
-        if (listed.stream()
-                        .filter(file -> file.state() == FileAnswer.State.PRESENT)
-                        .count()
-                < entries.size()) {
-            throw new FileException(
-                    FileException.Reason.UNLISTED,
-                    "the ledger does not list all files of transaction "
-                            + transactions.get(transactions.size() - 1).hex()
-                            + "; the account or the network has as many files as it may have, so remove some");
+    /** Rationale for waiting again: the block with the record is not final, and may have been replaced meanwhile. */
+    private List<FileAnswer> listedBy(Hash record, List<FileEntry> entries) throws IOException {
+        for (int look = 0; look < LOOKS_MAX; look++) {
+            peer.await(record);
+            List<FileAnswer> listed = files.find(entries.stream().map(this::id).toList());
+            if (listed.stream()
+                            .filter(file -> file.state() == FileAnswer.State.PRESENT)
+                            .count()
+                    >= entries.size()) {
+                return listed;
+            }
         }
-        return listed;
+        throw new FileException(
+                FileException.Reason.UNLISTED,
+                "the ledger does not list all files of transaction " + record.hex()
+                        + "; try again, and if this stays, the account or the network has as many files as it may have, so"
+                        + " remove some");
     }
 
     /** Files with the same bytes are uploaded once. */

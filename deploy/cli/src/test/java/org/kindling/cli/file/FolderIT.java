@@ -48,6 +48,7 @@ final class FolderIT {
         club = TestNetwork.found(directory, "club", "--profile private --slot 500ms --quota 64KiB --unit EUR");
         club.me().start(club.asFounder() + " --public-listen 127.0.0.1:0");
         club.awaitRole("me", "member");
+        club.me().awaitNewFinalBlock();
     }
 
     @Test

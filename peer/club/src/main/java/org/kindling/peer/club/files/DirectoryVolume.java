@@ -85,8 +85,8 @@ public final class DirectoryVolume implements Volume {
     /** The folder may be a link to another disk. */
     @Override
     public long freeBytes() {
-        long free = root.toFile().getUsableSpace();
-        return free > 0 || Files.exists(root) ? free : directory.toFile().getUsableSpace();
+        // A missing directory has no usable space, and another thread may create it at any moment.
+        return (Files.exists(root) ? root : directory).toFile().getUsableSpace();
     }
 
     @Override

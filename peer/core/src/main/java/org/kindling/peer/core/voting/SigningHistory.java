@@ -267,7 +267,7 @@ public final class SigningHistory {
         boolean isCalm = hasPassed(CALM_CHECKPOINTS, calm, now);
         isBeginner = isCalm && mayBeUnused(known) && !sync.isBrokenOff();
         boolean isKnown = hasListenedEnough(now) && !lacksSource(known)
-                || isCalm && isUnused(known) && (!isBeginner || hasCompany(known, hasStoredBlocks))
+                || isCalm && isUnused(known) && (signatures == Signatures.ON_DISK || hasCompany(known, hasStoredBlocks))
                 || isCalm && signatures == Signatures.ABANDONED;
         isComplete = isKnown && isClockAccepted.getAsBoolean();
         return isComplete;

@@ -8,7 +8,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.Random;
 import java.util.stream.Stream;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
@@ -70,16 +69,37 @@ final class SharedFilesIT {
             anInterruptedDownloadContinues(added, folder);
             nothingIsOverwrittenOrWrittenOutside(added);
             refusalsComeBeforeSigning(client, added.get(0));
+            aRecordWithoutEffectIsNoSuccess(added.get(0));
             removalsCanBeUndoneUntilTheErasure(added.get(0));
             aReplacedBlockIsNoRefusal(client);
         }
     }
 
-    /** The first list after the block of the record lacks it, as if another block had taken its place. */
-    @SuppressWarnings("deprecation")
     private void aReplacedBlockIsNoRefusal(KindlingClient client) throws IOException {
-        FilePeer changing = new FilePeer() {
+        Path report = Files.writeString(directory.resolve("report"), "report");
+
+        List<FileAnswer> added =
+                withReplacedBlock(client).add(admin, LocalFile.all(report)).files();
+
+        assertThat(added).singleElement().matches(FileAnswer::isWhole);
+        List<Hash> id = List.of(added.get(0).id());
+        assertThat(withReplacedBlock(client).remove(admin, id).files())
+                .extracting(FileAnswer::state)
+                .containsExactly(FileAnswer.State.REMOVED);
+        assertThat(withReplacedBlock(client).restore(admin, id).files())
+                .extracting(FileAnswer::state)
+                .containsExactly(FileAnswer.State.PRESENT);
+        assertThat(withReplacedBlock(client).erase(admin, id).files())
+                .extracting(FileAnswer::state)
+                .containsExactly(FileAnswer.State.ERASED);
+    }
+
+    /** The first list after the block of a record is the one before it, as if another block had taken its place. */
+    @SuppressWarnings("deprecation")
+    private static SharedFiles withReplacedBlock(KindlingClient client) {
+        return new SharedFiles(new FilePeer() {
             private int waits;
+            private FilesAnswer before;
 
             @Override
             public <T> T call(Call<T> call) throws IOException {
@@ -89,7 +109,10 @@ final class SharedFilesIT {
             @Override
             public FilesAnswer page(ApiRoute.Target<Void, FilesAnswer> target) throws IOException {
                 FilesAnswer page = client.peer().call(target);
-                return waits == 1 ? new FilesAnswer(List.of(), Optional.empty(), page.height()) : page;
+                if (before == null) {
+                    before = page;
+                }
+                return waits == 1 ? before : page;
             }
 
             @Override
@@ -102,12 +125,16 @@ final class SharedFilesIT {
             public int uploadBytes() {
                 return UploadAnswer.BYTES_MAX;
             }
-        };
-        Path report = Files.writeString(directory.resolve("report"), "report");
+        });
+    }
 
-        SharedFiles.Added added = new SharedFiles(changing).add(admin, LocalFile.all(report));
+    /** The ledger accepts the record of a member who may not change the file, and ignores it. */
+    private void aRecordWithoutEffectIsNoSuccess(FileAnswer file) throws IOException {
+        FileSigner member = club.peer(0).client().fileSigner(club.wallet(1));
 
-        assertThat(added.files()).singleElement().matches(FileAnswer::isWhole);
+        assertThatThrownBy(() -> files.erase(new FileSigner(admin.owner(), member.sender()), List.of(file.id())))
+                .isInstanceOf(FileException.class)
+                .hasMessageContaining("has left 1 of 1 files unchanged");
     }
 
     private Path folder() throws IOException {

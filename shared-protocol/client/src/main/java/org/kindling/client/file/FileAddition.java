@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.kindling.api.file.FileAnswer;
@@ -26,7 +27,6 @@ import org.kindling.protocol.ledger.Payload;
 
 /** One call that adds files: hashes them, asks for room, and then alternates between records and uploads. */
 final class FileAddition {
-    private static final int LOOKS_MAX = 3;
 
     private final LedgerAccess peer;
     private final SharedFiles files;
@@ -244,17 +244,15 @@ final class FileAddition {
                         : isOverFreeBytes(failure.getCause()));
     }
 
-    /** Rationale for waiting again: the block with the record is not final, and may have been replaced meanwhile. */
     private List<FileAnswer> listedBy(Hash record, List<FileEntry> entries) throws IOException {
-        for (int look = 0; look < LOOKS_MAX; look++) {
-            peer.await(record);
-            List<FileAnswer> listed = files.find(entries.stream().map(this::id).toList());
-            if (listed.stream()
-                            .filter(file -> file.state() == FileAnswer.State.PRESENT)
-                            .count()
-                    >= entries.size()) {
-                return listed;
-            }
+        Predicate<List<FileAnswer>> hasAll = found -> found.stream()
+                        .filter(file -> file.state() == FileAnswer.State.PRESENT)
+                        .count()
+                >= entries.size();
+        List<FileAnswer> listed =
+                files.findAfter(record, entries.stream().map(this::id).toList(), hasAll);
+        if (hasAll.test(listed)) {
+            return listed;
         }
         throw new FileException(
                 FileException.Reason.UNLISTED,

@@ -22,7 +22,7 @@ public final class FileException extends IOException {
         WRONG_CONTENT,
         /** The ledger does not list the file, or it is erased. */
         UNLISTED,
-        /** The account may not change the file in this way; nothing was sent. */
+        /** The account may not change the file in this way; nothing was sent, or its record had no effect. */
         NOT_PERMITTED,
         /** The target has other content, is a link, or is being written by another program. */
         TARGET_TAKEN,

@@ -12,6 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.kindling.api.ApiRoute;
@@ -43,6 +44,8 @@ public final class SharedFiles {
 
     /** A change of so few files may use the last free bytes, because a removal can be urgent. */
     private static final int URGENT_FILES_MAX = 16;
+
+    private static final int LOOKS_MAX = 3;
 
     private final LedgerAccess peer;
     private final FileProgress progress;
@@ -153,6 +156,20 @@ public final class SharedFiles {
             list(FileQuery.ALL.withIds(part)).forEach(file -> found.put(file.id(), file));
         }
         return ids.stream().flatMap(id -> Stream.ofNullable(found.get(id))).toList();
+    }
+
+    /**
+     * The files once the record is in a block, whether it has had its effect or not. Rationale for waiting again: that
+     * block is not final, and may have been replaced before the files are read.
+     */
+    List<FileAnswer> findAfter(Hash record, List<Hash> ids, Predicate<List<FileAnswer>> hasEffect) throws IOException {
+        for (int look = 1; ; look++) {
+            peer.await(record);
+            List<FileAnswer> found = find(ids);
+            if (look == LOOKS_MAX || hasEffect.test(found)) {
+                return found;
+            }
+        }
     }
 
     private static List<List<Hash>> parts(List<Hash> ids) {
@@ -305,19 +322,18 @@ public final class SharedFiles {
 
     private Changed change(FileSigner signer, FileRecord.Change.Kind kind, List<Hash> ids) throws IOException {
         List<Hash> distinct = ids.stream().distinct().toList();
-        List<FileAnswer> open = (kind == FileRecord.Change.Kind.RESTORE ? existing(distinct) : listed(distinct))
-                .stream()
-                        .filter(file -> switch (kind) {
-                            case REMOVE -> file.state() == FileAnswer.State.PRESENT;
-                            case RESTORE -> file.state() == FileAnswer.State.REMOVED;
-                            case ERASE ->
-                                file.state() != FileAnswer.State.ERASED
-                                        && file.removal()
-                                                .filter(removal ->
-                                                        removal.votes().contains(signer.owner()))
-                                                .isEmpty();
-                        })
-                        .toList();
+        Predicate<FileAnswer> isOpen = file -> switch (kind) {
+            case REMOVE, RESTORE -> file.state() == stateBefore(kind);
+            case ERASE ->
+                file.state() != FileAnswer.State.ERASED
+                        && file.removal()
+                                .filter(removal -> removal.votes().contains(signer.owner()))
+                                .isEmpty();
+        };
+        Map<Hash, FileAnswer> latest = new LinkedHashMap<>();
+        (kind == FileRecord.Change.Kind.RESTORE ? existing(distinct) : listed(distinct))
+                .forEach(file -> latest.put(file.id(), file));
+        List<FileAnswer> open = latest.values().stream().filter(isOpen).toList();
         requirePermitted(signer, kind, open);
         List<Hash> transactions = new ArrayList<>();
         int left = open.size();
@@ -338,10 +354,33 @@ public final class SharedFiles {
                 break;
             }
             transactions.add(sent.get());
-            peer.await(sent.get());
+            changedBy(sent.get(), record, isOpen).forEach(file -> latest.put(file.id(), file));
             left -= record.files().size();
         }
-        return new Changed(find(distinct), left, List.copyOf(transactions));
+        return new Changed(List.copyOf(latest.values()), left, List.copyOf(transactions));
+    }
+
+    private static FileAnswer.State stateBefore(FileRecord.Change.Kind kind) {
+        return kind == FileRecord.Change.Kind.RESTORE ? FileAnswer.State.REMOVED : FileAnswer.State.PRESENT;
+    }
+
+    private List<FileAnswer> changedBy(Hash transaction, FileRecord.Change record, Predicate<FileAnswer> isOpen)
+            throws IOException {
+        int count = record.files().size();
+        List<FileAnswer> after = findAfter(
+                transaction,
+                record.files(),
+                found -> found.size() == count && found.stream().noneMatch(isOpen));
+        long changed = after.stream()
+                .filter(file -> file.state() != stateBefore(record.kind()))
+                .count();
+        if (changed < count) {
+            throw new FileException(
+                    FileException.Reason.NOT_PERMITTED,
+                    "transaction " + transaction.hex() + " has left " + (count - changed) + " of " + count
+                            + " files unchanged; try again, and if this stays, ask an administrator to do it");
+        }
+        return after;
     }
 
     /** Rationale: the ledger accepts any record, and one without permission has no effect. */

@@ -19,6 +19,7 @@ import org.kindling.protocol.Fault;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.identity.IpAddress;
 import org.kindling.protocol.internal.Payloads;
+import org.kindling.protocol.ledger.Expiry;
 import org.kindling.protocol.ledger.Payload;
 import org.kindling.protocol.ledger.PledgeAct;
 import org.kindling.protocol.ledger.RuleSet;
@@ -109,9 +110,15 @@ public final class TimeWitness {
         return !isDenied && submitted.stream().anyMatch(mempool::contains);
     }
 
-    /** A transaction counts only if it arrives after the gap, and once the mempool has found it valid at this time. */
+    /**
+     * A transaction counts only if it arrives after the gap, and once the mempool has found it valid at this time. A
+     * stop is valid beyond its expiry, but then says nothing for this clock.
+     */
     public void submitted(Transaction transaction, long nowMillis) {
+        boolean isOverdue =
+                transaction.body().validUntil() instanceof Expiry.AtTime end && end.lastMillis() < nowMillis;
         if (gapMillis(nowMillis) > GAP_MILLIS
+                && !isOverdue
                 && !isClaim(transaction.body().payload())
                 && !mempool.contains(transaction.id())) {
             submitted.add(transaction.id());

@@ -82,6 +82,7 @@ final class Handlers {
 
     final OwnVotes ownVotes;
     final CertificateHandler certificates;
+    final ConflictEvidence evidence;
     final VoteHandler votes;
 
     final ChainMaintenance maintenance;
@@ -122,7 +123,7 @@ final class Handlers {
         paths = new ValidatorPaths(spec, sessions, carriers, out);
         watch = new ValidatorWatch(setup, chain, finality, ledger, peer.participation, paths, nowMillis);
         walletUrls = new WalletUrls(out);
-        ConflictEvidence evidence = new ConflictEvidence(spec, chain, finality, sessions, out);
+        evidence = new ConflictEvidence(spec, chain, finality, sessions, out);
         Admission admission = new Admission(setup, ledger, carriers, evidence, chain, sessions, out);
         members = members(peer, ledger, admission);
         presence = new MemberPresence(setup, ledger, carriers, peer.participation, sessions, discovery, finality);

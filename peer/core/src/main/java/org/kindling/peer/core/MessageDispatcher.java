@@ -158,6 +158,7 @@ record MessageDispatcher(PeerComponents components, Handlers handlers, LinkId li
 
     @Override
     public Optional<Fault> getHeaders(Message.GetHeaders getHeaders) {
+        handlers.evidence.remind(link);
         return handlers.requests.headers(link, getHeaders, nowMillis);
     }
 

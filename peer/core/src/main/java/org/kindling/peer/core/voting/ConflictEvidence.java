@@ -92,11 +92,34 @@ public final class ConflictEvidence {
         }
     }
 
+    /**
+     * Sends the first certificate after the parting to a member of the other side. Rationale: it cannot judge the
+     * latest one if that is for a block in the future.
+     */
+    public void remind(LinkId link) {
+        if (isOwedTo(link) && areVotesInBlocks()) {
+            locate();
+            certificate.ifPresent(first -> out.send(link, new Message.Final(first)));
+        }
+    }
+
+    /** Rationale: the search for them runs only once. */
+    private boolean areVotesInBlocks() {
+        return chain.header(chain.votesInBlocks().finalised().block())
+                .filter(last -> last.height().isAbove(parting()))
+                .isPresent();
+    }
+
     private Height parting() {
         return finality.view().agreedHeight();
     }
 
     private boolean isEvidence(BlockHeader header) {
+        locate();
+        return header.height().isAbove(parting()) && header.height().value() <= lastHeight;
+    }
+
+    private void locate() {
         if (lastHeight == 0) {
             long first = parting().value() + 1;
             lastHeight = LongStream.range(first, first + BLOCKS_MAX)
@@ -108,7 +131,6 @@ public final class ConflictEvidence {
                     .flatMap(last -> CertificateInBlocks.of(last, chain, rules))
                     .filter(Certificate::fitsAMessage);
         }
-        return header.height().isAbove(parting()) && header.height().value() <= lastHeight;
     }
 
     private Optional<Checkpoint> madeFinalIn(long height) {

@@ -104,7 +104,7 @@ final class FileModel {
             file.state = State.REMOVED;
             file.dueMillis = millis + DAYS_MILLIS;
         }
-        file.isImposed |= isAdmin;
+        file.isImposed |= !sender.equals(FilesCheck.OWNER.publicKey());
         if (kind == FileRecord.Change.Kind.ERASE && isAdmin) {
             file.votes.addAll(signers);
         }

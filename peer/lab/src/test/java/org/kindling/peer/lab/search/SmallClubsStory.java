@@ -220,6 +220,26 @@ final class SmallClubsStory {
     }
 
     @Test
+    void aStopThatWasSignedWithTheRightClockDoesNotConfirmAWrongOne() {
+        expectNoFinding(
+                Stream.of(history(1, Voting.Stall.OPERATOR, 921228, "rent:1 remove:3 dues:3 split:3 ahead:1 stop:1")));
+    }
+
+    @Test
+    void aConflictShowsAfterARestartAlthoughTheLatestBlocksOfTheOtherSideAreInTheFuture() {
+        expectNoFinding(Stream.of(history(3, Voting.Stall.WAIT, 921112, "split exclude:3 ahead:1 ahead")));
+    }
+
+    @Test
+    void anOwnerRestoresWhatItHasRemovedAsAnAdministrator() {
+        String events =
+                "rent:2 rent:1 remove-file rent:3 rent:2 add-file promote:1 rot:0 rent:3 rot rent:3 remove-file:3"
+                        + " erase-file:1 power-cut:2 expel:1 rot:2 power-cut:3";
+
+        expectNoFinding(Stream.of(history(1, Voting.Stall.OPERATOR, 920791, events)));
+    }
+
+    @Test
     void aMemberThatABranchHasRemovedGetsOnlyTheEvidenceOfAConflict() {
         expectNoFinding(Stream.of(history(3, Voting.Stall.WAIT, 1, "sleep:3 split remove:3 exclude")));
     }

@@ -51,7 +51,8 @@ final class RemedyAnswers {
                                 + (remedy.validators().isEmpty()
                                         ? "; see 'kindling status' at those that run"
                                         : "; see 'kindling status' at those that run, and start those that are off")
-                        : "start the validators that are away again, and leave them on at the same time";
+                        : "start the validators that are away again, and leave them on at the same time"
+                                + (view.links().isEmpty() ? "" : "; see 'kindling status' at those that run already");
             case CHECK_VALIDATORS -> "run 'kindling doctor' at the validators that run but do not vote here";
             case TAKE_OVER ->
                 view.ownValidator().historyWait() == PeerView.HistoryWait.FIRST_START

@@ -116,6 +116,33 @@ final class FileFaultsIT {
     }
 
     @Test
+    @Tag("processes")
+    void aRestorationWaitsForARemovalThatIsInNoBlockYet() throws Exception {
+        random("scan", 100);
+        try (TestNetwork club = Networks.club(directory)) {
+            club.join("Anna");
+            club.play("Anna$ file add ~/Anna ~/scan --wait final");
+            club.me().stop();
+            club.play("""
+                    Anna$ file remove ~/Anna scan --timeout 0
+                    exit: 3
+                    err: may count
+                    Anna$ file restore ~/Anna scan --timeout 0
+                    exit: 3
+                    err: timed out … earlier transactions of this account still wait, so nothing was signed
+                    """);
+            club.startFounder();
+            club.play("""
+                    Anna$ file restore ~/Anna scan
+                    no err: nothing was signed
+                    Anna$ file list
+                    out: scan
+                    no out: removed
+                    """);
+        }
+    }
+
+    @Test
     @Tag("interop")
     void aFullDiskStopsFilesButNotTheLedgerAndBothGoOnOnceThereIsRoom() throws Exception {
         Path original = random("video", 6 * MIB);

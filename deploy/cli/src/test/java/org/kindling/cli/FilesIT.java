@@ -154,7 +154,8 @@ final class FilesIT {
                     .json()
                     .at("/requests/0")
                     .asText();
-            club.play("""
+            club.play(
+                    """
                     $ wallet new ~/new.wallet
                     me$ wallet set-keys ~/Anna --signer ~/new.wallet --wait final
                     me$ file add ~/Anna ~/a.txt
@@ -172,10 +173,24 @@ final class FilesIT {
                     me$ file remove ~/club/admin-2.wallet a.txt --now
                     exit: 3
                     err: the same bytes stay on the peers as 'bill.txt' … not erased until 1 more administrator
+                    no err: may count
+                    $ wallet new ~/second.wallet
+                    me$ wallet set-keys ~/club/admin-2.wallet --signer ~/second.wallet --wait final
+                    me$ member promote ~/second.wallet --role admin ADMINS --wait final
+                    me$ member promote ~/club/admin-2.wallet --role member ADMINS --wait final
+                    me$ file remove ~/second.wallet a.txt --now
+                    exit: 3
+                    no err: nothing was signed
+                    me$ file remove ~/second.wallet a.txt --now
+                    exit: 3
+                    err: nothing was signed
+                    no err: continues
                     me$ file remove ~/club/admin-3.wallet a.txt --now
                     out: erased
                     me$ file get --request %s --to ~/inbox
-                    """, request.substring(0, 8), request);
+                    """.replace("ADMINS", "--admin-key ~/club/founder.wallet --admin-key ~/club/admin-3.wallet"),
+                    request.substring(0, 8),
+                    request);
             assertThat(directory.resolve("inbox/bill.txt")).hasContent("first");
         }
     }

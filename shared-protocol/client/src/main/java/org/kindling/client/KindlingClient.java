@@ -131,7 +131,12 @@ public final class KindlingClient {
 
     /** Documents and receipts; under every version of the rules. */
     public SharedFiles files() {
-        return access().open(SharedFiles.class);
+        return files(WAIT_TIMEOUT);
+    }
+
+    /** The same, with this time for the block of each record instead of five minutes. */
+    public SharedFiles files(Duration blockTimeout) {
+        return new TrustedAccess(this, retryTimeout, blockTimeout).open(SharedFiles.class);
     }
 
     /** Signs the records of {@link #files} with this wallet alone. */

@@ -12,14 +12,12 @@ import org.jspecify.annotations.Nullable;
 import org.kindling.api.PeerRoutes;
 import org.kindling.api.file.FileAnswer;
 import org.kindling.api.file.FileSizes;
-import org.kindling.cli.lifecycle.Failures;
 import org.kindling.cli.option.file.FileWords;
 import org.kindling.cli.option.file.Replication;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.Count;
 import org.kindling.cli.support.ExitCode;
 import org.kindling.cli.support.Printer;
-import org.kindling.cli.support.WriteReport;
 import org.kindling.cli.transaction.Sending;
 import org.kindling.client.file.FileException;
 import org.kindling.client.file.FileProgress;
@@ -27,16 +25,13 @@ import org.kindling.client.file.FileQuery;
 import org.kindling.client.file.FileSigner;
 import org.kindling.client.file.LocalFile;
 import org.kindling.client.file.SharedFiles;
-import org.kindling.client.payment.Outcome;
 import org.kindling.protocol.Slug;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.SignatureRule;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code kindling file add}. */
 @Command(
@@ -54,9 +49,6 @@ import picocli.CommandLine.Spec;
             "  kindling file add anna.wallet photos --account treasury"
         })
 final class FileAddCommand implements Callable<Integer> {
-    @Spec
-    private CommandSpec command;
-
     @Mixin
     private RecordSigning signing;
 
@@ -119,15 +111,13 @@ final class FileAddCommand implements Callable<Integer> {
         if (count == 0) {
             return ExitCode.OK.code();
         }
-        CommandFailed partial = new CommandFailed(
-                        ExitCode.REFUSED,
-                        "left out " + Count.of(count, "file") + ", as named above;"
-                                + " move such files away, or add one by itself with --force")
-                .because("files-left-out")
-                .with(sent.isEmpty() ? WriteReport.NOT_MADE : new WriteReport(Outcome.UNKNOWN, sent, Optional.empty()));
-        // Not thrown, because the journal would then keep the command as unfinished.
-        return Failures.ofCommand(
-                partial, command.commandLine(), command.commandLine().getParseResult());
+        return session.incomplete(
+                sent,
+                new CommandFailed(
+                                ExitCode.REFUSED,
+                                "left out " + Count.of(count, "file") + ", as named above;"
+                                        + " move such files away, or add one by itself with --force")
+                        .because("files-left-out"));
     }
 
     /** Returns the transactions. */

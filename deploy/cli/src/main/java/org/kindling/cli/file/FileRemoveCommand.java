@@ -2,6 +2,7 @@ package org.kindling.cli.file;
 
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import org.kindling.api.file.FileAnswer;
 import org.kindling.cli.option.file.FileWords;
@@ -34,7 +35,7 @@ import picocli.CommandLine.Parameters;
             "  kindling file remove anna.wallet minutes.pdf --data me",
             "  kindling file remove club/founder.wallet 3a7bd3e2 --now"
         })
-final class FileRemoveCommand implements Runnable {
+final class FileRemoveCommand implements Callable<Integer> {
     @Mixin
     private RecordSigning signing;
 
@@ -61,7 +62,7 @@ final class FileRemoveCommand implements Runnable {
     private boolean isConfirmed;
 
     @Override
-    public void run() {
+    public Integer call() {
         Printer printer = session.printer();
         FileSigner signer = signing.signer(session, this::confirm);
         chosen = new NamedFiles(
@@ -75,7 +76,7 @@ final class FileRemoveCommand implements Runnable {
         SharedFiles.Changed changed =
                 session.call(files -> isErasing ? files.erase(signer, ids) : files.remove(signer, ids));
         if (signing.passesOn(printer)) {
-            return;
+            return ExitCode.OK.code();
         }
         List<FileAnswer> waiting = changed.files().stream()
                 .filter(file -> file.state() == FileAnswer.State.REMOVED)
@@ -92,17 +93,22 @@ final class FileRemoveCommand implements Runnable {
         } finally {
             print(new Result(changed.files(), changed.transactions(), missing, sameContent()), waiting);
         }
-        if (missing > 0) {
-            throw new CommandFailed(
-                            ExitCode.NOT_READY,
-                            "removed, but not erased until " + Count.of(missing, "more administrator")
-                                    + (missing == 1 ? " runs" : " run") + ": kindling file remove WALLET "
-                                    + (waiting.size() == 1
-                                            ? waiting.get(0).id().shortHex()
-                                            : names.stream().map(ShellWord::of).collect(Collectors.joining(" ")))
-                                    + " --now")
-                    .because("approvals-missing");
+        if (missing == 0) {
+            return ExitCode.OK.code();
         }
+        return session.incomplete(
+                changed.transactions(),
+                new CommandFailed(
+                                ExitCode.NOT_READY,
+                                "removed, but not erased until " + Count.of(missing, "more administrator")
+                                        + (missing == 1 ? " runs" : " run") + ": kindling file remove WALLET "
+                                        + (waiting.size() == 1
+                                                ? waiting.get(0).id().shortHex()
+                                                : names.stream()
+                                                        .map(ShellWord::of)
+                                                        .collect(Collectors.joining(" ")))
+                                        + " --now")
+                        .because("approvals-missing"));
     }
 
     private void confirm() {

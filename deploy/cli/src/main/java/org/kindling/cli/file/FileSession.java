@@ -18,23 +18,30 @@ import org.kindling.api.file.FileAnswer;
 import org.kindling.api.file.FileSizes;
 import org.kindling.api.file.FilesAnswer;
 import org.kindling.api.file.UploadAnswer;
+import org.kindling.cli.lifecycle.Failures;
 import org.kindling.cli.option.LedgerWords;
 import org.kindling.cli.option.PeerOption;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.ExitCode;
 import org.kindling.cli.support.Printer;
+import org.kindling.cli.support.WriteReport;
 import org.kindling.client.KindlingClient;
 import org.kindling.client.file.FileException;
 import org.kindling.client.file.FileQuery;
 import org.kindling.client.file.SharedFiles;
 import org.kindling.client.http.ProblemException;
+import org.kindling.client.payment.Outcome;
 import org.kindling.files.FileFailure;
 import org.kindling.protocol.Slug;
 import org.kindling.protocol.crypto.Hash;
+import picocli.CommandLine;
 import picocli.CommandLine.Mixin;
 
 /** The options that all commands for files have, and their calls of the client. */
 final class FileSession {
+    /** The time for the block of a record without {@code --timeout}. */
+    static final Duration BLOCK_TIMEOUT = Duration.ofMinutes(5);
+
     @Mixin
     private Printer printer;
 
@@ -42,6 +49,7 @@ final class FileSession {
     private PeerOption peer;
 
     private final ProgressLine progress = new ProgressLine();
+    private Duration blockTimeout = BLOCK_TIMEOUT;
     private @Nullable SharedFiles files;
     private @Nullable LedgerWords words;
 
@@ -61,6 +69,11 @@ final class FileSession {
         return progress;
     }
 
+    void waitForBlocks(Duration timeout) {
+        blockTimeout = timeout;
+        files = null;
+    }
+
     /** Fails at once at a peer that does not run, or is of an earlier release; the client would keep trying. */
     LedgerWords words() {
         if (words == null) {
@@ -76,7 +89,9 @@ final class FileSession {
         LedgerWords unused = words();
         try {
             if (files == null) {
-                files = KindlingClient.connect(peer.client()).files().withProgress(progress);
+                files = KindlingClient.connect(peer.client())
+                        .files(blockTimeout)
+                        .withProgress(progress);
             }
             return call.on(files);
         } catch (IOException e) {
@@ -84,6 +99,14 @@ final class FileSession {
         } finally {
             progress.clear();
         }
+    }
+
+    /** Reports a command that has done all it can. Not thrown, because the journal would then keep it as unfinished. */
+    int incomplete(List<Hash> sent, CommandFailed failure) {
+        CommandLine line = peer.command().commandLine();
+        WriteReport report =
+                sent.isEmpty() ? WriteReport.NOT_MADE : new WriteReport(Outcome.UNKNOWN, sent, Optional.empty());
+        return Failures.ofCommand(failure.with(report), line, line.getParseResult());
     }
 
     List<FileAnswer> list(FileQuery query) {

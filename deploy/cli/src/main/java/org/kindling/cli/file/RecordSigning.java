@@ -1,5 +1,7 @@
 package org.kindling.cli.file;
 
+import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -11,6 +13,7 @@ import org.kindling.api.member.AccessRules;
 import org.kindling.api.member.RoleName;
 import org.kindling.cli.option.LedgerWords;
 import org.kindling.cli.option.PeerOption;
+import org.kindling.cli.option.WaitOption;
 import org.kindling.cli.option.WaitTargetOption;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.Count;
@@ -37,6 +40,9 @@ import picocli.CommandLine.Option;
 
 /** The wallet that signs records of files, with the options of its transactions. */
 final class RecordSigning {
+    private static final int INTERVALS_MIN = 10;
+    private static final int SECONDS_MIN = 15;
+
     @Mixin
     private ActorOption actor;
 
@@ -79,11 +85,13 @@ final class RecordSigning {
         Wallet wallet = actor.signer(peer);
         Sender sender = price.sender(actor.wallet().file(), wallet, fee, peer);
         boolean isShared = sender.needsOthers();
-        PublicKey owner = peer.query(client -> client.account(wallet.address()))
-                .keys()
-                .map(AccountAnswer.Keys::firstKey)
-                .orElse(wallet.publicKey());
-        requireMember(owner, peer.read(PeerRoutes.NETWORK), peer);
+        AccountAnswer account = peer.query(client -> client.account(wallet.address()));
+        PublicKey owner = account.keys().map(AccountAnswer.Keys::firstKey).orElse(wallet.publicKey());
+        NetworkAnswer network = peer.read(PeerRoutes.NETWORK);
+        requireMember(owner, network, peer);
+        Duration timeout = blockTimeout(network, peer);
+        session.waitForBlocks(timeout);
+        awaitEarlier(account, timeout, peer);
         FileSigner.Sender records = record -> {
             check.run();
             session.progress().clear();
@@ -98,6 +106,29 @@ final class RecordSigning {
             }
         };
         return new FileSigner(owner, records, OptionalLong.of(fee == null ? 0 : fee));
+    }
+
+    /** Rationale for the minimum: a short {@code --timeout} may be meant for copies or finality, which come later. */
+    private Duration blockTimeout(NetworkAnswer network, PeerOption peer) {
+        if (!peer.command().commandLine().getParseResult().hasMatchedOption("--timeout")) {
+            return FileSession.BLOCK_TIMEOUT;
+        }
+        Duration least = Duration.ofMillis(network.blockIntervalMillis().orElse(0L) * INTERVALS_MIN)
+                .plusSeconds(SECONDS_MIN);
+        return Collections.max(List.of(waiting.timeout(), least));
+    }
+
+    /** Rationale: a record that still waits would undo what this command finds done already. */
+    private static void awaitEarlier(AccountAnswer account, Duration timeout, PeerOption peer) {
+        if (account.nonce() < account.nextNonce()) {
+            WaitOption.untilNothingMissing(
+                    "a block",
+                    timeout,
+                    () -> Optional.of(peer.query(client -> client.account(account.address())))
+                            .filter(now -> now.nonce() < Math.min(account.nextNonce(), now.nextNonce()))
+                            .map(any -> "earlier transactions of this account still wait, so nothing was signed;"
+                                    + " 'kindling status' says why; repeat the command afterwards"));
+        }
     }
 
     /** A record needs a sending account, and that of the founder's key is the treasury. */

@@ -322,12 +322,14 @@ public final class SharedFiles {
 
     private Changed change(FileSigner signer, FileRecord.Change.Kind kind, List<Hash> ids) throws IOException {
         List<Hash> distinct = ids.stream().distinct().toList();
+        PublicKey voter =
+                kind == FileRecord.Change.Kind.ERASE ? soleKey(signer.owner()).orElse(signer.owner()) : signer.owner();
         Predicate<FileAnswer> isOpen = file -> switch (kind) {
             case REMOVE, RESTORE -> file.state() == stateBefore(kind);
             case ERASE ->
                 file.state() != FileAnswer.State.ERASED
                         && file.removal()
-                                .filter(removal -> removal.votes().contains(signer.owner()))
+                                .filter(removal -> removal.votes().contains(voter))
                                 .isEmpty();
         };
         Map<Hash, FileAnswer> latest = new LinkedHashMap<>();
@@ -412,16 +414,22 @@ public final class SharedFiles {
 
     /** Whether the only key that signs for this account has that role. */
     private boolean isAdministrator(PublicKey owner) throws IOException {
+        Optional<PublicKey> key = soleKey(owner);
+        return key.isPresent()
+                && call(route -> route.find(PeerRoutes.MEMBER.at(key.get().hex())))
+                        .filter(member -> member.role().includes(MemberRole.ADMIN))
+                        .isPresent();
+    }
+
+    /** The key that signs for the account now; empty if there are several. Roles and votes belong to it. */
+    private Optional<PublicKey> soleKey(PublicKey owner) throws IOException {
         String address = Address.of(owner)
                 .text(call(route -> route.call(PeerRoutes.NETWORK.at())).addressPrefix());
         List<PublicKey> keys = call(route -> route.call(PeerRoutes.ACCOUNT.at(address)))
                 .keys()
                 .map(changed -> changed.present().signers())
                 .orElse(List.of(owner));
-        return keys.size() == 1
-                && call(route -> route.find(PeerRoutes.MEMBER.at(keys.get(0).hex())))
-                        .filter(member -> member.role().includes(MemberRole.ADMIN))
-                        .isPresent();
+        return keys.stream().findFirst().filter(any -> keys.size() == 1);
     }
 
     private List<FileAnswer> listed(List<Hash> ids) throws IOException {

@@ -124,16 +124,17 @@ final class FileFaultsIT {
             club.play("Anna$ file add ~/Anna ~/scan --wait final");
             club.me().stop();
             club.play("""
-                    Anna$ file remove ~/Anna scan --timeout 0
+                    Anna$ wallet send ~/club/founder.wallet --to Anna=1
+                    Anna$ file remove ~/club/founder.wallet scan --timeout 0
                     exit: 3
                     err: may count
-                    Anna$ file restore ~/Anna scan --timeout 0
+                    Anna$ file restore ~/club/founder.wallet scan --timeout 0
                     exit: 3
-                    err: timed out … earlier transactions of this account still wait, so nothing was signed
+                    err: timed out … an earlier change of files by this account still waits, so nothing was signed
                     """);
             club.startFounder();
             club.play("""
-                    Anna$ file restore ~/Anna scan
+                    Anna$ file restore ~/club/founder.wallet scan
                     no err: nothing was signed
                     Anna$ file list
                     out: scan

@@ -9,6 +9,8 @@ import org.jspecify.annotations.Nullable;
 import org.kindling.api.PeerRoutes;
 import org.kindling.api.chain.NetworkAnswer;
 import org.kindling.api.ledger.AccountAnswer;
+import org.kindling.api.ledger.PayloadSummary;
+import org.kindling.api.ledger.TransactionSummary;
 import org.kindling.api.member.AccessRules;
 import org.kindling.api.member.RoleName;
 import org.kindling.cli.option.LedgerWords;
@@ -120,15 +122,23 @@ final class RecordSigning {
 
     /** Rationale: a record that still waits would undo what this command finds done already. */
     private static void awaitEarlier(AccountAnswer account, Duration timeout, PeerOption peer) {
-        if (account.nonce() < account.nextNonce()) {
-            WaitOption.untilNothingMissing(
-                    "a block",
-                    timeout,
-                    () -> Optional.of(peer.query(client -> client.account(account.address())))
-                            .filter(now -> now.nonce() < Math.min(account.nextNonce(), now.nextNonce()))
-                            .map(any -> "earlier transactions of this account still wait, so nothing was signed;"
-                                    + " 'kindling status' says why; repeat the command afterwards"));
+        if (account.nonce() >= account.nextNonce()) {
+            return;
         }
+        long last = Sending.waiting(peer).stream()
+                .filter(each -> each.sender().equals(account.address()) && each.nonce() < account.nextNonce())
+                .filter(each -> each.payload() instanceof PayloadSummary.Inscription data
+                        && data.fileRecord().isPresent())
+                .mapToLong(TransactionSummary::nonce)
+                .max()
+                .orElse(-1);
+        WaitOption.untilNothingMissing(
+                "a block",
+                timeout,
+                () -> Optional.of(peer.query(client -> client.account(account.address())))
+                        .filter(now -> now.nonce() <= last && last < now.nextNonce())
+                        .map(any -> "an earlier change of files by this account still waits, so nothing was signed;"
+                                + " 'kindling status' says why; repeat the command afterwards"));
     }
 
     /** A record needs a sending account, and that of the founder's key is the treasury. */

@@ -4,10 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import org.kindling.api.ApiRoute;
-import org.kindling.api.PeerRoutes;
 import org.kindling.api.ledger.AccountAnswer;
-import org.kindling.api.ledger.MempoolAnswer;
 import org.kindling.cli.option.LedgerWords;
 import org.kindling.cli.option.PeerOption;
 import org.kindling.cli.support.CommandFailed;
@@ -60,21 +57,13 @@ public final class HeldUpPayments {
         }
         new Printer(peer.command())
                 .message("warning: " + waits + (heldUp.size() > 1 ? " with " + (heldUp.size() - 1) + " more" : "")
-                        + "; this payment takes that nonce, so what waits is paid too");
+                        + "; this payment takes that nonce, and once no other is missing, what waits is paid too");
     }
 
     /** Before an upgrade to version 4. It releases none of them, because they may have been settled in another way. */
     public static List<String> ofUpgrade(PeerOption peer) {
         Set<String> senders = new TreeSet<>();
-        ApiRoute.Target<Void, MempoolAnswer> first = PeerRoutes.MEMPOOL.at();
-        Optional<String> after = Optional.empty();
-        do {
-            ApiRoute.Target<Void, MempoolAnswer> target =
-                    after.map(next -> first.with("after", next)).orElse(first);
-            MempoolAnswer page = peer.query(client -> client.call(target));
-            page.transactions().forEach(waiting -> senders.add(waiting.sender()));
-            after = page.next();
-        } while (after.isPresent());
+        Sending.waiting(peer).forEach(waiting -> senders.add(waiting.sender()));
         LedgerWords words = LedgerWords.of(peer);
         return senders.stream()
                 .map(sender -> peer.query(client -> client.account(sender)))

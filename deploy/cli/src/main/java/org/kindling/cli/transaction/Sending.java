@@ -1,13 +1,17 @@
 package org.kindling.cli.transaction;
 
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
+import org.kindling.api.ApiRoute;
 import org.kindling.api.PeerRoutes;
 import org.kindling.api.chain.Confirmation;
 import org.kindling.api.chain.NetworkAnswer;
+import org.kindling.api.ledger.MempoolAnswer;
 import org.kindling.api.ledger.TransactionAnswer;
+import org.kindling.api.ledger.TransactionSummary;
 import org.kindling.cli.key.Terminal;
 import org.kindling.cli.option.LedgerWords;
 import org.kindling.cli.option.PeerOption;
@@ -106,5 +110,20 @@ public final class Sending {
         if (!Terminal.agrees(question)) {
             throw new CommandFailed(ExitCode.REFUSED, "nothing was signed").because("not-confirmed");
         }
+    }
+
+    /** All transactions in the mempool of the peer. */
+    public static List<TransactionSummary> waiting(PeerOption peer) {
+        List<TransactionSummary> all = new ArrayList<>();
+        ApiRoute.Target<Void, MempoolAnswer> first = PeerRoutes.MEMPOOL.at();
+        Optional<String> after = Optional.empty();
+        do {
+            ApiRoute.Target<Void, MempoolAnswer> target =
+                    after.map(next -> first.with("after", next)).orElse(first);
+            MempoolAnswer page = peer.query(client -> client.call(target));
+            all.addAll(page.transactions());
+            after = page.next();
+        } while (after.isPresent());
+        return all;
     }
 }

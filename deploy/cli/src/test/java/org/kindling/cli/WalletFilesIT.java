@@ -139,6 +139,9 @@ final class WalletFilesIT {
                 Files.readAllBytes(directory.resolve("club/founders.capsule")))) {
             choose(anna, "Add a document", "notes.txt", secret);
             anna.sees("another secret. It is not sent");
+            // Quick reloads would use up the requests of this address, which a restart renews.
+            club.me().stop();
+            club.me().start(club.asFounder() + " --file-quota 0");
             documents(anna);
         }
         choose(anna, "Add a document", "minutes.pdf", new byte[9]);

@@ -1,5 +1,6 @@
 package org.kindling.cli;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -70,15 +71,18 @@ final class MixedSwarmIT {
     private void joinAndAwaitConnections(TestNetwork network, List<String> client) throws Exception {
         double one = refused(network, "one");
         double two = refused(network, "two");
-        startClient(client);
-        Patience.until(
-                client.get(0) + " has called both peers",
-                () -> refused(network, "one") > one && refused(network, "two") > two);
+        Path log = Files.createTempFile(directoryPath, "foreign-", ".txt");
+        startClient(client, log);
+        Patience.until(client.get(0) + " has called both peers", () -> {
+            assertThat(clients)
+                    .as("the client runs; its output: %s", Files.readString(log, ISO_8859_1))
+                    .allMatch(Process::isAlive);
+            return refused(network, "one") > one && refused(network, "two") > two;
+        });
     }
 
-    private void startClient(List<String> command) throws IOException {
+    private void startClient(List<String> command, Path log) throws IOException {
         assertThat(Path.of(command.get(0))).isExecutable();
-        Path log = Files.createTempFile(directoryPath, "foreign-", ".txt");
         clients.add(new ProcessBuilder(command)
                 .directory(directoryPath.toFile())
                 .redirectErrorStream(true)

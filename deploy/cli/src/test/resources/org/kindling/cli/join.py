@@ -1,5 +1,6 @@
 """Joins the swarm of a magnet link with libtorrent and prints its alerts until it is stopped. Arguments: MAGNET FOLDER."""
 
+import os
 import sys
 
 import libtorrent
@@ -19,7 +20,10 @@ session = libtorrent.session(
 swarm = libtorrent.parse_magnet_uri(magnet)
 swarm.save_path = folder
 session.add_torrent(swarm)
+# Not wait_for_alert: it can crash the process, because it returns an alert that another thread may move.
+wakeups, alert_fd = os.pipe()
+session.set_alert_fd(alert_fd)
 while True:
-    session.wait_for_alert(1000)
+    os.read(wakeups, 1)
     for alert in session.pop_alerts():
         print(alert.message(), flush=True)

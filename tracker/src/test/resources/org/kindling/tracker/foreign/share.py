@@ -1,5 +1,6 @@
 """Shares a torrent with libtorrent until the process is ended; finds peers only through the tracker. Arguments: TORRENT FOLDER HOST:PORT[,HOST:PORT...]."""
 
+import os
 import sys
 
 import libtorrent
@@ -16,7 +17,10 @@ session = libtorrent.session(
     }
 )
 session.add_torrent({"ti": libtorrent.torrent_info(torrent), "save_path": folder})
+# Not wait_for_alert: it can crash the process, because it returns an alert that another thread may move.
+wakeups, alert_fd = os.pipe()
+session.set_alert_fd(alert_fd)
 while True:
-    session.wait_for_alert(1000)
+    os.read(wakeups, 1)
     for alert in session.pop_alerts():
         print(alert.message(), flush=True)

@@ -27,6 +27,9 @@ session = libtorrent.session(
         "alert_mask": kinds.status_notification | kinds.error_notification | kinds.connect_notification,
     }
 )
+# Not wait_for_alert: it can crash the process, because it returns an alert that another thread may move.
+wakeups, alert_fd = os.pipe()
+session.set_alert_fd(alert_fd)
 alerts = []
 
 
@@ -38,7 +41,7 @@ def await_alert(kind):
                 sys.exit(alert.message())
             if isinstance(alert, kind):
                 return
-        session.wait_for_alert(1000)
+        os.read(wakeups, 1)
         alerts.extend(session.pop_alerts())
 
 

@@ -7,11 +7,14 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
+import java.util.function.Supplier;
 import org.kindling.cli.settings.Settings;
 import org.kindling.protocol.crypto.NativeTls;
+import org.kindling.tracker.Patience;
 
 /** Output and exit code of a command that ran in this process without environment variables and settings file. */
 public record CommandOutput(int exitCode, String out, String err) {
@@ -40,6 +43,16 @@ public record CommandOutput(int exitCode, String out, String err) {
     public JsonNode failure() throws JsonProcessingException {
         String lines = err.strip();
         return new ObjectMapper().readTree(lines.substring(lines.lastIndexOf('\n') + 1));
+    }
+
+    /** On a busy machine a peer can be two blocks behind; the command then signs nothing, and says to wait. */
+    static CommandOutput onceCaughtUp(Supplier<CommandOutput> command) {
+        List<CommandOutput> last = new ArrayList<>();
+        Patience.until("the peer has the latest blocks", () -> {
+            last.add(0, command.get());
+            return last.get(0).exitCode() == 0 || !last.get(0).err().contains("lacks the latest blocks");
+        });
+        return last.get(0);
     }
 
     public static CommandOutput by(String... line) {

@@ -123,9 +123,9 @@ final class EnduranceIT {
     private static void admitPayers(TestNetwork network) throws IOException {
         network.agreeOnNewFinalBlock();
         for (int account = 0; account < PEERS; account++) {
-            network.play(
-                    "admin@peer-1$ member promote %s --role member",
-                    DevKeys.key(network.spec().name(), account).publicKey().hex());
+            String key = DevKeys.key(network.spec().name(), account).publicKey().hex();
+            CommandOutput.onceCaughtUp(() -> network.peer(1).admin("member promote %s --role member", key))
+                    .ok();
         }
     }
 

@@ -6,7 +6,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -262,8 +261,8 @@ final class RecoveryPageIT {
         if (peer.matches()) {
             restart(network.peer(peer.group(2)), peer.group(1) + peer.group(3));
         } else if (line.startsWith("kindling ")) {
-            CommandOutput output = runOnceCaughtUp(
-                    FILE.matcher(line.substring("kindling ".length())).replaceAll("~/$0"));
+            CommandOutput output = CommandOutput.onceCaughtUp(() -> network.run(
+                    FILE.matcher(line.substring("kindling ".length())).replaceAll("~/$0")));
             String said = output.text();
             step.assertPrinted(output.out() + output.err());
             if (line.startsWith("kindling wallet new")) {
@@ -274,16 +273,6 @@ final class RecoveryPageIT {
         } else {
             network.shell(line);
         }
-    }
-
-    /** On a busy machine a peer can be two blocks behind; the command then signs nothing, and says to wait. */
-    private CommandOutput runOnceCaughtUp(String arguments) {
-        List<CommandOutput> last = new ArrayList<>();
-        Patience.until("the peer has the latest blocks", () -> {
-            last.add(0, network.run(arguments));
-            return last.get(0).exitCode() == 0 || !last.get(0).err().contains("lacks the latest blocks");
-        });
-        return last.get(0);
     }
 
     private static void restart(TestPeer peer, String options) throws Exception {

@@ -81,11 +81,11 @@ final class SteadyClub implements AutoCloseable {
 
     private void admitMembers() {
         for (String name : MEMBERS) {
-            club.play("""
-                    $ wallet new ~/%s.wallet
-                    admin@peer-1$ member promote ~/%s.wallet --role member --wait available:1
-                    peer-1$ treasury deposit %s --to ~/%s.wallet=200000
-                    """, name, name, club.founder(), name);
+            club.run("wallet new ~/%s.wallet", name).ok();
+            CommandOutput.onceCaughtUp(() ->
+                            club.peer(1).admin("member promote ~/%s.wallet --role member --wait available:1", name))
+                    .ok();
+            club.play("peer-1$ treasury deposit %s --to ~/%s.wallet=200000", club.founder(), name);
         }
     }
 

@@ -23,6 +23,7 @@ import org.kindling.peer.boundary.Voter;
 import org.kindling.peer.boundary.file.FileStatus;
 import org.kindling.peer.boundary.nat.Reachability;
 import org.kindling.peer.core.chain.entry.Bond;
+import org.kindling.peer.core.chain.entry.Mandates;
 import org.kindling.peer.core.chain.entry.StateView;
 import org.kindling.peer.core.chain.payload.MemberRules;
 import org.kindling.peer.core.chain.state.Quota;
@@ -430,7 +431,19 @@ final class CurrentPeerView implements PeerView {
 
     @Override
     public Delay delay(Transaction waiting) {
-        return components.own.delay(waiting, account(waiting.sender()), components.mempool);
+        Delay delay = components.own.delay(waiting, account(waiting.sender()), components.mempool);
+        if (!components.rest.isResting()) {
+            return delay;
+        }
+        return waitingOf(waiting.sender()).stream()
+                .takeWhile(earlier -> earlier.body().nonce() < waiting.body().nonce())
+                .filter(earlier -> Mandates.isExpired(
+                        components.chain.stateNow(),
+                        earlier,
+                        components.chain.height().next()))
+                .findFirst()
+                .map(expired -> delay.behindExpired(expired.body().nonce()))
+                .orElse(delay);
     }
 
     @Override

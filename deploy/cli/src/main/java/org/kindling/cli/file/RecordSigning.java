@@ -8,6 +8,7 @@ import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 import org.kindling.api.PeerRoutes;
 import org.kindling.api.chain.NetworkAnswer;
+import org.kindling.api.file.FileRecordSummary;
 import org.kindling.api.ledger.AccountAnswer;
 import org.kindling.api.ledger.PayloadSummary;
 import org.kindling.api.ledger.TransactionSummary;
@@ -26,6 +27,7 @@ import org.kindling.cli.transaction.ActorOption;
 import org.kindling.cli.transaction.Club;
 import org.kindling.cli.transaction.Dispatch;
 import org.kindling.cli.transaction.FeeOption;
+import org.kindling.cli.transaction.HeldUpPayments;
 import org.kindling.cli.transaction.Sender;
 import org.kindling.cli.transaction.Sending;
 import org.kindling.cli.transaction.journal.Continuation;
@@ -122,23 +124,51 @@ final class RecordSigning {
 
     /** Rationale: a record that still waits would undo what this command finds done already. */
     private static void awaitEarlier(AccountAnswer account, Duration timeout, PeerOption peer) {
-        if (account.nonce() >= account.nextNonce()) {
+        if (account.nonce() >= account.nextNonce() && !mayLackNonce(account, peer)) {
             return;
         }
-        long last = Sending.waiting(peer).stream()
-                .filter(each -> each.sender().equals(account.address()) && each.nonce() < account.nextNonce())
-                .filter(each -> each.payload() instanceof PayloadSummary.Inscription data
-                        && data.fileRecord().isPresent())
-                .mapToLong(TransactionSummary::nonce)
-                .max()
-                .orElse(-1);
-        WaitOption.untilNothingMissing(
-                "a block",
-                timeout,
-                () -> Optional.of(peer.query(client -> client.account(account.address())))
-                        .filter(now -> now.nonce() <= last && last < now.nextNonce())
-                        .map(any -> "an earlier change of files by this account still waits, so nothing was signed;"
-                                + " 'kindling status' says why; repeat the command afterwards"));
+        List<TransactionSummary> records = Sending.waiting(peer).stream()
+                .filter(each ->
+                        each.sender().equals(account.address()) && act(each).isPresent())
+                .toList();
+        WaitOption.untilNothingMissing("a block", timeout, () -> {
+            AccountAnswer now = peer.query(client -> client.account(account.address()));
+            records.forEach(record -> requireNotHeldUp(record, now));
+            return records.stream()
+                    .filter(record -> now.nonce() <= record.nonce() && record.nonce() < now.nextNonce())
+                    .findFirst()
+                    .map(record -> "an earlier change of files by this account still waits, so nothing was signed;"
+                            + " 'kindling tx " + record.id().hex() + "' says why; repeat the command afterwards");
+        });
+    }
+
+    /** Saves reading the whole mempool. True if the peer cannot tell. */
+    private static boolean mayLackNonce(AccountAnswer account, PeerOption peer) {
+        try {
+            return peer.query(client -> client.call(PeerRoutes.MARKS.at().with("account", account.address())))
+                    .missingNonce()
+                    .isPresent();
+        } catch (CommandFailed unknown) {
+            return true;
+        }
+    }
+
+    /** No block can be awaited for a record behind a missing nonce. An addition there undoes nothing. */
+    private static void requireNotHeldUp(TransactionSummary record, AccountAnswer account) {
+        if (record.nonce() > account.nextNonce() && !act(record).equals(Optional.of("add"))) {
+            throw new CommandFailed(
+                            ExitCode.REFUSED,
+                            "an earlier change of files by this account waits behind a missing nonce (transaction "
+                                    + record.id().hex() + "), so nothing was signed; before you repeat the command, "
+                                    + HeldUpPayments.remedy(account))
+                    .because(Fault.NONCE_GAP.slug());
+        }
+    }
+
+    private static Optional<String> act(TransactionSummary transaction) {
+        return transaction.payload() instanceof PayloadSummary.Inscription data
+                ? data.fileRecord().map(FileRecordSummary::act)
+                : Optional.empty();
     }
 
     /** A record needs a sending account, and that of the founder's key is the treasury. */

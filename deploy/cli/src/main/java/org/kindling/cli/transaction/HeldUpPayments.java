@@ -24,16 +24,14 @@ public final class HeldUpPayments {
 
     /** Refuses a payload that repeats one of them, and warns before any other. */
     static void check(PublicKey signer, Address payer, Payload payload, PeerOption peer) {
-        List<Movement> payments =
-                Movement.of(BareTransaction.of(signer, payload).body());
-        if (payments.isEmpty() || payload.isFree()) {
-            return;
-        }
         AccountAnswer account = peer.query(client -> client.account(payer));
         List<AccountAnswer.HeldUp> heldUp = account.heldUp().orElse(List.of());
         if (heldUp.isEmpty()) {
             return;
         }
+        List<Movement> payments = payload.isFree()
+                ? List.of()
+                : Movement.of(BareTransaction.of(signer, payload).body());
         LedgerWords words = LedgerWords.of(peer);
         Optional<AccountAnswer.HeldUp> twin = heldUp.stream()
                 .filter(held -> payments.stream()
@@ -50,14 +48,13 @@ public final class HeldUpPayments {
                 && Payloads.mark(payload).isEmpty()) {
             throw new CommandFailed(
                             ExitCode.REFUSED,
-                            waits + ", and this one would release it; nothing was signed; to pay both, add --another;"
-                                    + " to pay only the waiting one, run: kindling wallet cancel WALLET --nonce "
-                                    + account.nextNonce())
+                            waits + ", and this equal one would take that nonce; nothing was signed; to pay both, add"
+                                    + " --another; to pay only the waiting one, " + remedy(account))
                     .because("twin-waits");
         }
         new Printer(peer.command())
                 .message("warning: " + waits + (heldUp.size() > 1 ? " with " + (heldUp.size() - 1) + " more" : "")
-                        + "; this payment takes that nonce, and once no other is missing, what waits is paid too");
+                        + "; this transaction takes that nonce, and once no other is missing, what waits is paid too");
     }
 
     /** Before an upgrade to version 4. It releases none of them, because they may have been settled in another way. */
@@ -68,10 +65,15 @@ public final class HeldUpPayments {
         return senders.stream()
                 .map(sender -> peer.query(client -> client.account(sender)))
                 .flatMap(account -> account.heldUp().orElse(List.of()).stream()
-                        .map(held -> "warning: " + waits(held, words) + ", also after the upgrade; "
-                                + words.label(account.address())
-                                + " releases it with: kindling wallet cancel WALLET --nonce " + account.nextNonce()))
+                        .map(held -> "warning: " + waits(held, words) + ", also after the upgrade; to release it, "
+                                + words.label(account.address()) + " must " + remedy(account)))
                 .toList();
+    }
+
+    /** How to release what waits behind a missing nonce of this account. */
+    public static String remedy(AccountAnswer account) {
+        return "fill each nonce that 'kindling tx' calls missing, first with: kindling wallet cancel WALLET --nonce "
+                + account.nextNonce();
     }
 
     private static String waits(AccountAnswer.HeldUp held, LedgerWords words) {

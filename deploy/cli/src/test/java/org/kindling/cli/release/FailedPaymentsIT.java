@@ -19,6 +19,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.kindling.cli.CommandOutput;
 import org.kindling.cli.Networks;
 import org.kindling.cli.TestNetwork;
 import org.kindling.cli.TestPeer;
@@ -157,7 +158,7 @@ final class FailedPaymentsIT {
         club.play("""
                 home$ wallet send ~/Ben.wallet --to Anna=30
                 exit: 4
-                err: would release it … --another … wallet cancel WALLET --nonce 0
+                err: would take that nonce … --another … wallet cancel WALLET --nonce 0
                 home$ network upgrade --dry-run
                 err: (Anna) … also after the upgrade … wallet cancel WALLET --nonce 0
                 home$ wallet cancel ~/Ben.wallet --nonce 0
@@ -168,6 +169,73 @@ final class FailedPaymentsIT {
                 home$ wallet balance Anna
                 out: 32
                 """, rent);
+    }
+
+    @Test
+    @Tag("processes")
+    void aPaymentBehindAnExpiredOneSaysWhatEndsTheRest() throws IOException {
+        start(4, "Anna", "Ben");
+        String later =
+                behindAnExpiredPayment("wallet send ~/Ben.wallet --to Anna=30").text();
+
+        Patience.until(
+                "the delay is explained", () -> home.run("tx %s", later).out().contains("nonce 0 has expired"));
+        club.play("""
+                home$ tx %s
+                out: any transaction of another account
+                me$ wallet send ~/Anna.wallet --to ~/Ben.wallet=1 --wait final
+                home$ tx %s --wait final
+                home$ wallet balance ~/Ben.wallet
+                out: -29
+                """, later, later);
+    }
+
+    @Test
+    @Tag("processes")
+    void underVersion3AFileIsNotCalledRestoredWhileItsRemovalIsHeldUp() throws IOException {
+        start(3, "Anna", "Ben");
+        Files.writeString(directory.resolve("scan"), "a receipt");
+        club.play("home$ file add ~/Ben.wallet ~/scan --wait final");
+        assertThat(behindAnExpiredPayment("file remove ~/Ben.wallet scan --timeout 0")
+                        .err())
+                .contains("may count");
+
+        club.play("""
+                home$ wallet send ~/Anna.wallet --to ~/Ben.wallet=1 --wait final
+                home$ file restore ~/Ben.wallet scan
+                exit: 4
+                err: behind a missing nonce … nothing was signed … wallet cancel WALLET --nonce 1
+                home$ wallet cancel ~/Ben.wallet --nonce 1 --wait final
+                home$ file restore ~/Ben.wallet scan --wait final
+                no err: nothing was signed
+                home$ file list
+                out: scan
+                """);
+    }
+
+    @Test
+    @Tag("processes")
+    void aFileThatReleasesAPaymentWarnsOfIt() throws IOException {
+        start(4, "Anna", "Ben");
+        Files.writeString(directory.resolve("scan"), "a receipt");
+
+        club.play("""
+                me$ wallet send ~/Ben.wallet --to Anna=11 --nonce 1
+                me$ file add ~/Ben.wallet ~/scan --wait final
+                err: warning: a payment of 11 … (Anna) … paid too
+                """);
+    }
+
+    /** Runs a command of Ben while the validator is off. His payment before it expires meanwhile. */
+    private CommandOutput behindAnExpiredPayment(String command) throws IOException {
+        catchUp();
+        home.await("the network rests", status -> status.path("rules").has("restsUntil"));
+        club.me().stop();
+        club.play("home$ wallet send ~/Ben.wallet --to Anna=5 --valid-for 10m");
+        CommandOutput output = home.run(command);
+        club.skip(Duration.ofMinutes(11));
+        club.me().start(club.asFounder());
+        return output;
     }
 
     /** The archive has the JavaScript packages as they were released. */

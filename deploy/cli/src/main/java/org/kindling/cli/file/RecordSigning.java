@@ -155,11 +155,16 @@ final class RecordSigning {
 
     /** No block can be awaited for a record behind a missing nonce. An addition there undoes nothing. */
     private static void requireNotHeldUp(TransactionSummary record, AccountAnswer account) {
-        if (record.nonce() > account.nextNonce() && !act(record).equals(Optional.of("add"))) {
+        String act = act(record).orElseThrow();
+        if (record.nonce() > account.nextNonce() && !act.equals("add")) {
             throw new CommandFailed(
                             ExitCode.REFUSED,
-                            "an earlier change of files by this account waits behind a missing nonce (transaction "
-                                    + record.id().hex() + "), so nothing was signed; before you repeat the command, "
+                            "an earlier order of this account to " + act
+                                    + " files waits behind a missing nonce, so nothing was signed; to withdraw it, first run: kindling wallet cancel WALLET "
+                                    + record.id().hex()
+                                    + account.keys()
+                                            .map(changed -> " --account " + account.address())
+                                            .orElse("") + "\nthen, or to let it take effect, "
                                     + HeldUpPayments.remedy(account))
                     .because(Fault.NONCE_GAP.slug());
         }

@@ -5,6 +5,7 @@ import org.kindling.api.chain.Assessment;
 import org.kindling.api.chain.Confirmation;
 import org.kindling.api.ledger.BlockAnswer;
 import org.kindling.api.ledger.TransactionAnswer;
+import org.kindling.api.ledger.TransactionSummary;
 import org.kindling.protocol.Slug;
 
 /** Describes the assurance of a block or a transaction in words, from the fields that the API of a peer reports. */
@@ -28,10 +29,22 @@ public final class StatusText {
         String remedy = transaction
                 .delay()
                 .missingNonce()
-                .map(nonce -> "; the next transaction of that wallet takes this nonce, or fill it with: kindling wallet"
-                        + " cancel WALLET --nonce " + nonce)
+                .map(nonce -> "; the next transaction of that wallet takes this nonce, or fill it with: "
+                        + fillCommand(
+                                nonce,
+                                transaction
+                                        .transaction()
+                                        .filter(sent -> sent.signedBy().isPresent())
+                                        .map(TransactionSummary::sender)))
                 .orElse("");
         return transaction.delay().words().map(words -> words + remedy);
+    }
+
+    /** @param account present if it has changed its keys, so that a signer's wallet does not name it */
+    @SuppressWarnings("OptionalUsedAsFieldOrParameterType")
+    public static String fillCommand(long nonce, Optional<String> account) {
+        return "kindling wallet cancel WALLET --nonce " + nonce
+                + account.map(name -> " --account " + name).orElse("");
     }
 
     public static String ofBlock(BlockAnswer block) {

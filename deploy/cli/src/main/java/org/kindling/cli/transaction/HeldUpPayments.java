@@ -10,6 +10,7 @@ import org.kindling.cli.option.PeerOption;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.ExitCode;
 import org.kindling.cli.support.Printer;
+import org.kindling.cli.support.StatusText;
 import org.kindling.cli.transaction.journal.BareTransaction;
 import org.kindling.cli.transaction.journal.Continuation;
 import org.kindling.protocol.crypto.PublicKey;
@@ -72,8 +73,8 @@ public final class HeldUpPayments {
 
     /** How to release what waits behind a missing nonce of this account. */
     public static String remedy(AccountAnswer account) {
-        return "fill each nonce that 'kindling tx' calls missing, first with: kindling wallet cancel WALLET --nonce "
-                + account.nextNonce();
+        return "fill each nonce that 'kindling tx' calls missing, first with: "
+                + StatusText.fillCommand(account.nextNonce(), account.keys().map(changed -> account.address()));
     }
 
     private static String waits(AccountAnswer.HeldUp held, LedgerWords words) {

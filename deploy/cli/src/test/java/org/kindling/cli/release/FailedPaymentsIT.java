@@ -12,6 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
@@ -175,8 +176,8 @@ final class FailedPaymentsIT {
     @Tag("processes")
     void aPaymentBehindAnExpiredOneSaysWhatEndsTheRest() throws IOException {
         start(4, "Anna", "Ben");
-        String later =
-                behindAnExpiredPayment("wallet send ~/Ben.wallet --to Anna=30").text();
+        String later = behindAnExpiredPayment("~/Ben.wallet", "wallet send ~/Ben.wallet --to Anna=30")
+                .text();
 
         Patience.until(
                 "the delay is explained", () -> home.run("tx %s", later).out().contains("nonce 0 has expired"));
@@ -196,7 +197,7 @@ final class FailedPaymentsIT {
         start(3, "Anna", "Ben");
         Files.writeString(directory.resolve("scan"), "a receipt");
         club.play("home$ file add ~/Ben.wallet ~/scan --wait final");
-        assertThat(behindAnExpiredPayment("file remove ~/Ben.wallet scan --timeout 0")
+        assertThat(behindAnExpiredPayment("~/Ben.wallet", "file remove ~/Ben.wallet scan --timeout 0")
                         .err())
                 .contains("may count");
 
@@ -204,13 +205,45 @@ final class FailedPaymentsIT {
                 home$ wallet send ~/Anna.wallet --to ~/Ben.wallet=1 --wait final
                 home$ file restore ~/Ben.wallet scan
                 exit: 4
-                err: behind a missing nonce … nothing was signed … wallet cancel WALLET --nonce 1
+                err: to remove files … nothing was signed … to withdraw it … wallet cancel WALLET --nonce 1
                 home$ wallet cancel ~/Ben.wallet --nonce 1 --wait final
                 home$ file restore ~/Ben.wallet scan --wait final
                 no err: nothing was signed
                 home$ file list
                 out: scan
                 """);
+    }
+
+    @Test
+    @Tag("processes")
+    void thePrintedCommandsWithdrawAHeldUpRemovalOfAnAccountWithANewKey() throws IOException {
+        start(3, "Anna", "Ben");
+        Files.writeString(directory.resolve("scan"), "a receipt");
+        club.play("""
+                $ wallet new ~/new.wallet
+                home$ file add ~/Anna.wallet ~/scan --wait final
+                home$ wallet set-keys ~/Anna.wallet --signer ~/new.wallet --wait final
+                """);
+        String anna = "~/new.wallet --account Anna";
+        behindAnExpiredPayment(anna, "file remove " + anna + " scan --timeout 0");
+        club.play("home$ wallet send ~/Ben.wallet --to Anna=1 --wait final");
+
+        List<String> remedies = Pattern.compile("kindling (wallet cancel WALLET .*)")
+                .matcher(home.run("file restore " + anna + " scan").err())
+                .results()
+                .map(found -> found.group(1).replace("WALLET", "~/new.wallet"))
+                .toList();
+        assertThat(remedies).hasSize(2);
+        String withdrawal = home.run(remedies.get(0)).text();
+        assertThat(home.run("tx %s", withdrawal).out()).contains("--nonce 2 --account kd1");
+        home.run(remedies.get(1)).ok();
+
+        club.play("""
+                home$ tx %s --wait final
+                home$ file list
+                out: scan
+                no out: removed
+                """, withdrawal);
     }
 
     @Test
@@ -226,12 +259,12 @@ final class FailedPaymentsIT {
                 """);
     }
 
-    /** Runs a command of Ben while the validator is off. His payment before it expires meanwhile. */
-    private CommandOutput behindAnExpiredPayment(String command) throws IOException {
+    /** Runs a command while the validator is off. A payment before it expires meanwhile. */
+    private CommandOutput behindAnExpiredPayment(String payer, String command) throws IOException {
         catchUp();
         home.await("the network rests", status -> status.path("rules").has("restsUntil"));
         club.me().stop();
-        club.play("home$ wallet send ~/Ben.wallet --to Anna=5 --valid-for 10m");
+        club.play("home$ wallet send " + payer + " --to treasury=5 --valid-for 10m");
         CommandOutput output = home.run(command);
         club.skip(Duration.ofMinutes(11));
         club.me().start(club.asFounder());

@@ -135,7 +135,7 @@ record SideReport(Height finalHeight, Instant finalTime, List<Line> transactions
             case OPEN -> "open       do not pay again; this sends the original, which counts only once: " + resend;
             case REPEATED -> "repeated   do not pay again: the payer has sent the same amount to the same account here";
             case DUPLICATE ->
-                "duplicate  repeated, but the original is still valid; unless both are meant, the payer runs: kindling wallet cancel WALLET --nonce NONCE";
+                "duplicate  repeated, but the original is still valid; unless both are meant, the payer runs: kindling wallet cancel WALLET --nonce NONCE --account PAYER";
         };
     }
 }

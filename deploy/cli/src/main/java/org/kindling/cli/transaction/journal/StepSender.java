@@ -12,6 +12,7 @@ import org.kindling.cli.option.PeerOption;
 import org.kindling.cli.option.WaitOption;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.ExitCode;
+import org.kindling.cli.support.StatusText;
 import org.kindling.cli.support.WriteReport;
 import org.kindling.client.OutcomeUnknownException;
 import org.kindling.client.Receipt;
@@ -142,8 +143,16 @@ final class StepSender {
             throw new CommandFailed(
                             ExitCode.NOT_READY,
                             name
-                                    + " follows one that this peer lacks; type this command again once the peer has caught up, or at the first peer; if the missing one is lost for good, fill its nonce: kindling wallet cancel WALLET --nonce "
-                                    + nextNonce)
+                                    + " follows one that this peer lacks; type this command again once the peer has caught up, or at the first peer; if the missing one is lost for good, fill its nonce: "
+                                    + StatusText.fillCommand(
+                                            nextNonce,
+                                            step.newest()
+                                                    .body()
+                                                    .signers()
+                                                    .map(changed -> step.newest()
+                                                            .body()
+                                                            .sender()
+                                                            .hex())))
                     .because(Fault.NONCE_GAP.slug());
         }
         if (JournalPage.isIrrefutable(step.newest())) {

@@ -82,9 +82,9 @@ public final class Advice {
         return isResuming ? steps(Kind.WAIT) : forStall(view);
     }
 
-    /** Whether this peer is not caught up, although its links have nothing more. */
+    /** Whether this peer has not reached a block that it must have, although its links have nothing more. */
     private static boolean lacksBlockOfCapsule(PeerView view) {
-        return !view.sync().isCaughtUp()
+        return view.history().vouched().isPresent()
                 && !view.links().isEmpty()
                 && !view.sync().target().isAbove(view.sync().height());
     }

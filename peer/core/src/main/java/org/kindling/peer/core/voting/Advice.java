@@ -21,6 +21,9 @@ public final class Advice {
     /** A longer wait is no remedy. */
     private static final long WAIT_MILLIS_MAX = 2 * 86_400_000L;
 
+    /** On overloaded machines, votes can be this late. */
+    private static final long LATE_MILLIS_MAX = 30_000;
+
     private Advice() {}
 
     /** As {@link PeerView#remedies}. */
@@ -79,14 +82,17 @@ public final class Advice {
         }
         boolean isResuming = !view.sync().isCaughtUp() && !view.links().isEmpty()
                 || view.turnout(0).votedLately() > 2.0 / 3;
-        return isResuming ? steps(Kind.WAIT) : forStall(view);
+        return isResuming ? steps(Kind.WAIT) : forStall(view, nowMillis);
     }
 
     /** Whether this peer has not reached a block that it must have, although its links have nothing more. */
     private static boolean lacksBlockOfCapsule(PeerView view) {
-        return view.history().vouched().isPresent()
-                && !view.links().isEmpty()
-                && !view.sync().target().isAbove(view.sync().height());
+        return view.history().vouched().isPresent() && !view.links().isEmpty() && !fetchesLaterBlocks(view);
+    }
+
+    private static boolean fetchesLaterBlocks(PeerView view) {
+        return !view.links().isEmpty()
+                && view.sync().target().isAbove(view.sync().height());
     }
 
     private static List<Remedy> forOwnValidator(PeerView view, long nowMillis) {
@@ -109,15 +115,20 @@ public final class Advice {
         return switch (own.historyWait()) {
             case NONE -> List.of();
             case OWN_VOTES -> steps(Kind.WAIT);
-            case LINK, OPERATOR -> steps(Kind.LINK, Kind.TAKE_OVER);
+            case LINK, OPERATOR -> orTakeOver(view, Remedy.of(Kind.LINK));
             case FIRST_START -> {
                 Remedy start = startOthers(view);
                 yield start.validators().isEmpty() && view.head().height().isGenesis()
                         ? steps(Kind.LINK, Kind.TAKE_OVER)
                         : List.of(start, Remedy.of(Kind.LINK), Remedy.of(Kind.TAKE_OVER));
             }
-            case VALIDATORS -> List.of(startOthers(view), Remedy.of(Kind.TAKE_OVER));
+            case VALIDATORS -> orTakeOver(view, startOthers(view));
         };
+    }
+
+    /** A take-over confirms that no other peer has later blocks. */
+    private static List<Remedy> orTakeOver(PeerView view, Remedy first) {
+        return fetchesLaterBlocks(view) ? List.of(first) : List.of(first, Remedy.of(Kind.TAKE_OVER));
     }
 
     private static Remedy startOthers(PeerView view) {
@@ -160,11 +171,15 @@ public final class Advice {
                         && Feature.EXCLUSION_BY_ADMINISTRATORS.isIn(view.rules().active());
     }
 
-    private static List<Remedy> forStall(PeerView view) {
+    private static List<Remedy> forStall(PeerView view, long nowMillis) {
         List<Voter> voters = view.voters();
-        List<PublicKey> lost = Voter.lost(voters);
+        PublicKey own = view.ownValidator().key();
+        boolean isProducer = view.self().content().roles().contains(Role.PRODUCER);
+        List<PublicKey> lost = Voter.lost(voters).stream()
+                .filter(key -> !(isProducer && key.equals(own)))
+                .toList();
         List<PublicKey> hindered = voters.stream()
-                .filter(voter -> voter.isMissed() && voter.sign().runs())
+                .filter(voter -> voter.isMissed() && !lost.contains(voter.key()))
                 .map(Voter::key)
                 .toList();
         List<Remedy> remedies = new ArrayList<>();
@@ -172,8 +187,7 @@ public final class Advice {
             remedies.add(new Remedy(Kind.START_VALIDATORS, lost));
             remedies.add(Remedy.of(Kind.LINK));
         }
-        if (hindered.equals(List.of(view.ownValidator().key()))
-                && view.self().content().roles().contains(Role.PRODUCER)) {
+        if (isProducer && hindered.equals(List.of(own))) {
             // It listens for a few slots after its start, but never votes from an earlier source again.
             boolean isBeyond = view.ownValidator()
                     .signed()
@@ -183,7 +197,13 @@ public final class Advice {
         } else if (!hindered.isEmpty()) {
             remedies.add(new Remedy(Kind.CHECK_VALIDATORS, hindered));
         } else {
-            remedies.add(lastResort(view, voters, lost));
+            Remedy last = lastResort(view, voters, lost);
+            boolean mayBeLate = voters.stream()
+                    .anyMatch(voter ->
+                            lost.contains(voter.key()) && nowMillis - voter.lastSeenMillis() < LATE_MILLIS_MAX);
+            if (last.kind() != Kind.FORK || !mayBeLate) {
+                remedies.add(last);
+            }
         }
         return remedies;
     }

@@ -65,6 +65,65 @@ final class AdviceTest {
         assertThat(advice(lacking)).containsExactly(Remedy.Kind.LINK, Remedy.Kind.TAKE_OVER);
     }
 
+    @Test
+    void aForkIsOfferedOnlyOnceTheMissingVotesCannotBeMerelyLate() {
+        LinkId link = peer.linked(1);
+        signedWithin(20, peer);
+        StakeChainFixture other = new StakeChainFixture(
+                SPEC, KEYS, BlockFixture.MINER, SPEC.slotAt(peer.now).value());
+        other.peer().take(blocks());
+        signedWithin(5, peer);
+        peer.hear(link, new Message.Votes(other.votes(KEYS.get(1))));
+        peer.serve();
+        assertThat(advice(peer)).containsExactly(Remedy.Kind.START_VALIDATORS, Remedy.Kind.LINK);
+
+        signedWithin(30, peer);
+
+        assertThat(advice(peer)).containsExactly(Remedy.Kind.START_VALIDATORS, Remedy.Kind.LINK, Remedy.Kind.FORK);
+    }
+
+    @Test
+    void aValidatorWhoseDiskIsSlowDoesNotAdviseToStartItself() {
+        KeyPair wallet = BlockFixture.key("wallet");
+        PeerFixture slow = running(new PeerFixture(
+                StakeChainFixture.spec(Voting.Stall.WAIT, List.of(wallet, KEYS.get(1))),
+                peer.now,
+                to -> to.validator = wallet,
+                StoredState.nothing().with(LastSigned.NOTHING, StoredState.Signatures.ON_DISK)));
+        slow.linked(1);
+        signedWithin(20, slow);
+
+        for (int slot = 0; slot < 8; slot++) {
+            slow.pass(StakeChainFixture.SLOT_MILLIS);
+        }
+
+        assertThat(slow.peer.view().remedies())
+                .containsExactly(
+                        new Remedy(
+                                Remedy.Kind.START_VALIDATORS,
+                                List.of(KEYS.get(1).publicKey())),
+                        Remedy.of(Remedy.Kind.LINK),
+                        Remedy.of(Remedy.Kind.WAIT));
+    }
+
+    @Test
+    void noTakeOverIsOfferedWhileALinkHasLaterBlocks() {
+        peer.linked(1);
+        signedWithin(20, peer);
+        StakeChainFixture other = new StakeChainFixture(
+                SPEC, KEYS, BlockFixture.MINER, latestTurn().slot().value());
+        other.peer().take(blocks());
+        PeerFixture restored = running(peer.restarted(1_000, StoredState.Signatures.UNKNOWN));
+        LinkId link = restored.linked(1);
+        signedWithin(20, restored);
+        assertThat(advice(restored)).contains(Remedy.Kind.TAKE_OVER);
+
+        restored.hear(link, new Message.Headers(List.of(other.grow().header())));
+        restored.serve();
+
+        assertThat(advice(restored)).isNotEmpty().doesNotContain(Remedy.Kind.TAKE_OVER);
+    }
+
     /** Runs the peer until it has made a block in the place of the other validator, and returns that one's block. */
     private Block rivalOfAFallbackBlock() {
         for (int slot = 0; slot < 20 && latestTurn().rank() == 0; slot++) {

@@ -60,7 +60,7 @@ final class RemedyAnswers {
                                 + " lost for good: kindling confirm first-start"
                         : (view.ownValidator().hasTwin() ? "check the clock of this machine first; then, " : "")
                                 + "only if no other machine uses this validator key, and none has later blocks, not even one that is"
-                                + " switched off: restart with 'kindling peer --take-over' and the usual options, without --join if its peers are gone";
+                                + " switched off: restart with 'kindling peer --take-over' and the usual options, without --join if no running peer has the capsule's block";
             case REPLACE_VALIDATOR ->
                 "this key cannot vote for a long time. If blocks become final at the other validators, "
                         + (view.spec().membership().isOn()

@@ -131,14 +131,23 @@ final class RecordSigning {
                 .filter(each ->
                         each.sender().equals(account.address()) && act(each).isPresent())
                 .toList();
+        records.stream()
+                .filter(record -> isErasure(record) && record.nonce() < account.nextNonce())
+                .forEach(record -> new Printer(peer.command())
+                        .message(
+                                "warning: an earlier order of this account to erase files for good is in no block yet; "
+                                        + withdrawal(record, account)));
         WaitOption.untilNothingMissing("a block", timeout, () -> {
             AccountAnswer now = peer.query(client -> client.account(account.address()));
-            records.forEach(record -> requireNotHeldUp(record, now));
+            records.forEach(record -> requireNotHeldUp(record, now, peer));
             return records.stream()
                     .filter(record -> now.nonce() <= record.nonce() && record.nonce() < now.nextNonce())
                     .findFirst()
                     .map(record -> "an earlier change of files by this account still waits, so nothing was signed;"
-                            + " 'kindling tx " + record.id().hex() + "' says why; repeat the command afterwards");
+                            + " 'kindling tx " + record.id().hex() + "' says why; repeat the command afterwards"
+                            + (isErasure(record)
+                                    ? "\nthat change erases files for good; " + withdrawal(record, now)
+                                    : ""));
         });
     }
 
@@ -154,20 +163,31 @@ final class RecordSigning {
     }
 
     /** No block can be awaited for a record behind a missing nonce. An addition there undoes nothing. */
-    private static void requireNotHeldUp(TransactionSummary record, AccountAnswer account) {
+    private static void requireNotHeldUp(TransactionSummary record, AccountAnswer account, PeerOption peer) {
         String act = act(record).orElseThrow();
         if (record.nonce() > account.nextNonce() && !act.equals("add")) {
             throw new CommandFailed(
                             ExitCode.REFUSED,
                             "an earlier order of this account to " + act
-                                    + " files waits behind a missing nonce, so nothing was signed; to withdraw it, first run: kindling wallet cancel WALLET "
-                                    + record.id().hex()
-                                    + account.keys()
-                                            .map(changed -> " --account " + account.address())
-                                            .orElse("") + "\nthen, or to let it take effect, "
-                                    + HeldUpPayments.remedy(account))
+                                    + " files waits behind a missing nonce, so nothing was signed; "
+                                    + withdrawal(record, account)
+                                    + "\nthen, or to let it take effect, "
+                                    + HeldUpPayments.remedy(account)
+                                    + HeldUpPayments.releasedByRemedy(account, peer))
                     .because(Fault.NONCE_GAP.slug());
         }
+    }
+
+    private static String withdrawal(TransactionSummary record, AccountAnswer account) {
+        return "to withdraw it, first run: kindling wallet cancel WALLET "
+                + record.id().hex()
+                + account.keys()
+                        .map(changed -> " --account " + account.address())
+                        .orElse("");
+    }
+
+    private static boolean isErasure(TransactionSummary record) {
+        return act(record).equals(Optional.of("erase"));
     }
 
     private static Optional<String> act(TransactionSummary transaction) {

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import org.kindling.api.ledger.AccountAnswer;
 import org.kindling.cli.option.LedgerWords;
 import org.kindling.cli.option.PeerOption;
@@ -24,7 +25,7 @@ public final class HeldUpPayments {
     private HeldUpPayments() {}
 
     /** Refuses a payload that repeats one of them, and warns before any other. */
-    static void check(PublicKey signer, Address payer, Payload payload, PeerOption peer) {
+    public static void check(PublicKey signer, Address payer, Payload payload, PeerOption peer) {
         AccountAnswer account = peer.query(client -> client.account(payer));
         List<AccountAnswer.HeldUp> heldUp = account.heldUp().orElse(List.of());
         if (heldUp.isEmpty()) {
@@ -75,6 +76,14 @@ public final class HeldUpPayments {
     public static String remedy(AccountAnswer account) {
         return "fill each nonce that 'kindling tx' calls missing, first with: "
                 + StatusText.fillCommand(account.nextNonce(), account.keys().map(changed -> account.address()));
+    }
+
+    /** A line for each payment that {@link #remedy} would make too. */
+    public static String releasedByRemedy(AccountAnswer account, PeerOption peer) {
+        LedgerWords words = LedgerWords.of(peer);
+        return account.heldUp().orElse(List.of()).stream()
+                .map(held -> "\nwarning: " + waits(held, words) + ", and is then paid too, unless you cancel it first")
+                .collect(Collectors.joining());
     }
 
     private static String waits(AccountAnswer.HeldUp held, LedgerWords words) {

@@ -202,11 +202,14 @@ final class FailedPaymentsIT {
                 .contains("may count");
 
         club.play("""
+                home$ wallet send ~/Ben.wallet --to Anna=30 --nonce 3
                 home$ wallet send ~/Anna.wallet --to ~/Ben.wallet=1 --wait final
                 home$ file restore ~/Ben.wallet scan
                 exit: 4
                 err: to remove files … nothing was signed … to withdraw it … wallet cancel WALLET --nonce 1
+                err: warning: a payment of 30 … (Anna) … unless you cancel it first
                 home$ wallet cancel ~/Ben.wallet --nonce 1 --wait final
+                err: warning: a payment of 30 … (Anna) … paid too
                 home$ file restore ~/Ben.wallet scan --wait final
                 no err: nothing was signed
                 home$ file list
@@ -228,11 +231,7 @@ final class FailedPaymentsIT {
         behindAnExpiredPayment(anna, "file remove " + anna + " scan --timeout 0");
         club.play("home$ wallet send ~/Ben.wallet --to Anna=1 --wait final");
 
-        List<String> remedies = Pattern.compile("kindling (wallet cancel WALLET .*)")
-                .matcher(home.run("file restore " + anna + " scan").err())
-                .results()
-                .map(found -> found.group(1).replace("WALLET", "~/new.wallet"))
-                .toList();
+        List<String> remedies = remedies(home.run("file restore " + anna + " scan"), "~/new.wallet");
         assertThat(remedies).hasSize(2);
         String withdrawal = home.run(remedies.get(0)).text();
         assertThat(home.run("tx %s", withdrawal).out()).contains("--nonce 2 --account kd1");
@@ -244,6 +243,36 @@ final class FailedPaymentsIT {
                 out: scan
                 no out: removed
                 """, withdrawal);
+    }
+
+    @Test
+    @Tag("processes")
+    void thePrintedCommandWithdrawsAnErasureBehindAnExpiredPayment() throws IOException {
+        start(4, "Anna", "Ben");
+        Files.writeString(directory.resolve("scan"), "a receipt");
+        String founder = "~/club/founder.wallet";
+        club.play("home$ file add " + founder + " ~/scan --wait final");
+        behindAnExpiredPayment(founder, "file remove " + founder + " scan --now --timeout 0");
+
+        List<String> remedies = remedies(home.run("file restore " + founder + " scan --timeout 0"), founder);
+        assertThat(remedies).as("before the wait and after it").hasSize(2);
+        String withdrawal = home.run(remedies.get(0)).text();
+
+        club.play("""
+                home$ wallet send ~/Ben.wallet --to Anna=1 --wait final
+                home$ tx %s --wait final
+                home$ file list
+                out: scan
+                no out: erased
+                """, withdrawal);
+    }
+
+    private static List<String> remedies(CommandOutput output, String wallet) {
+        return Pattern.compile("kindling (wallet cancel WALLET .*)")
+                .matcher(output.err())
+                .results()
+                .map(found -> found.group(1).replace("WALLET", wallet))
+                .toList();
     }
 
     @Test

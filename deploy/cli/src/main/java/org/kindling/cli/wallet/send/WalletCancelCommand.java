@@ -11,6 +11,7 @@ import org.kindling.cli.support.Count;
 import org.kindling.cli.support.ExitCode;
 import org.kindling.cli.transaction.ActorOption;
 import org.kindling.cli.transaction.Dispatch;
+import org.kindling.cli.transaction.HeldUpPayments;
 import org.kindling.cli.transaction.Sender;
 import org.kindling.cli.transaction.Sending;
 import org.kindling.client.PeerClient;
@@ -82,6 +83,9 @@ public final class WalletCancelCommand implements Runnable {
             dispatch.printer()
                     .message(
                             "warning: a checked child can still report a cancelled payment to its parent; if you pay again, both could count");
+        }
+        if (nonce != null) {
+            HeldUpPayments.check(signer.publicKey(), signer.address(), payload, dispatch.peer());
         }
         if (cosign.passesOn(sender, payload, dispatch.printer())) {
             return;

@@ -141,7 +141,11 @@ public final class TransactionWords {
             deed("records", "that transaction " + failure.notarised().hex() + " has failed, and is not made");
         } else if (payload instanceof PayloadSummary.Notarisation document) {
             detail("notarises", document.notarised().hex());
-            clauses.add("notarises " + document.notarised().hex() + ", or cancels the transaction with that id");
+            if (document.notarised().equals(Hash.ZERO)) {
+                deed("fills", "its nonce, which releases transactions that wait behind it");
+            } else {
+                clauses.add("notarises " + document.notarised().hex() + ", or cancels the transaction with that id");
+            }
         } else if (payload instanceof PayloadSummary.Stake stake) {
             ofKey("stakes", amount(stake.staked()) + " on ", stake.validator());
         } else if (payload instanceof PayloadSummary.Unstake stake) {

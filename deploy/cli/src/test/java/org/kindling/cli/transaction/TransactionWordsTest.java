@@ -15,8 +15,11 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.kindling.api.internal.PayloadSummaries;
 import org.kindling.cli.option.LedgerWords;
+import org.kindling.cli.transaction.journal.BareTransaction;
 import org.kindling.protocol.Bytes;
 import org.kindling.protocol.Unit;
+import org.kindling.protocol.crypto.Hash;
+import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.internal.PayloadKind;
 import org.kindling.protocol.internal.Payloads;
 import org.kindling.protocol.ledger.Address;
@@ -90,6 +93,18 @@ final class TransactionWordsTest {
                                 .contains(WORDS.unit().text(moved.amount().units()), payee));
             }
         }
+    }
+
+    @Test
+    void aSignerLearnsThatFillingANonceReleasesWhatWaitsBehindIt() throws Exception {
+        PublicKey sender = read("transaction-notarisation.txt").body().sender();
+        Payload fill = new Payload.Notarisation(Hash.ZERO);
+
+        assertThat(TransactionWords.of(BareTransaction.of(sender, fill).body(), WORDS))
+                .anyMatch(line -> line.contains("releases transactions that wait"));
+        assertThat(TransactionWords.sentence(sender, fill, WORDS, address -> address))
+                .contains("releases transactions that wait")
+                .doesNotContain("cancels");
     }
 
     @Test

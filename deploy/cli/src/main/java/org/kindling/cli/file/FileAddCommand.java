@@ -39,7 +39,8 @@ import picocli.CommandLine.Parameters;
         description = {
             "Add files or folders: list them in the ledger, and give them to this peer.",
             "Other peers fetch them afterwards; --copies waits for that. The same command continues after an"
-                    + " interruption, and puts back a file whose copies are lost. Names stay in the ledger for ever."
+                    + " interruption, and puts back a file whose copies are lost. Names stay in the ledger for ever.",
+            RecordSigning.WAITS
         },
         mixinStandardHelpOptions = true,
         footerHeading = "%nExamples:%n",

@@ -27,7 +27,8 @@ import picocli.CommandLine.Parameters;
         description = {
             "Remove files, as their owner or as an administrator.",
             "They can be restored for 30 days, and are then erased on all peers. Their names and hashes stay in the"
-                    + " ledger."
+                    + " ledger.",
+            RecordSigning.WAITS
         },
         mixinStandardHelpOptions = true,
         footerHeading = "%nExamples:%n",

@@ -19,7 +19,8 @@ import picocli.CommandLine.Parameters;
         name = "restore",
         description = {
             "Bring back removed files, within 30 days.",
-            "What an administrator has removed, only an administrator restores."
+            "What an administrator has removed, only an administrator restores.",
+            RecordSigning.WAITS
         },
         mixinStandardHelpOptions = true,
         footerHeading = "%nExample:%n",

@@ -44,6 +44,8 @@ import picocli.CommandLine.Option;
 
 /** The wallet that signs records of files, with the options of its transactions. */
 final class RecordSigning {
+    static final String WAITS = "Without --timeout, it waits up to five minutes for a block.";
+
     private static final int INTERVALS_MIN = 10;
     private static final int SECONDS_MIN = 15;
 

@@ -67,6 +67,9 @@ public final class PeerFixture {
     public final SignatureRule rule =
             SignatureRule.using(SignatureRule.available().get(0));
 
+    /** The address book that a restart finds. */
+    public SavedAddressBook savedBook = SavedAddressBook.nothing();
+
     public long now;
 
     public PeerFixture() {
@@ -179,7 +182,7 @@ public final class PeerFixture {
                 blocks.values().stream().map(Block::header).toList(),
                 Optional.empty(),
                 List.of(),
-                SavedAddressBook.nothing(),
+                savedBook,
                 1_000,
                 signed,
                 last,

@@ -13,6 +13,7 @@ import org.kindling.peer.core.chain.state.ActiveRules;
 import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.identity.Role;
 import org.kindling.protocol.internal.Feature;
+import org.kindling.protocol.ledger.Height;
 import org.kindling.protocol.ledger.Slot;
 import org.kindling.protocol.ledger.Voting;
 
@@ -80,8 +81,11 @@ public final class Advice {
                 && view.presence(view.ownValidator().key()).isValidator()) {
             return steps(Kind.LINK, Kind.TAKE_OVER);
         }
-        boolean isResuming = !view.sync().isCaughtUp() && !view.links().isEmpty()
-                || view.turnout(0).votedLately() > 2.0 / 3;
+        boolean isCatchingUp = !view.sync().isCaughtUp()
+                && (knowsLaterHeaders(view)
+                        ? fetchesLaterBlocks(view)
+                        : !view.links().isEmpty());
+        boolean isResuming = isCatchingUp || view.turnout(0).votedLately() > 2.0 / 3;
         return isResuming ? steps(Kind.WAIT) : forStall(view, nowMillis);
     }
 
@@ -90,9 +94,15 @@ public final class Advice {
         return view.history().vouched().isPresent() && !view.links().isEmpty() && !fetchesLaterBlocks(view);
     }
 
+    /** Headers stay known after the link that sent them has ended. */
     private static boolean fetchesLaterBlocks(PeerView view) {
-        return !view.links().isEmpty()
-                && view.sync().target().isAbove(view.sync().height());
+        Height own = view.sync().height();
+        return knowsLaterHeaders(view)
+                && view.links().stream().anyMatch(link -> link.height().isAbove(own));
+    }
+
+    private static boolean knowsLaterHeaders(PeerView view) {
+        return view.sync().target().isAbove(view.sync().height());
     }
 
     private static List<Remedy> forOwnValidator(PeerView view, long nowMillis) {
@@ -198,14 +208,19 @@ public final class Advice {
             remedies.add(new Remedy(Kind.CHECK_VALIDATORS, hindered));
         } else {
             Remedy last = lastResort(view, voters, lost);
-            boolean mayBeLate = voters.stream()
-                    .anyMatch(voter ->
-                            lost.contains(voter.key()) && nowMillis - voter.lastSeenMillis() < LATE_MILLIS_MAX);
+            boolean mayBeLate =
+                    voters.stream().anyMatch(voter -> lost.contains(voter.key()) && wasJustSeen(voter, nowMillis));
             if (last.kind() != Kind.FORK || !mayBeLate) {
                 remedies.add(last);
             }
         }
         return remedies;
+    }
+
+    /** A sign that a fast clock has dated is shown as the present, perhaps for years, and tells nothing. */
+    private static boolean wasJustSeen(Voter voter, long nowMillis) {
+        long agoMillis = nowMillis - voter.lastSeenMillis();
+        return agoMillis > 0 && agoMillis < LATE_MILLIS_MAX;
     }
 
     private static Remedy lastResort(PeerView view, List<Voter> voters, List<PublicKey> lost) {

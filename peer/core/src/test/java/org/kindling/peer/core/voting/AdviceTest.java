@@ -11,16 +11,23 @@ import org.junit.jupiter.api.Test;
 import org.kindling.peer.boundary.LastSigned;
 import org.kindling.peer.boundary.LinkId;
 import org.kindling.peer.boundary.Remedy;
+import org.kindling.peer.boundary.step.Event;
+import org.kindling.peer.boundary.storage.SavedAddressBook;
+import org.kindling.peer.boundary.storage.SavedPeer;
 import org.kindling.peer.boundary.storage.StoredEntry;
 import org.kindling.peer.boundary.storage.StoredState;
 import org.kindling.peer.core.PeerFixture;
 import org.kindling.peer.core.chain.BlockFixture;
 import org.kindling.peer.core.chain.StakeChainFixture;
 import org.kindling.peer.core.consensus.stake.ProposerSlot;
+import org.kindling.protocol.Bytes;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.KeyPair;
+import org.kindling.protocol.identity.Endpoint;
+import org.kindling.protocol.identity.NodeId;
 import org.kindling.protocol.identity.VouchedBlock;
 import org.kindling.protocol.ledger.Block;
+import org.kindling.protocol.ledger.BlockHeader;
 import org.kindling.protocol.ledger.Height;
 import org.kindling.protocol.ledger.NetworkSpec;
 import org.kindling.protocol.ledger.Voting;
@@ -83,6 +90,46 @@ final class AdviceTest {
     }
 
     @Test
+    void aSignFromATimeOfAFastClockDoesNotHideTheFork() {
+        long aheadMillis = peer.now + 2 * 86_400_000L;
+        SavedPeer other = new SavedPeer(
+                NodeId.of(KEYS.get(1).publicKey()),
+                new Endpoint("10.0.1.9", 7000),
+                Optional.empty(),
+                "manual",
+                aheadMillis,
+                aheadMillis,
+                false);
+        signedWithin(20, peer);
+        peer.savedBook = new SavedAddressBook(Bytes.EMPTY, List.of(other));
+        PeerFixture corrected = running(peer.restarted(1_000));
+        corrected.linked(1);
+
+        signedWithin(50, corrected);
+
+        assertThat(advice(corrected)).endsWith(Remedy.Kind.FORK);
+    }
+
+    @Test
+    void headersOfALinkThatHasEndedAreNoReasonToWait() {
+        LinkId link = peer.linked(1);
+        peer.linked(2);
+        signedWithin(20, peer);
+        StakeChainFixture other = new StakeChainFixture(
+                SPEC, KEYS, BlockFixture.MINER, latestTurn().slot().value());
+        other.peer().take(blocks());
+        List<BlockHeader> later = List.of(other.grow().header(), other.grow().header());
+        peer.now = Math.max(peer.now, later.get(1).timeMillis());
+        peer.hear(link, new Message.Headers(later));
+        assertThat(advice(peer)).containsExactly(Remedy.Kind.WAIT);
+
+        peer.step(new Event.Disconnected(link, "gone"));
+
+        assertThat(peer.peer.view().sync().isCaughtUp()).isFalse();
+        assertThat(advice(peer)).startsWith(Remedy.Kind.START_VALIDATORS, Remedy.Kind.LINK);
+    }
+
+    @Test
     void aValidatorWhoseDiskIsSlowDoesNotAdviseToStartItself() {
         KeyPair wallet = BlockFixture.key("wallet");
         PeerFixture slow = running(new PeerFixture(
@@ -122,6 +169,11 @@ final class AdviceTest {
         restored.serve();
 
         assertThat(advice(restored)).isNotEmpty().doesNotContain(Remedy.Kind.TAKE_OVER);
+
+        restored.linked(2);
+        restored.step(new Event.Disconnected(link, "gone"));
+
+        assertThat(advice(restored)).contains(Remedy.Kind.TAKE_OVER);
     }
 
     /** Runs the peer until it has made a block in the place of the other validator, and returns that one's block. */

@@ -119,10 +119,10 @@ public final class Contact {
         group = grouping.apply(endpoints.get(0));
     }
 
-    /** A link to this contact exists, in either direction. */
+    /** A link to this contact exists, in either direction. It corrects a time that a fast clock has stored. */
     void met(Endpoint remote, long nowMillis) {
         metAt = remote;
-        lastMetMillis = Math.max(lastMetMillis, nowMillis);
+        lastMetMillis = nowMillis;
         failures = 0;
     }
 

@@ -150,6 +150,16 @@ class AddressBookTest {
     }
 
     @Test
+    void aNewLinkCorrectsTheTimeOfOneUnderAFastClock() {
+        book.learned(peer(1).record(), "x");
+        book.met(peer(1).node(), peer(1).endpoint(), NOW + 86_400_000);
+
+        book.met(peer(1).node(), peer(1).endpoint(), NOW);
+
+        assertThat(book.find(peer(1).node()).orElseThrow().lastMetMillis()).isEqualTo(NOW);
+    }
+
+    @Test
     void higherSequenceNumberWins() {
         RemotePeer moved = RemotePeer.of(DiscoveryFixture.NETWORK, 1, new Endpoint("127.0.0.1", 999));
         book.learned(moved.record(2, 90_000), "x");

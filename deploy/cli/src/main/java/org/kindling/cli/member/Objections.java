@@ -123,6 +123,7 @@ record Objections(Roster roster, Prediction prediction, String options) {
                                 .filter(presence -> presence.contact() == MemberAnswer.Contact.SYNCED
                                         && presence.carries().isEmpty())
                                 .isPresent())
+                .filter(roster::lasts)
                 .map(roster::shortKey)
                 .findFirst()
                 .orElse("MEMBER");

@@ -29,6 +29,7 @@ import org.kindling.cli.support.Printer;
 import org.kindling.cli.transaction.Club;
 import org.kindling.client.PeerClient;
 import org.kindling.files.FileFailure;
+import org.kindling.peer.core.chain.entry.PresentKeys;
 import org.kindling.peer.core.chain.entry.Preview;
 import org.kindling.peer.core.chain.entry.StateView;
 import org.kindling.peer.core.chain.payload.TreasuryGuard;
@@ -159,6 +160,11 @@ public final class Roster {
 
     Optional<MemberAnswer> entry(PublicKey key) {
         return Optional.ofNullable(entries.get(key));
+    }
+
+    /** Whether a key is not replaced, so that it can be appointed. */
+    boolean lasts(PublicKey key) {
+        return PresentKeys.lasts(ledger, key);
     }
 
     MemberAnswer.Provenance provenance(PublicKey key) {

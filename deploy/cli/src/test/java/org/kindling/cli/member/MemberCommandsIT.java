@@ -34,6 +34,29 @@ final class MemberCommandsIT {
         }
     }
 
+    @Test
+    @Tag("processes")
+    void noReplacedKeyIsSuggestedAsTheNextValidator() throws Exception {
+        try (TestNetwork club = Networks.club(directory, "--admins 1")) {
+            club.join("home");
+            String suggestion = "promote " + club.key("home").substring(0, 8);
+            Patience.until(
+                    "the member's peer is suggested",
+                    () -> club.me()
+                            .admin("member revoke ~/%s --json", VALIDATOR)
+                            .err()
+                            .contains(suggestion));
+
+            club.play("""
+                    $ wallet new ~/new.wallet
+                    me$ wallet set-keys ~/home --signer ~/new.wallet --wait final
+                    """);
+
+            assertThat(refusal(club.me().admin("member revoke ~/%s --json", VALIDATOR), "last-validator"))
+                    .contains("promote MEMBER");
+        }
+    }
+
     private static void stepsThatWouldStopTheNetworkOrMissTheirMemberAreRefused(TestNetwork club) throws Exception {
         String key = club.key("me");
         String mistyped = key.substring(0, 63) + (key.endsWith("0") ? "1" : "0");

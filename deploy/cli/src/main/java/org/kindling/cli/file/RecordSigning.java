@@ -168,14 +168,14 @@ final class RecordSigning {
     private static void requireNotHeldUp(TransactionSummary record, AccountAnswer account, PeerOption peer) {
         String act = act(record).orElseThrow();
         if (record.nonce() > account.nextNonce() && !act.equals("add")) {
+            HeldUpPayments.warnOfRemedy(account, peer);
             throw new CommandFailed(
                             ExitCode.REFUSED,
                             "an earlier order of this account to " + act
                                     + " files waits behind a missing nonce, so nothing was signed; "
                                     + withdrawal(record, account)
                                     + "\nthen, or to let it take effect, "
-                                    + HeldUpPayments.remedy(account)
-                                    + HeldUpPayments.releasedByRemedy(account, peer))
+                                    + HeldUpPayments.remedy(account))
                     .because(Fault.NONCE_GAP.slug());
         }
     }

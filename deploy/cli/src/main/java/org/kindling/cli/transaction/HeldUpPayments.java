@@ -4,7 +4,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
 import org.kindling.api.ledger.AccountAnswer;
 import org.kindling.cli.option.LedgerWords;
 import org.kindling.cli.option.PeerOption;
@@ -25,8 +24,37 @@ public final class HeldUpPayments {
     private HeldUpPayments() {}
 
     /** Refuses a payload that repeats one of them, and warns before any other. */
-    public static void check(PublicKey signer, Address payer, Payload payload, PeerOption peer) {
+    static void check(PublicKey signer, Address payer, Payload payload, PeerOption peer) {
         AccountAnswer account = peer.query(client -> client.account(payer));
+        checkPayments(signer, account, payload, peer);
+        warnOfRemovals(account, peer);
+    }
+
+    /** Warns of what a transaction that only uses up this nonce releases or replaces. */
+    public static void checkFill(PublicKey signer, Address payer, Payload fill, long nonce, PeerOption peer) {
+        AccountAnswer account = peer.query(client -> client.account(payer));
+        if (nonce == account.nextNonce()) {
+            checkPayments(signer, account, fill, peer);
+            warnOfRemovals(account, peer);
+        } else if (nonce >= account.nonce()) {
+            new Printer(peer.command())
+                    .message("warning: the first free nonce is " + account.nextNonce()
+                            + "; if a transaction waits with nonce " + nonce
+                            + ", this one can replace it, and it is then not made");
+        }
+    }
+
+    private static void warnOfRemovals(AccountAnswer account, PeerOption peer) {
+        account.heldUpRemovals()
+                .orElse(List.of())
+                .forEach(id -> new Printer(peer.command())
+                        .message("warning: an order to remove or erase files waits behind a missing nonce (transaction "
+                                + id.hex()
+                                + "); this transaction takes that nonce, and once no other is missing, the order"
+                                + " takes effect; 'kindling file list --removed' then shows what can be restored"));
+    }
+
+    private static void checkPayments(PublicKey signer, AccountAnswer account, Payload payload, PeerOption peer) {
         List<AccountAnswer.HeldUp> heldUp = account.heldUp().orElse(List.of());
         if (heldUp.isEmpty()) {
             return;
@@ -78,12 +106,14 @@ public final class HeldUpPayments {
                 + StatusText.fillCommand(account.nextNonce(), account.keys().map(changed -> account.address()));
     }
 
-    /** A line for each payment that {@link #remedy} would make too. */
-    public static String releasedByRemedy(AccountAnswer account, PeerOption peer) {
+    /** Names each payment that {@link #remedy} would make too. */
+    public static void warnOfRemedy(AccountAnswer account, PeerOption peer) {
         LedgerWords words = LedgerWords.of(peer);
-        return account.heldUp().orElse(List.of()).stream()
-                .map(held -> "\nwarning: " + waits(held, words) + ", and is then paid too, unless you cancel it first")
-                .collect(Collectors.joining());
+        account.heldUp()
+                .orElse(List.of())
+                .forEach(held -> new Printer(peer.command())
+                        .message("warning: " + waits(held, words)
+                                + ", and is paid once that is filled, unless you cancel it first"));
     }
 
     private static String waits(AccountAnswer.HeldUp held, LedgerWords words) {

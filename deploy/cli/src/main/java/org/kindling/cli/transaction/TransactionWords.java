@@ -142,9 +142,14 @@ public final class TransactionWords {
         } else if (payload instanceof PayloadSummary.Notarisation document) {
             detail("notarises", document.notarised().hex());
             if (document.notarised().equals(Hash.ZERO)) {
-                deed("fills", "its nonce, which releases transactions that wait behind it");
+                deed(
+                        "fills",
+                        "its nonce: that releases transactions that wait behind it, and cancels one with the same nonce");
             } else {
                 clauses.add("notarises " + document.notarised().hex() + ", or cancels the transaction with that id");
+                if (body.isPresent()) {
+                    detail("or", "cancels the transaction with that id");
+                }
             }
         } else if (payload instanceof PayloadSummary.Stake stake) {
             ofKey("stakes", amount(stake.staked()) + " on ", stake.validator());

@@ -288,6 +288,35 @@ final class FailedPaymentsIT {
                 """);
     }
 
+    @Test
+    @Tag("processes")
+    void aPaymentThatReleasesARemovalWarnsOfIt() throws IOException {
+        start(3, "Anna", "Ben");
+        Files.writeString(directory.resolve("scan"), "a receipt");
+        club.play("home$ file add ~/Ben.wallet ~/scan --wait final");
+        behindAnExpiredPayment("~/Ben.wallet", "file remove ~/Ben.wallet scan --timeout 0");
+
+        club.play("""
+                home$ wallet send ~/Anna.wallet --to ~/Ben.wallet=1 --wait final
+                no err: warning
+                home$ wallet send ~/Ben.wallet --to Anna=2 --wait final
+                err: warning: an order to remove or erase files waits … takes effect
+                """);
+    }
+
+    @Test
+    @Tag("processes")
+    void aFillOfAnotherNonceThanTheFirstMissingOnePromisesNoPayment() throws IOException {
+        start(4, "Anna", "Ben");
+
+        club.play("""
+                me$ wallet send ~/Ben.wallet --to Anna=11 --nonce 1
+                me$ wallet cancel ~/Ben.wallet --nonce 1 --valid-for 1h
+                err: warning: the first free nonce is 0 … with nonce 1 … not made
+                no err: paid too
+                """);
+    }
+
     /** Runs a command while the validator is off. A payment before it expires meanwhile. */
     private CommandOutput behindAnExpiredPayment(String payer, String command) throws IOException {
         catchUp();

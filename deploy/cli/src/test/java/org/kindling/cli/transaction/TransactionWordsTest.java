@@ -104,7 +104,7 @@ final class TransactionWordsTest {
                 .anyMatch(line -> line.contains("releases transactions that wait"));
         assertThat(TransactionWords.sentence(sender, fill, WORDS, address -> address))
                 .contains("releases transactions that wait")
-                .doesNotContain("cancels");
+                .doesNotContain("with that id");
     }
 
     @Test

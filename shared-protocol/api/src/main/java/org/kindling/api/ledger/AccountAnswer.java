@@ -15,6 +15,7 @@ import org.kindling.protocol.crypto.PublicKey;
  * @param keys absent if the account has never changed them
  * @param debt what it owes, while its balance is 0; otherwise absent
  * @param heldUp the first payments behind that gap, which the next transaction releases; absent if there are none
+ * @param heldUpRemovals the first transactions behind that gap that remove or erase files; absent if there are none
  */
 public record AccountAnswer(
         String address,
@@ -23,11 +24,12 @@ public record AccountAnswer(
         long nextNonce,
         Optional<Keys> keys,
         Optional<Long> debt,
-        Optional<List<HeldUp>> heldUp) {
-    /** Without payments that are held up. */
+        Optional<List<HeldUp>> heldUp,
+        Optional<List<Hash>> heldUpRemovals) {
+    /** Without transactions that are held up. */
     public AccountAnswer(
             String address, long balance, long nonce, long nextNonce, Optional<Keys> keys, Optional<Long> debt) {
-        this(address, balance, nonce, nextNonce, keys, debt, Optional.empty());
+        this(address, balance, nonce, nextNonce, keys, debt, Optional.empty(), Optional.empty());
     }
 
     /** Without a debt. */

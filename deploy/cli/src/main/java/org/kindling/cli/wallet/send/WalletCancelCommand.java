@@ -85,7 +85,7 @@ public final class WalletCancelCommand implements Runnable {
                             "warning: a checked child can still report a cancelled payment to its parent; if you pay again, both could count");
         }
         if (nonce != null) {
-            HeldUpPayments.check(signer.publicKey(), signer.address(), payload, dispatch.peer());
+            HeldUpPayments.checkFill(signer.publicKey(), signer.address(), payload, nonce, dispatch.peer());
         }
         if (cosign.passesOn(sender, payload, dispatch.printer())) {
             return;

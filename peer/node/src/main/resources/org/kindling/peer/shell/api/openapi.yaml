@@ -2430,6 +2430,10 @@ components:
             required: [id, to, amount]
             properties: {id: {$ref: "#/components/schemas/Hash"}, to: {type: string}, amount: {$ref: "#/components/schemas/Amount"}}
             additionalProperties: false
+        heldUpRemovals:
+          type: array
+          description: "the first 256 transactions behind that gap that remove or erase files; absent if there are none"
+          items: {$ref: "#/components/schemas/Hash"}
         debt: {type: integer, minimum: 0, description: "what it owes, while its balance is 0; otherwise absent"}
         keys:
           type: object

@@ -29,6 +29,8 @@ import org.kindling.peer.shell.disk.ChainPosition;
 import org.kindling.peer.shell.disk.HistoryLine;
 import org.kindling.peer.shell.disk.HistoryPage;
 import org.kindling.protocol.Fault;
+import org.kindling.protocol.crypto.Hash;
+import org.kindling.protocol.file.FileRecord;
 import org.kindling.protocol.internal.Payloads;
 import org.kindling.protocol.ledger.Account;
 import org.kindling.protocol.ledger.Address;
@@ -120,8 +122,16 @@ public final class LedgerAnswers {
     public AccountAnswer account(PeerView view, Address address) {
         Account account = view.account(address);
         long nextNonce = view.nextNonce(address);
-        List<AccountAnswer.HeldUp> heldUp = view.waitingOf(address).stream()
+        List<Transaction> behindGap = view.waitingOf(address).stream()
                 .filter(waiting -> waiting.body().nonce() > nextNonce)
+                .toList();
+        List<Hash> removals = behindGap.stream()
+                .filter(waiting -> FileRecord.in(waiting).orElse(null) instanceof FileRecord.Change change
+                        && change.kind() != FileRecord.Change.Kind.RESTORE)
+                .map(Transaction::id)
+                .limit(HELD_UP_MAX)
+                .toList();
+        List<AccountAnswer.HeldUp> heldUp = behindGap.stream()
                 .flatMap(waiting -> Movement.of(waiting.body()).stream()
                         .filter(paid -> paid.from().equals(address))
                         .map(paid -> new AccountAnswer.HeldUp(
@@ -135,7 +145,8 @@ public final class LedgerAnswers {
                 nextNonce,
                 view.keys(address).map(LedgerAnswers::keys),
                 Optional.of(StateView.of(view::account).debt(address)).filter(debt -> debt > 0),
-                Optional.of(heldUp).filter(all -> !all.isEmpty()));
+                Optional.of(heldUp).filter(all -> !all.isEmpty()),
+                Optional.of(removals).filter(all -> !all.isEmpty()));
     }
 
     private static AccountAnswer.Keys keys(KeyStatus status) {

@@ -21,7 +21,11 @@ final class SybilsSwallowIT {
     private static final int SYBILS = 4 * HONEST;
     private static final int CALLS_EACH = HONEST;
     private static final int SETTLED = HONEST - 2;
-    private static final int PAYMENTS = 240;
+    private static final int WARM_UP = 240;
+
+    /** Rationale: a pause of one peer delays a payment at all others, so one payment in a hundred decides the p99. */
+    private static final int PAYMENTS = 720;
+
     private static final double DELIVERY_MIN = 0.999;
     private static final double P99_TIMES_MAX = 2;
 
@@ -34,7 +38,7 @@ final class SybilsSwallowIT {
             network.start();
             network.awaitLinks(SETTLED);
             try (Propagation propagation = new Propagation(network)) {
-                propagation.pay(PAYMENTS);
+                propagation.pay(WARM_UP);
                 Propagation.Spread calm = propagation.pay(PAYMENTS);
                 Kindling attackers = network.attack(
                         new SybilProcess.Plan(CALLS_EACH, 4, Duration.ofSeconds(10)),

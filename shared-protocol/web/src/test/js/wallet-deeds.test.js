@@ -63,6 +63,17 @@ test('a second signer sees who can pay from a tab, and the address behind a fore
   assert.match(rowsOf({pledge, send: {payment: TO_BEN, payeeName: 'Ben'}})['Pays 12 to'], /^Ben@rowing \(kd1\w+\)$/);
 });
 
+test('a second signer learns that a notarisation can cancel or release payments', () => {
+  const said = notarisation => {
+    const {rows} = details({sender: ANNA, notarisation}, wordsOf(walletOf(BAR)));
+    return rows.filter(([, value]) => value).join(' ');
+  };
+
+  assert.match(said(pledge), /cancels the transaction with this id/);
+  assert.match(said(new Uint8Array(32)), /Releases transactions that wait/);
+  assert.doesNotMatch(said(new Uint8Array(32)), /Notarises/);
+});
+
 test('an objection of a signer is not shown as a recovery', () => {
   const stored = {books: {control: {needed: 2, signers: [ANNA, BEN].map(hex)}}};
   const titleOf = (...keys) => {

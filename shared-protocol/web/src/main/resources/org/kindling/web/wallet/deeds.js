@@ -276,7 +276,9 @@ export function details(body, words) {
       [t('closeTab'), tab && Boolean(act?.settle?.closes) && t('tabOfName', {name: address(addressOf(tab.payer))})],
       [t('withdrawRequest'), waived && `${address(addressOf(waived.payer))}: ${amount(waived.amount)}`],
       ...(purpose ? purposeRows(purpose) : []),
-      [t('notarisesHash'), body.notarisation && hex(body.notarisation)],
+      body.notarisation?.every(byte => byte === 0)
+        ? [t('does'), t('fillsNonce')]
+        : [t('notarisesHash'), body.notarisation && hex(body.notarisation)],
       [
         t('givesControl'),
         keys && t('someOf', {count: keys.signers.needed, keys: keys.signers.keys.map(key).join(', ')})

@@ -138,7 +138,7 @@ final class RecordSigning {
                 .forEach(record -> new Printer(peer.command())
                         .message(
                                 "warning: an earlier order of this account to erase files for good is in no block yet; "
-                                        + withdrawal(record, account)));
+                                        + HeldUpPayments.withdrawal(record.id(), account)));
         WaitOption.untilNothingMissing("a block", timeout, () -> {
             AccountAnswer now = peer.query(client -> client.account(account.address()));
             records.forEach(record -> requireNotHeldUp(record, now, peer));
@@ -148,7 +148,8 @@ final class RecordSigning {
                     .map(record -> "an earlier change of files by this account still waits, so nothing was signed;"
                             + " 'kindling tx " + record.id().hex() + "' says why; repeat the command afterwards"
                             + (isErasure(record)
-                                    ? "\nthat change erases files for good; " + withdrawal(record, now)
+                                    ? "\nthat change erases files for good; "
+                                            + HeldUpPayments.withdrawal(record.id(), now)
                                     : ""));
         });
     }
@@ -173,19 +174,11 @@ final class RecordSigning {
                             ExitCode.REFUSED,
                             "an earlier order of this account to " + act
                                     + " files waits behind a missing nonce, so nothing was signed; "
-                                    + withdrawal(record, account)
+                                    + HeldUpPayments.withdrawal(record.id(), account)
                                     + "\nthen, or to let it take effect, "
                                     + HeldUpPayments.remedy(account))
                     .because(Fault.NONCE_GAP.slug());
         }
-    }
-
-    private static String withdrawal(TransactionSummary record, AccountAnswer account) {
-        return "to withdraw it, first run: kindling wallet cancel WALLET "
-                + record.id().hex()
-                + account.keys()
-                        .map(changed -> " --account " + account.address())
-                        .orElse("");
     }
 
     private static boolean isErasure(TransactionSummary record) {

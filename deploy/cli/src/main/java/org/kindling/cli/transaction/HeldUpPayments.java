@@ -13,78 +13,89 @@ import org.kindling.cli.support.Printer;
 import org.kindling.cli.support.StatusText;
 import org.kindling.cli.transaction.journal.BareTransaction;
 import org.kindling.cli.transaction.journal.Continuation;
+import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.internal.Payloads;
 import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Movement;
 import org.kindling.protocol.ledger.Payload;
 
-/** Payments behind a missing nonce. One that is sent again would fill the gap, and be paid twice. */
+/** Payments and removals of files behind a missing nonce. A payment sent again would fill the gap, and count twice. */
 public final class HeldUpPayments {
     private HeldUpPayments() {}
 
     /** Refuses a payload that repeats one of them, and warns before any other. */
     static void check(PublicKey signer, Address payer, Payload payload, PeerOption peer) {
         AccountAnswer account = peer.query(client -> client.account(payer));
-        checkPayments(signer, account, payload, peer);
-        warnOfRemovals(account, peer);
-    }
-
-    /** Warns of what a transaction that only uses up this nonce releases or replaces. */
-    public static void checkFill(PublicKey signer, Address payer, Payload fill, long nonce, PeerOption peer) {
-        AccountAnswer account = peer.query(client -> client.account(payer));
-        if (nonce == account.nextNonce()) {
-            checkPayments(signer, account, fill, peer);
-            warnOfRemovals(account, peer);
-        } else if (nonce >= account.nonce()) {
-            new Printer(peer.command())
-                    .message("warning: the first free nonce is " + account.nextNonce()
-                            + "; if a transaction waits with nonce " + nonce
-                            + ", this one can replace it, and it is then not made");
-        }
-    }
-
-    private static void warnOfRemovals(AccountAnswer account, PeerOption peer) {
-        account.heldUpRemovals()
-                .orElse(List.of())
-                .forEach(id -> new Printer(peer.command())
-                        .message("warning: an order to remove or erase files waits behind a missing nonce (transaction "
-                                + id.hex()
-                                + "); this transaction takes that nonce, and once no other is missing, the order"
-                                + " takes effect; 'kindling file list --removed' then shows what can be restored"));
-    }
-
-    private static void checkPayments(PublicKey signer, AccountAnswer account, Payload payload, PeerOption peer) {
-        List<AccountAnswer.HeldUp> heldUp = account.heldUp().orElse(List.of());
-        if (heldUp.isEmpty()) {
-            return;
-        }
-        List<Movement> payments = payload.isFree()
-                ? List.of()
-                : Movement.of(BareTransaction.of(signer, payload).body());
-        LedgerWords words = LedgerWords.of(peer);
-        Optional<AccountAnswer.HeldUp> twin = heldUp.stream()
-                .filter(held -> payments.stream()
-                        .anyMatch(paid -> paid.amount().units() == held.amount()
-                                && paid.to().text(words.prefix()).equals(held.to())))
-                .findFirst();
-        AccountAnswer.HeldUp shown = twin.orElse(heldUp.get(0));
-        String waits = waits(shown, words);
-        Continuation command = Continuation.of(peer);
+        Optional<AccountAnswer.HeldUp> twin = twin(signer, account, payload, peer);
         // A mark or a journal tells equal payments apart.
         if (twin.isPresent()
-                && !command.isAnother()
-                && !command.continues()
+                && !Continuation.of(peer).isAnother()
+                && !Continuation.of(peer).continues()
                 && Payloads.mark(payload).isEmpty()) {
             throw new CommandFailed(
                             ExitCode.REFUSED,
-                            waits + ", and this equal one would take that nonce; nothing was signed; to pay both, add"
+                            waits(twin.get(), LedgerWords.of(peer))
+                                    + ", and this equal one would take that nonce; nothing was signed; to pay both, add"
                                     + " --another; to pay only the waiting one, " + remedy(account))
                     .because("twin-waits");
         }
-        new Printer(peer.command())
-                .message("warning: " + waits + (heldUp.size() > 1 ? " with " + (heldUp.size() - 1) + " more" : "")
-                        + "; this transaction takes that nonce, and once no other is missing, what waits is paid too");
+        warn(account, twin, peer);
+    }
+
+    /**
+     * Before a transaction whose nonce is already chosen. Rationale for asking instead of refusing: a program that
+     * numbers its payments may submit equal ones in any order.
+     */
+    public static void checkNumbered(PublicKey signer, Address payer, Payload payload, long nonce, PeerOption peer) {
+        AccountAnswer account = peer.query(client -> client.account(payer));
+        if (nonce == account.nextNonce()) {
+            Optional<AccountAnswer.HeldUp> twin = twin(signer, account, payload, peer);
+            warn(account, twin, peer);
+            twin.ifPresent(any -> Sending.confirm("Pay both?"));
+        }
+    }
+
+    private static Optional<AccountAnswer.HeldUp> twin(
+            PublicKey signer, AccountAnswer account, Payload payload, PeerOption peer) {
+        if (account.heldUp().isEmpty() || payload.isFree()) {
+            return Optional.empty();
+        }
+        List<Movement> payments =
+                Movement.of(BareTransaction.of(signer, payload).body());
+        String prefix = LedgerWords.of(peer).prefix();
+        return account.heldUp().orElseThrow().stream()
+                .filter(held -> payments.stream()
+                        .anyMatch(paid -> paid.amount().units() == held.amount()
+                                && paid.to().text(prefix).equals(held.to())))
+                .findFirst();
+    }
+
+    /** On a terminal it asks before files are removed. */
+    private static void warn(AccountAnswer account, Optional<AccountAnswer.HeldUp> twin, PeerOption peer) {
+        Printer printer = new Printer(peer.command());
+        String takes = "; this transaction takes that nonce, and once no other is missing, ";
+        List<AccountAnswer.HeldUp> heldUp = account.heldUp().orElse(List.of());
+        if (!heldUp.isEmpty()) {
+            printer.message("warning: " + waits(twin.orElse(heldUp.get(0)), LedgerWords.of(peer))
+                    + (heldUp.size() > 1 ? " with " + (heldUp.size() - 1) + " more" : "") + takes
+                    + "what waits is paid too");
+        }
+        List<Hash> removals = account.heldUpRemovals().orElse(List.of());
+        removals.forEach(id -> printer.message("warning: an order to remove or erase files waits behind a missing nonce"
+                + takes + "the order takes effect, and an erasure is for good; " + withdrawal(id, account)));
+        if (!removals.isEmpty()) {
+            Sending.confirm("Let it take effect?");
+        }
+    }
+
+    /** How to withdraw a waiting transaction of this account. */
+    public static String withdrawal(Hash waiting, AccountAnswer account) {
+        return "to withdraw it, first run: kindling wallet cancel WALLET "
+                + waiting.hex()
+                + account.keys()
+                        .map(changed -> " --account " + account.address())
+                        .orElse("");
     }
 
     /** Before an upgrade to version 4. It releases none of them, because they may have been settled in another way. */

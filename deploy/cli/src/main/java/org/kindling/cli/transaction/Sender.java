@@ -103,8 +103,8 @@ public final class Sender {
             return Optional.empty();
         }
         checkHeldUp(payload);
-        return Optional.of(peer.query(
-                client -> terms.begin(numbered(next(client, payload)), SignedPayload.containing(payload, reference))));
+        return Optional.of(peer.query(client ->
+                terms.begin(numbered(next(client, payload), payload), SignedPayload.containing(payload, reference))));
     }
 
     /** Signs and submits, unless an earlier run has. Afterwards the transaction is on the peer's disk. */
@@ -136,7 +136,7 @@ public final class Sender {
         checkHeldUp(payload);
         TransactionSigner next = next(client, payload);
         check.run();
-        TransactionSigner own = numbered(next);
+        TransactionSigner own = numbered(next, payload);
         return isForSigners && payload.isFree()
                 ? new SignedPayload(own.begin(payload, Amount.ZERO).complete(), Optional.empty())
                 : SignedPayload.of(payload, reference, own, own.follower(next), terms::sign);
@@ -181,8 +181,13 @@ public final class Sender {
         return terms.next(client, network, wallet);
     }
 
-    private TransactionSigner numbered(TransactionSigner next) throws IOException {
-        return numbering == null ? next : numbering.of(next);
+    private TransactionSigner numbered(TransactionSigner next, Payload payload) throws IOException {
+        if (numbering == null) {
+            return next;
+        }
+        TransactionSigner own = numbering.of(next);
+        HeldUpPayments.checkNumbered(wallet.publicKey(), wallet.address(), payload, own.nonce(), peer);
+        return own;
     }
 
     /** Submits what was signed elsewhere. */

@@ -300,7 +300,7 @@ final class FailedPaymentsIT {
                 home$ wallet send ~/Anna.wallet --to ~/Ben.wallet=1 --wait final
                 no err: warning
                 home$ wallet send ~/Ben.wallet --to Anna=2 --wait final
-                err: warning: an order to remove or erase files waits … takes effect
+                err: warning: an order to remove or erase files waits … for good … to withdraw it … wallet cancel WALLET
                 """);
     }
 
@@ -314,6 +314,27 @@ final class FailedPaymentsIT {
                 me$ wallet cancel ~/Ben.wallet --nonce 1 --valid-for 1h
                 err: warning: the first free nonce is 0 … with nonce 1 … not made
                 no err: paid too
+                """);
+    }
+
+    @Test
+    @Tag("processes")
+    void aChosenNonceAndTheLastSignerAreWarnedOfAnEqualPayment() throws IOException {
+        start(4, "Anna", "Ben");
+
+        club.play("""
+                me$ wallet send ~/Ben.wallet --to Anna=11 --nonce 1
+                no err: paid too
+                me$ wallet send ~/Ben.wallet --to Anna=11 --nonce 0 --wait final
+                err: warning: a payment of 11 … (Anna) … paid too
+                $ wallet new ~/second.wallet
+                me$ wallet set-keys ~/Anna.wallet --signer ~/Anna.wallet --signer ~/second.wallet --needed 2 --wait final
+                me$ wallet send ~/Anna.wallet --to ~/Ben.wallet=5 --save ~/first.tx
+                me$ wallet send ~/Anna.wallet --to ~/Ben.wallet=5 --nonce 2 --save ~/later.tx
+                me$ wallet cosign ~/second.wallet ~/later.tx
+                no err: paid too
+                me$ wallet cosign ~/second.wallet ~/first.tx --wait final
+                err: warning: a payment of 5 … paid too
                 """);
     }
 

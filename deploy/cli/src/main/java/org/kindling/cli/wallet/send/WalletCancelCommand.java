@@ -3,6 +3,7 @@ package org.kindling.cli.wallet.send;
 import java.io.IOException;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import org.kindling.api.ledger.AccountAnswer;
 import org.kindling.api.ledger.TransactionAnswer;
 import org.kindling.api.ledger.TransactionSummary;
 import org.kindling.cli.option.LedgerArguments;
@@ -11,7 +12,6 @@ import org.kindling.cli.support.Count;
 import org.kindling.cli.support.ExitCode;
 import org.kindling.cli.transaction.ActorOption;
 import org.kindling.cli.transaction.Dispatch;
-import org.kindling.cli.transaction.HeldUpPayments;
 import org.kindling.cli.transaction.Sender;
 import org.kindling.cli.transaction.Sending;
 import org.kindling.client.PeerClient;
@@ -85,7 +85,7 @@ public final class WalletCancelCommand implements Runnable {
                             "warning: a checked child can still report a cancelled payment to its parent; if you pay again, both could count");
         }
         if (nonce != null) {
-            HeldUpPayments.checkFill(signer.publicKey(), signer.address(), payload, nonce, dispatch.peer());
+            warnOfRival(signer, nonce);
         }
         if (cosign.passesOn(sender, payload, dispatch.printer())) {
             return;
@@ -97,6 +97,16 @@ public final class WalletCancelCommand implements Runnable {
         }
         Optional<Hash> cancels = id == null ? Optional.empty() : Optional.of(cancelled);
         new ReceiptReport(receipt, Optional.empty(), cancels).finish(dispatch);
+    }
+
+    private void warnOfRival(Wallet signer, long chosen) {
+        AccountAnswer account = dispatch.peer().query(client -> client.account(signer.address()));
+        if (chosen != account.nextNonce() && chosen >= account.nonce()) {
+            dispatch.printer()
+                    .message("warning: the first free nonce is " + account.nextNonce()
+                            + "; if a transaction waits with nonce " + chosen
+                            + ", this one may replace it, and it is then not made; to cancel one, name its id");
+        }
     }
 
     private Receipt submit(Sender sender, Payload payload, Hash cancelled) {

@@ -18,6 +18,7 @@ import org.kindling.cli.support.NetworkFiles;
 import org.kindling.cli.support.Printer;
 import org.kindling.cli.transaction.Club;
 import org.kindling.cli.transaction.Dispatch;
+import org.kindling.cli.transaction.HeldUpPayments;
 import org.kindling.cli.transaction.Sender;
 import org.kindling.cli.transaction.WalletParameter;
 import org.kindling.cli.transaction.journal.Continuation;
@@ -129,6 +130,8 @@ public final class WalletCosignCommand implements Runnable {
                                     + " are meant, begin this one anew once that is final; to replace it, add --force")
                     .because(Fault.CONFLICTING_TRANSACTION.slug());
         }
+        TransactionBody body = signed.body();
+        HeldUpPayments.checkNumbered(body.sender(), Address.of(body.sender()), body.payload(), body.nonce(), peer);
         ReceiptReport.warnWithoutLinks(peer, printer);
         new ReceiptReport(Sender.submit(new SignedPayload(signed.complete(), Optional.empty()), peer))
                 .finish(Dispatch.of(peer));

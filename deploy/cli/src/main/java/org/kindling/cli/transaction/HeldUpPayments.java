@@ -1,10 +1,12 @@
 package org.kindling.cli.transaction;
 
+import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import org.kindling.api.ledger.AccountAnswer;
+import org.kindling.api.ledger.TransactionAnswer;
 import org.kindling.cli.option.LedgerWords;
 import org.kindling.cli.option.PeerOption;
 import org.kindling.cli.support.CommandFailed;
@@ -13,6 +15,7 @@ import org.kindling.cli.support.Printer;
 import org.kindling.cli.support.StatusText;
 import org.kindling.cli.transaction.journal.BareTransaction;
 import org.kindling.cli.transaction.journal.Continuation;
+import org.kindling.client.PeerClient;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.internal.Payloads;
@@ -40,20 +43,32 @@ public final class HeldUpPayments {
                                     + " --another; to pay only the waiting one, " + remedy(account))
                     .because("twin-waits");
         }
-        warn(account, twin, peer);
+        warn(account, twin, peer).ifPresent(Sending::confirm);
     }
 
     /**
-     * Before a transaction whose nonce is already chosen. Rationale for asking instead of refusing: a program that
-     * numbers its payments may submit equal ones in any order.
+     * Warns before a transaction whose nonce is already chosen, and returns what to ask before it is sent. Rationale
+     * for asking instead of refusing: a program that numbers its payments may submit equal ones in any order.
      */
-    public static void checkNumbered(PublicKey signer, Address payer, Payload payload, long nonce, PeerOption peer) {
-        AccountAnswer account = peer.query(client -> client.account(payer));
-        if (nonce == account.nextNonce()) {
-            Optional<AccountAnswer.HeldUp> twin = twin(signer, account, payload, peer);
-            warn(account, twin, peer);
-            twin.ifPresent(any -> Sending.confirm("Pay both?"));
+    public static Optional<String> warnNumbered(
+            PublicKey signer, AccountAnswer account, Payload payload, long nonce, PeerOption peer) {
+        if (nonce != account.nextNonce()) {
+            return Optional.empty();
         }
+        Optional<AccountAnswer.HeldUp> twin = twin(signer, account, payload, peer);
+        Optional<String> ofRemovals = warn(account, twin, peer);
+        return twin.map(any -> "Pay both?").or(() -> ofRemovals);
+    }
+
+    /** The nonces that the held-up payments of this account have. */
+    public static Set<Long> nonces(PeerClient client, AccountAnswer account) throws IOException {
+        Set<Long> nonces = new TreeSet<>();
+        for (AccountAnswer.HeldUp payment : account.heldUp().orElse(List.of())) {
+            client.transaction(payment.id())
+                    .flatMap(TransactionAnswer::transaction)
+                    .ifPresent(waiting -> nonces.add(waiting.nonce()));
+        }
+        return nonces;
     }
 
     private static Optional<AccountAnswer.HeldUp> twin(
@@ -71,8 +86,8 @@ public final class HeldUpPayments {
                 .findFirst();
     }
 
-    /** On a terminal it asks before files are removed. */
-    private static void warn(AccountAnswer account, Optional<AccountAnswer.HeldUp> twin, PeerOption peer) {
+    /** Returns a question if files would be removed. */
+    private static Optional<String> warn(AccountAnswer account, Optional<AccountAnswer.HeldUp> twin, PeerOption peer) {
         Printer printer = new Printer(peer.command());
         String takes = "; this transaction takes that nonce, and once no other is missing, ";
         List<AccountAnswer.HeldUp> heldUp = account.heldUp().orElse(List.of());
@@ -83,10 +98,9 @@ public final class HeldUpPayments {
         }
         List<Hash> removals = account.heldUpRemovals().orElse(List.of());
         removals.forEach(id -> printer.message("warning: an order to remove or erase files waits behind a missing nonce"
-                + takes + "the order takes effect, and an erasure is for good; " + withdrawal(id, account)));
-        if (!removals.isEmpty()) {
-            Sending.confirm("Let it take effect?");
-        }
+                + takes + "the order takes effect, and an erasure is for good; that can also happen if you stop now; "
+                + withdrawal(id, account)));
+        return removals.isEmpty() ? Optional.empty() : Optional.of("Go on?");
     }
 
     /** How to withdraw a waiting transaction of this account. */

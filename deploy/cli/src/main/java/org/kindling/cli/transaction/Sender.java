@@ -6,11 +6,13 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.kindling.api.PeerRoutes;
 import org.kindling.api.chain.NetworkAnswer;
+import org.kindling.api.ledger.AccountAnswer;
 import org.kindling.api.pledge.PartnerAnswer;
 import org.kindling.cli.option.LedgerWords;
 import org.kindling.cli.option.PeerOption;
@@ -139,7 +141,20 @@ public final class Sender {
         TransactionSigner own = numbered(next, payload);
         return isForSigners && payload.isFree()
                 ? new SignedPayload(own.begin(payload, Amount.ZERO).complete(), Optional.empty())
-                : SignedPayload.of(payload, reference, own, own.follower(next), terms::sign);
+                : SignedPayload.of(payload, reference, own, forReference(client, own, next), terms::sign);
+    }
+
+    /** A reference in a transaction of its own must not replace a payment that is held up. */
+    private TransactionSigner forReference(PeerClient client, TransactionSigner own, TransactionSigner next)
+            throws IOException {
+        TransactionSigner free = own.follower(next);
+        if (reference.isPresent() && !own.containsReferences()) {
+            Set<Long> taken = HeldUpPayments.nonces(client, client.account(wallet.address()));
+            while (taken.contains(free.nonce())) {
+                free = free.follower(next);
+            }
+        }
+        return free;
     }
 
     /** Refuses a payment that depends on a ledger with another history. */
@@ -186,7 +201,9 @@ public final class Sender {
             return next;
         }
         TransactionSigner own = numbering.of(next);
-        HeldUpPayments.checkNumbered(wallet.publicKey(), wallet.address(), payload, own.nonce(), peer);
+        AccountAnswer account = peer.query(client -> client.account(wallet.address()));
+        HeldUpPayments.warnNumbered(wallet.publicKey(), account, payload, own.nonce(), peer)
+                .ifPresent(Sending::confirm);
         return own;
     }
 

@@ -108,7 +108,7 @@ public final class Sending {
     /** On a terminal asks, and fails unless the user agrees. */
     public static void confirm(String question) {
         if (!Terminal.agrees(question)) {
-            throw new CommandFailed(ExitCode.REFUSED, "nothing was signed").because("not-confirmed");
+            throw new CommandFailed(ExitCode.REFUSED, "nothing was sent").because("not-confirmed");
         }
     }
 

@@ -331,10 +331,49 @@ final class FailedPaymentsIT {
                 me$ wallet set-keys ~/Anna.wallet --signer ~/Anna.wallet --signer ~/second.wallet --needed 2 --wait final
                 me$ wallet send ~/Anna.wallet --to ~/Ben.wallet=5 --save ~/first.tx
                 me$ wallet send ~/Anna.wallet --to ~/Ben.wallet=5 --nonce 2 --save ~/later.tx
+                err: void if … another transaction with its nonce, 2
                 me$ wallet cosign ~/second.wallet ~/later.tx
                 no err: paid too
+                me$ wallet cosign ~/second.wallet ~/first.tx --dry-run
+                err: warning: a payment of 5 … paid too
                 me$ wallet cosign ~/second.wallet ~/first.tx --wait final
                 err: warning: a payment of 5 … paid too
+                """);
+    }
+
+    @Test
+    @Tag("processes")
+    void aReferenceReplacesNoHeldUpPayment() throws IOException {
+        start(4, "Anna", "Ben");
+        club.play("me$ wallet send ~/club/founder.wallet --to ~/Ben.wallet=50 --wait final");
+        String held =
+                club.me().run("wallet send ~/Ben.wallet --to Anna=6 --nonce 1").text();
+
+        club.play("""
+                me$ wallet send ~/Ben.wallet --to Anna=2 --nonce 0 --reference rent --valid-for 1h --wait final
+                me$ tx %s --wait final
+                me$ wallet balance Anna
+                out: 8
+                me$ wallet history ~/Ben.wallet
+                out: rent
+                """, held);
+    }
+
+    @Test
+    @Tag("processes")
+    void whatWasSignedElsewhereIsSubmittedWithTheSameWarnings() throws IOException {
+        start(4, "Anna", "Ben");
+        club.play("me$ wallet send ~/club/founder.wallet --to ~/Ben.wallet=50 --wait final");
+
+        club.play("""
+                me$ wallet send ~/Ben.wallet --to Anna=4 --nonce 1
+                $ wallet sign ~/Ben.wallet --to ~/Anna.wallet=4 --network ~/club --nonce 0 --save ~/equal.tx
+                me$ wallet submit ~/equal.tx --wait final
+                err: warning: a payment of 4 … (Anna) … paid too
+                me$ wallet send ~/Ben.wallet --to Anna=5 --nonce 3
+                $ wallet sign ~/Ben.wallet --to ~/Anna.wallet=1 --network ~/club --nonce 2 --reference rent --valid-for 1h --save ~/two.tx
+                me$ wallet submit ~/two.tx
+                err: its reference has the nonce 3, like a waiting transaction
                 """);
     }
 

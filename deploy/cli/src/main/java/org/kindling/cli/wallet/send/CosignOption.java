@@ -87,7 +87,8 @@ public final class CosignOption implements IgnoredOption.Source {
                         ? "it has all signatures; submit it with: kindling wallet cosign WALLET " + named
                         : "nothing was sent yet: " + Count.of(signed.missing(), "more signer")
                                 + " must run: kindling wallet cosign WALLET " + named
-                                + "\nit is void if the account sends another transaction first");
+                                + "\nit is void if the account first sends another transaction with its nonce, "
+                                + signed.body().nonce());
         if (file == null || printer.isJson()) {
             List<PublicKey> signers =
                     signed.approvals().stream().map(Recovery.Approval::operator).toList();

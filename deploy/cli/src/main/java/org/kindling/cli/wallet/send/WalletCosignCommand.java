@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.kindling.api.ledger.AccountAnswer;
-import org.kindling.api.ledger.TransactionAnswer;
 import org.kindling.cli.option.LedgerArguments;
 import org.kindling.cli.option.LedgerWords;
 import org.kindling.cli.option.PeerOption;
@@ -20,10 +19,12 @@ import org.kindling.cli.transaction.Club;
 import org.kindling.cli.transaction.Dispatch;
 import org.kindling.cli.transaction.HeldUpPayments;
 import org.kindling.cli.transaction.Sender;
+import org.kindling.cli.transaction.Sending;
 import org.kindling.cli.transaction.WalletParameter;
 import org.kindling.cli.transaction.journal.Continuation;
 import org.kindling.client.PeerClient;
 import org.kindling.client.SignedPayload;
+import org.kindling.client.http.ProblemException;
 import org.kindling.club.WriteOffPlan;
 import org.kindling.protocol.Fault;
 import org.kindling.protocol.crypto.Hash;
@@ -33,6 +34,7 @@ import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.NetworkSpec;
 import org.kindling.protocol.ledger.PartlySigned;
 import org.kindling.protocol.ledger.Payload;
+import org.kindling.protocol.ledger.PayloadV2;
 import org.kindling.protocol.ledger.TransactionBody;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -101,6 +103,9 @@ public final class WalletCosignCommand implements Runnable {
         continuation.concerns(List.of(received.body().id()));
         SignatureRequest.describe(received, words(received.body())).forEach(printer::message);
         if (isDryRun) {
+            if (network == null) {
+                warnOfHeldUp(received.body(), peer);
+            }
             printer.message("nothing was signed, because of --dry-run");
             return;
         }
@@ -130,33 +135,38 @@ public final class WalletCosignCommand implements Runnable {
                                     + " are meant, begin this one anew once that is final; to replace it, add --force")
                     .because(Fault.CONFLICTING_TRANSACTION.slug());
         }
-        TransactionBody body = signed.body();
-        HeldUpPayments.checkNumbered(body.sender(), Address.of(body.sender()), body.payload(), body.nonce(), peer);
+        warnOfHeldUp(signed.body(), peer).ifPresent(Sending::confirm);
         ReceiptReport.warnWithoutLinks(peer, printer);
         new ReceiptReport(Sender.submit(new SignedPayload(signed.complete(), Optional.empty()), peer))
                 .finish(Dispatch.of(peer));
+    }
+
+    /**
+     * Warns of what a transaction releases, and returns what to ask. A peer takes transactions before it tells of
+     * accounts, and asking about a part of a fork's inheritance would wait for that very part.
+     */
+    static Optional<String> warnOfHeldUp(TransactionBody body, PeerOption peer) {
+        if (body.payload() instanceof PayloadV2.Inherit) {
+            return Optional.empty();
+        }
+        return peer.query(client -> {
+            try {
+                AccountAnswer account = client.account(Address.of(body.sender()));
+                return HeldUpPayments.warnNumbered(body.sender(), account, body.payload(), body.nonce(), peer);
+            } catch (ProblemException untold) {
+                return Optional.empty();
+            }
+        });
     }
 
     /** Files that are begun together have one nonce. A cancellation names what it replaces. */
     static boolean hasRival(PeerClient client, TransactionBody body) throws IOException {
         AccountAnswer account = client.account(Address.of(body.sender()));
         return account.nonce() <= body.nonce()
-                && (body.nonce() < account.nextNonce() || isHeldUp(client, account, body.nonce()))
+                && (body.nonce() < account.nextNonce()
+                        || HeldUpPayments.nonces(client, account).contains(body.nonce()))
                 && !isHeld(client, body.id())
                 && !(body.payload() instanceof Payload.Notarisation named && isHeld(client, named.document()));
-    }
-
-    /** Whether a payment with this nonce waits behind a missing one. */
-    private static boolean isHeldUp(PeerClient client, AccountAnswer account, long nonce) throws IOException {
-        for (AccountAnswer.HeldUp payment : account.heldUp().orElse(List.of())) {
-            if (client.transaction(payment.id())
-                    .flatMap(TransactionAnswer::transaction)
-                    .filter(waiting -> waiting.nonce() == nonce)
-                    .isPresent()) {
-                return true;
-            }
-        }
-        return false;
     }
 
     private static boolean isHeld(PeerClient client, Hash id) throws IOException {

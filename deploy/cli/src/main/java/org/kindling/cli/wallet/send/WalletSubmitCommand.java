@@ -23,6 +23,7 @@ import org.kindling.files.TextFile;
 import org.kindling.protocol.Fault;
 import org.kindling.protocol.MalformedException;
 import org.kindling.protocol.ledger.PayloadV2;
+import org.kindling.protocol.ledger.Transaction;
 import org.kindling.protocol.ledger.TransactionBody;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -70,7 +71,13 @@ public final class WalletSubmitCommand implements Runnable {
     private Receipt submit(SignedFile signed) {
         try {
             SignedPayload chosen = peer.query(client -> choose(signed, client));
-            boolean hasRival = peer.query(client -> hasKnownRival(client, chosen));
+            boolean hasRival = peer.query(client -> hasKnownRival(client, chosen.transaction()));
+            chosen.reference()
+                    .filter(second -> peer.query(client -> hasKnownRival(client, second)))
+                    .ifPresent(second -> printer.message("warning: its reference has the nonce "
+                            + second.body().nonce()
+                            + ", like a waiting transaction; only one of those two becomes final"));
+            WalletCosignCommand.warnOfHeldUp(chosen.transaction().body(), peer).ifPresent(Sending::confirm);
             Receipt receipt = Sender.submit(chosen, peer);
             if (hasRival) {
                 printer.message("warning: this replaces a waiting transaction with the nonce "
@@ -97,8 +104,8 @@ public final class WalletSubmitCommand implements Runnable {
      * A peer takes transactions before it tells of accounts. A part of a fork's inheritance has no rival, and asking
      * for one would wait for that very part.
      */
-    private static boolean hasKnownRival(PeerClient client, SignedPayload signed) throws IOException {
-        TransactionBody body = signed.transaction().body();
+    private static boolean hasKnownRival(PeerClient client, Transaction signed) throws IOException {
+        TransactionBody body = signed.body();
         try {
             return !(body.payload() instanceof PayloadV2.Inherit) && WalletCosignCommand.hasRival(client, body);
         } catch (ProblemException untold) {

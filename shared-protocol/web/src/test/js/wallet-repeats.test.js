@@ -87,6 +87,18 @@ test('a payer is warned of an equal payment that waits behind a missing nonce', 
   assert.equal(await warned(rent), undefined);
 });
 
+test('a cosigner is warned of an equal payment that waits behind a missing nonce', async context => {
+  const network = new Network(context);
+  const wallet = {client: network.client(key(1))};
+  const to = addressOf(ANNA);
+  const warned = (...amounts) =>
+    repeats.hasHeldUpTwin(wallet, {sender: BEN, transfer: {payments: amounts.map(amount => ({to, amount}))}});
+  network.faultOf = () => Response.json({heldUp: [{to: wallet.client.addressText(to), amount: 3000}]});
+
+  assert.equal(await warned(1, 3000), true);
+  assert.equal(await warned(1), false);
+});
+
 test('an equal request repeats one that was not declined', () => {
   const dinner = {...DUES, purpose: payloads.purpose({reference: 'Dinner'}), schedule: schedules.once()};
   const again = {...dinner, serial: 1};

@@ -4,12 +4,14 @@ import {addressOf, hex, missingSignatures, parseRequest} from '../kindling/index
 import {checkWriteOffs} from './debts.js';
 import {decisionScreen} from './decisions.js';
 import {details, wordsOf} from './deeds.js';
-import {VERBATIM, confirmation, facts, field, form, h, open} from './dom.js';
+import {VERBATIM, confirmation, facts, field, form, h, open, p} from './dom.js';
 import {t} from './language.js';
 import {demand} from './refusals.js';
+import {hasHeldUpTwin} from './repeats.js';
 import {scanner} from './sharing.js';
 import {signAndPassOn} from './signing.js';
 
+/** @import {Fields} from '../kindling/schema.js' */
 /** @typedef {import('./wallet.js').Wallet} Wallet */
 /** @typedef {import('./dom.js').Screen} Screen */
 
@@ -22,7 +24,7 @@ export function cosignScreen(wallet) {
     const {network} = present(transaction?.body ?? change?.content);
     demand(hex(network) === hex(wallet.client.charter.network), t('otherNetwork'));
     await wallet.loadMembers();
-    if (transaction) open(signScreen(wallet, transaction));
+    if (transaction) open(signScreen(wallet, transaction, await hasHeldUpTwin(wallet, transaction.body)));
     if (change) open(await decisionScreen(wallet, change.content, change.approvals));
   };
   return {
@@ -31,8 +33,8 @@ export function cosignScreen(wallet) {
   };
 }
 
-/** @type {(wallet: Wallet, transaction: import('../kindling/schema.js').Fields<'Transaction'>) => Screen} */
-function signScreen(wallet, transaction) {
+/** @type {(wallet: Wallet, transaction: Fields<'Transaction'>, hasTwin: boolean) => Screen} */
+function signScreen(wallet, transaction, hasTwin) {
   const {body, approvals} = transaction;
   const {rows, isKnown} = details(body, wordsOf(wallet));
   const own = hex(wallet.key.publicKey);
@@ -48,6 +50,10 @@ function signScreen(wallet, transaction) {
   const names = signers.map(key => wallet.label(addressOf(key))).join(', ');
   return {
     title: t('confirm'),
-    content: [facts([...rows, [t('signedBy'), names]]), confirmation(isComplete ? t('send') : t('sign'), sign)]
+    content: [
+      facts([...rows, [t('signedBy'), names]]),
+      hasTwin && p(t('paidOnItsWay'), 'bad'),
+      confirmation(isComplete ? t('send') : t('sign'), sign)
+    ]
   };
 }

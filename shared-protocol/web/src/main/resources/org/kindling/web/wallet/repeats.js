@@ -41,12 +41,28 @@ const HELD_UP_MILLIS = 1_000;
  * Whether an equal payment, perhaps of another device, waits behind the nonce that this one would take.
  * @type {(wallet: Pick<Wallet, 'client'>, account: Uint8Array, order: Omit<Order, 'reference'>) => Promise<boolean>}
  */
-export const releasesTwin = ({client}, account, {to, amount}) =>
+export const releasesTwin = (wallet, account, order) => isAnyHeldUp(wallet, account, [order]);
+
+/** @type {(wallet: Pick<Wallet, 'client'>, payer: Uint8Array, all: Omit<Order, 'reference'>[]) => Promise<boolean>} */
+const isAnyHeldUp = ({client}, payer, all) =>
   within(HELD_UP_MILLIS, async () => {
     /** @type {{heldUp?: {to: string, amount: number}[]}} */
-    const {heldUp = []} = await client.peers.all[0].json(`/v1/accounts/${client.addressText(addressOf(account))}`);
-    return heldUp.some(each => each.to === client.addressText(to) && each.amount === amount);
+    const {heldUp = []} = await client.peers.all[0].json(`/v1/accounts/${client.addressText(addressOf(payer))}`);
+    return all.some(({to, amount}) =>
+      heldUp.some(each => each.to === client.addressText(to) && each.amount === amount)
+    );
   }).catch(() => false);
+
+/**
+ * Whether a transaction of several signers pays what a held-up one pays.
+ * @type {(wallet: Pick<Wallet, 'client'>, body: Fields<'Body'>) => Promise<boolean>}
+ */
+export const hasHeldUpTwin = (wallet, body) =>
+  isAnyHeldUp(
+    wallet,
+    body.sender,
+    movements(body).filter(({from}) => hex(from) === hex(addressOf(body.sender)))
+  );
 
 const IMPORTED = /^Bank transfer of (\d{4}-\d\d-\d\d)$/;
 const DAY_MILLIS = 86_400_000;

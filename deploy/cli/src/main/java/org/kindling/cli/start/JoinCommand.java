@@ -64,15 +64,22 @@ public final class JoinCommand implements Runnable {
                 lines.add(Admittance.await(peer.node()));
             }
             if (!start.isOnlySetUp()) {
-                lines.addAll(nextSteps());
+                lines.add("This peer keeps a copy of the ledger while this command runs. Next, in another terminal:");
+                lines.addAll(peer.node().spec().membership().isOn() ? stepsOfMembers() : stepsWithoutMembers());
             }
             return lines;
         });
     }
 
-    private List<String> nextSteps() {
+    private List<String> stepsWithoutMembers() {
         return List.of(
-                "This peer keeps a copy of the ledger while this command runs. Next, in another terminal:",
+                "  check that it has caught up    kindling status" + start.dataOption(),
+                "  make a wallet to be paid to    kindling wallet new my.wallet",
+                "  see its balance                kindling wallet balance my.wallet" + start.dataOption());
+    }
+
+    private List<String> stepsOfMembers() {
+        return List.of(
                 "  check that you are a member    kindling status" + start.dataOption(),
                 "  see the members                kindling member list" + start.dataOption(),
                 "  pay a member                   kindling wallet send " + ShellWord.of(start.directory())

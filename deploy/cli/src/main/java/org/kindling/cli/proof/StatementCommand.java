@@ -92,7 +92,10 @@ public final class StatementCommand implements Runnable {
             description = "The first day, such as 2026-01-31 (default: that of the year of --until).")
     private @Nullable String since;
 
-    @Option(names = "--until", paramLabel = "DATE", description = "The last day (default: today).")
+    @Option(
+            names = "--until",
+            paramLabel = "DATE",
+            description = "The last day (default: today with --since, else that of the year).")
     private @Nullable String until;
 
     @Option(

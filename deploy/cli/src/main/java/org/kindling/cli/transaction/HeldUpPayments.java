@@ -1,12 +1,12 @@
 package org.kindling.cli.transaction;
 
-import java.io.IOException;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import org.kindling.api.ledger.AccountAnswer;
-import org.kindling.api.ledger.TransactionAnswer;
 import org.kindling.cli.option.LedgerWords;
 import org.kindling.cli.option.PeerOption;
 import org.kindling.cli.support.CommandFailed;
@@ -15,7 +15,6 @@ import org.kindling.cli.support.Printer;
 import org.kindling.cli.support.StatusText;
 import org.kindling.cli.transaction.journal.BareTransaction;
 import org.kindling.cli.transaction.journal.Continuation;
-import org.kindling.client.PeerClient;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.internal.Payloads;
@@ -60,15 +59,14 @@ public final class HeldUpPayments {
         return twin.map(any -> "Pay both?").or(() -> ofRemovals);
     }
 
-    /** The nonces that the held-up payments of this account have. */
-    public static Set<Long> nonces(PeerClient client, AccountAnswer account) throws IOException {
-        Set<Long> nonces = new TreeSet<>();
-        for (AccountAnswer.HeldUp payment : account.heldUp().orElse(List.of())) {
-            client.transaction(payment.id())
-                    .flatMap(TransactionAnswer::transaction)
-                    .ifPresent(waiting -> nonces.add(waiting.nonce()));
-        }
-        return nonces;
+    /** The waiting transactions of an account, of any kind, by their nonces. */
+    public static Map<Long, Hash> byNonce(Address sender, PeerOption peer) {
+        String text = sender.text(LedgerWords.of(peer).prefix());
+        Map<Long, Hash> ids = new HashMap<>();
+        Sending.waiting(peer).stream()
+                .filter(waiting -> waiting.sender().equals(text))
+                .forEach(waiting -> ids.put(waiting.nonce(), waiting.id()));
+        return ids;
     }
 
     private static Optional<AccountAnswer.HeldUp> twin(

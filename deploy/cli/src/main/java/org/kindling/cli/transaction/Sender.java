@@ -141,15 +141,14 @@ public final class Sender {
         TransactionSigner own = numbered(next, payload);
         return isForSigners && payload.isFree()
                 ? new SignedPayload(own.begin(payload, Amount.ZERO).complete(), Optional.empty())
-                : SignedPayload.of(payload, reference, own, forReference(client, own, next), terms::sign);
+                : SignedPayload.of(payload, reference, own, forReference(own, next), terms::sign);
     }
 
-    /** A reference in a transaction of its own must not replace a payment that is held up. */
-    private TransactionSigner forReference(PeerClient client, TransactionSigner own, TransactionSigner next)
-            throws IOException {
+    /** A reference in a transaction of its own must not replace one that is held up. */
+    private TransactionSigner forReference(TransactionSigner own, TransactionSigner next) {
         TransactionSigner free = own.follower(next);
         if (reference.isPresent() && !own.containsReferences()) {
-            Set<Long> taken = HeldUpPayments.nonces(client, client.account(wallet.address()));
+            Set<Long> taken = HeldUpPayments.byNonce(wallet.address(), peer).keySet();
             while (taken.contains(free.nonce())) {
                 free = free.follower(next);
             }

@@ -343,11 +343,12 @@ final class FailedPaymentsIT {
 
     @Test
     @Tag("processes")
-    void aReferenceReplacesNoHeldUpPayment() throws IOException {
+    void aReferenceReplacesNothingThatIsHeldUp() throws IOException {
         start(4, "Anna", "Ben");
         club.play("me$ wallet send ~/club/founder.wallet --to ~/Ben.wallet=50 --wait final");
-        String held =
-                club.me().run("wallet send ~/Ben.wallet --to Anna=6 --nonce 1").text();
+        String held = club.me()
+                .run("wallet send ~/Ben.wallet --to Anna=6 --nonce 1 --reference dues")
+                .text();
 
         club.play("""
                 me$ wallet send ~/Ben.wallet --to Anna=2 --nonce 0 --reference rent --valid-for 1h --wait final
@@ -356,6 +357,7 @@ final class FailedPaymentsIT {
                 out: 8
                 me$ wallet history ~/Ben.wallet
                 out: rent
+                out: dues
                 """, held);
     }
 
@@ -373,7 +375,7 @@ final class FailedPaymentsIT {
                 me$ wallet send ~/Ben.wallet --to Anna=5 --nonce 3
                 $ wallet sign ~/Ben.wallet --to ~/Anna.wallet=1 --network ~/club --nonce 2 --reference rent --valid-for 1h --save ~/two.tx
                 me$ wallet submit ~/two.tx
-                err: its reference has the nonce 3, like a waiting transaction
+                err: the reference in this file has the nonce 3, so it can replace the waiting transaction
                 """);
     }
 

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.kindling.api.ledger.AccountAnswer;
+import org.kindling.api.ledger.TransactionAnswer;
 import org.kindling.cli.option.LedgerArguments;
 import org.kindling.cli.option.LedgerWords;
 import org.kindling.cli.option.PeerOption;
@@ -163,10 +164,22 @@ public final class WalletCosignCommand implements Runnable {
     static boolean hasRival(PeerClient client, TransactionBody body) throws IOException {
         AccountAnswer account = client.account(Address.of(body.sender()));
         return account.nonce() <= body.nonce()
-                && (body.nonce() < account.nextNonce()
-                        || HeldUpPayments.nonces(client, account).contains(body.nonce()))
+                && (body.nonce() < account.nextNonce() || isHeldUp(client, account, body.nonce()))
                 && !isHeld(client, body.id())
                 && !(body.payload() instanceof Payload.Notarisation named && isHeld(client, named.document()));
+    }
+
+    /** Whether a payment with this nonce waits behind a missing one. */
+    private static boolean isHeldUp(PeerClient client, AccountAnswer account, long nonce) throws IOException {
+        for (AccountAnswer.HeldUp payment : account.heldUp().orElse(List.of())) {
+            if (client.transaction(payment.id())
+                    .flatMap(TransactionAnswer::transaction)
+                    .filter(waiting -> waiting.nonce() == nonce)
+                    .isPresent()) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private static boolean isHeld(PeerClient client, Hash id) throws IOException {

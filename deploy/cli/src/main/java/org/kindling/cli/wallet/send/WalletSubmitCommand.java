@@ -3,6 +3,7 @@ package org.kindling.cli.wallet.send;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.Set;
 import org.kindling.api.chain.Confirmation;
 import org.kindling.cli.option.PeerOption;
@@ -12,6 +13,7 @@ import org.kindling.cli.support.ExitCode;
 import org.kindling.cli.support.Printer;
 import org.kindling.cli.support.SecretFile;
 import org.kindling.cli.transaction.Dispatch;
+import org.kindling.cli.transaction.HeldUpPayments;
 import org.kindling.cli.transaction.Sender;
 import org.kindling.cli.transaction.Sending;
 import org.kindling.cli.transaction.journal.Continuation;
@@ -22,6 +24,7 @@ import org.kindling.client.http.ProblemException;
 import org.kindling.files.TextFile;
 import org.kindling.protocol.Fault;
 import org.kindling.protocol.MalformedException;
+import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.ledger.PayloadV2;
 import org.kindling.protocol.ledger.Transaction;
 import org.kindling.protocol.ledger.TransactionBody;
@@ -65,19 +68,17 @@ public final class WalletSubmitCommand implements Runnable {
         ReceiptReport.warnWithoutLinks(peer, printer);
         ReceiptReport report = new ReceiptReport(submit(signed));
         report.finish(Dispatch.of(peer));
-        report.requireReference("kindling wallet sign WALLET", peer);
+        report.requireReference("kindling wallet sign WALLET --network DIR --nonce NEXT", peer);
     }
 
     private Receipt submit(SignedFile signed) {
         try {
             SignedPayload chosen = peer.query(client -> choose(signed, client));
-            boolean hasRival = peer.query(client -> hasKnownRival(client, chosen.transaction()));
-            chosen.reference()
-                    .filter(second -> peer.query(client -> hasKnownRival(client, second)))
-                    .ifPresent(second -> printer.message("warning: its reference has the nonce "
-                            + second.body().nonce()
-                            + ", like a waiting transaction; only one of those two becomes final"));
-            WalletCosignCommand.warnOfHeldUp(chosen.transaction().body(), peer).ifPresent(Sending::confirm);
+            boolean hasRival = peer.query(client -> hasKnownRival(client, chosen));
+            Optional<String> ofRelease =
+                    WalletCosignCommand.warnOfHeldUp(chosen.transaction().body(), peer);
+            Optional<String> ofReference = chosen.reference().flatMap(this::warnOfRival);
+            ofReference.or(() -> ofRelease).ifPresent(Sending::confirm);
             Receipt receipt = Sender.submit(chosen, peer);
             if (hasRival) {
                 printer.message("warning: this replaces a waiting transaction with the nonce "
@@ -100,12 +101,30 @@ public final class WalletSubmitCommand implements Runnable {
         }
     }
 
+    /** Returns what to ask if a reference could replace a waiting transaction, as far as the peer tells. */
+    private Optional<String> warnOfRival(Transaction reference) {
+        long nonce = reference.body().nonce();
+        Hash rival;
+        try {
+            rival = HeldUpPayments.byNonce(reference.sender(), peer).get(nonce);
+        } catch (CommandFailed untold) {
+            return Optional.empty();
+        }
+        if (rival == null || rival.equals(reference.id())) {
+            return Optional.empty();
+        }
+        printer.message("warning: the reference in this file has the nonce " + nonce + ", so it can replace the waiting"
+                + " transaction " + rival.hex() + ", which is then not made; to keep that, sign this payment again"
+                + " without --reference");
+        return Optional.of("Go on?");
+    }
+
     /**
      * A peer takes transactions before it tells of accounts. A part of a fork's inheritance has no rival, and asking
      * for one would wait for that very part.
      */
-    private static boolean hasKnownRival(PeerClient client, Transaction signed) throws IOException {
-        TransactionBody body = signed.body();
+    private static boolean hasKnownRival(PeerClient client, SignedPayload signed) throws IOException {
+        TransactionBody body = signed.transaction().body();
         try {
             return !(body.payload() instanceof PayloadV2.Inherit) && WalletCosignCommand.hasRival(client, body);
         } catch (ProblemException untold) {

@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import {test} from 'node:test';
 import {addressOf, base64, encode, entries, fromHex, hex, payloads, requestId, schedules} from 'kindling-client';
 import {marked} from '../../main/resources/org/kindling/web/kindling/marks.js';
+import {transactionId} from '../../main/resources/org/kindling/web/kindling/messages.js';
 import {asTold, isPayable} from '../../main/resources/org/kindling/web/kindling/requests.js';
 import {duesPlan, serialOf} from '../../main/resources/org/kindling/web/wallet/plans/dues.js';
 import * as repeats from '../../main/resources/org/kindling/web/wallet/repeats.js';
@@ -91,12 +92,17 @@ test('a cosigner is warned of an equal payment that waits behind a missing nonce
   const network = new Network(context);
   const wallet = {client: network.client(key(1))};
   const to = addressOf(ANNA);
-  const warned = (...amounts) =>
-    repeats.hasHeldUpTwin(wallet, {sender: BEN, transfer: {payments: amounts.map(amount => ({to, amount}))}});
-  network.faultOf = () => Response.json({heldUp: [{to: wallet.client.addressText(to), amount: 3000}]});
+  const paying = (...amounts) => ({
+    network: new Uint8Array(32).fill(1),
+    sender: BEN,
+    transfer: {payments: amounts.map(amount => ({to, amount}))}
+  });
+  const id = hex(transactionId(paying(3000)));
+  network.faultOf = () => Response.json({heldUp: [{id, to: wallet.client.addressText(to), amount: 3000}]});
 
-  assert.equal(await warned(1, 3000), true);
-  assert.equal(await warned(1), false);
+  assert.equal(await repeats.hasHeldUpTwin(wallet, paying(1, 3000)), true);
+  assert.equal(await repeats.hasHeldUpTwin(wallet, paying(1)), false);
+  assert.equal(await repeats.hasHeldUpTwin(wallet, paying(3000)), false, 'it is the one that waits');
 });
 
 test('an equal request repeats one that was not declined', () => {

@@ -52,7 +52,7 @@ function signScreen(wallet, transaction, hasTwin) {
     title: t('confirm'),
     content: [
       facts([...rows, [t('signedBy'), names]]),
-      hasTwin && p(t('paidOnItsWay'), 'bad'),
+      hasTwin && p(t('equalHeldUp'), 'bad'),
       confirmation(isComplete ? t('send') : t('sign'), sign)
     ]
   };

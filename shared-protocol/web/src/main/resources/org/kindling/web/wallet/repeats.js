@@ -14,6 +14,7 @@ import {
   requestId,
   schedules,
   termsOf,
+  transactionId,
   transactionOf
 } from '../kindling/index.js';
 import {paidUnder} from '../kindling/marks.js';
@@ -43,13 +44,19 @@ const HELD_UP_MILLIS = 1_000;
  */
 export const releasesTwin = (wallet, account, order) => isAnyHeldUp(wallet, account, [order]);
 
-/** @type {(wallet: Pick<Wallet, 'client'>, payer: Uint8Array, all: Omit<Order, 'reference'>[]) => Promise<boolean>} */
-const isAnyHeldUp = ({client}, payer, all) =>
+/**
+ * @param {Pick<Wallet, 'client'>} wallet
+ * @param {Uint8Array} payer
+ * @param {Omit<Order, 'reference'>[]} all
+ * @param {string} [ownId] of their transaction, which is not its own twin
+ * @returns {Promise<boolean>}
+ */
+const isAnyHeldUp = ({client}, payer, all, ownId = '') =>
   within(HELD_UP_MILLIS, async () => {
-    /** @type {{heldUp?: {to: string, amount: number}[]}} */
+    /** @type {{heldUp?: {id: string, to: string, amount: number}[]}} */
     const {heldUp = []} = await client.peers.all[0].json(`/v1/accounts/${client.addressText(addressOf(payer))}`);
     return all.some(({to, amount}) =>
-      heldUp.some(each => each.to === client.addressText(to) && each.amount === amount)
+      heldUp.some(each => each.id !== ownId && each.to === client.addressText(to) && each.amount === amount)
     );
   }).catch(() => false);
 
@@ -61,7 +68,8 @@ export const hasHeldUpTwin = (wallet, body) =>
   isAnyHeldUp(
     wallet,
     body.sender,
-    movements(body).filter(({from}) => hex(from) === hex(addressOf(body.sender)))
+    movements(body).filter(({from}) => hex(from) === hex(addressOf(body.sender))),
+    hex(transactionId(body))
   );
 
 const IMPORTED = /^Bank transfer of (\d{4}-\d\d-\d\d)$/;

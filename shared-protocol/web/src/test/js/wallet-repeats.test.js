@@ -2,7 +2,6 @@ import assert from 'node:assert/strict';
 import {test} from 'node:test';
 import {addressOf, base64, encode, entries, fromHex, hex, payloads, requestId, schedules} from 'kindling-client';
 import {marked} from '../../main/resources/org/kindling/web/kindling/marks.js';
-import {transactionId} from '../../main/resources/org/kindling/web/kindling/messages.js';
 import {asTold, isPayable} from '../../main/resources/org/kindling/web/kindling/requests.js';
 import {duesPlan, serialOf} from '../../main/resources/org/kindling/web/wallet/plans/dues.js';
 import * as repeats from '../../main/resources/org/kindling/web/wallet/repeats.js';
@@ -79,7 +78,7 @@ test('a payer is warned of an equal payment that waits behind a missing nonce', 
   const wallet = {client: network.client(key(3)), history: [], stored: {outbox: []}};
   const rent = {to: addressOf(ANNA), amount: 3000, reference: 'Rent'};
   const warned = async order =>
-    repetition(wallet, BEN, {...order, hasTwin: await repeats.releasesTwin(wallet, BEN, order)})?.text;
+    repetition(wallet, BEN, {...order, hasTwin: await repeats.releasesTwin(wallet, BEN, [order])})?.text;
   network.faultOf = () => Response.json({heldUp: [{to: wallet.client.addressText(rent.to), amount: 3000}]});
 
   assert.match(await warned(rent), /on its way/);
@@ -88,21 +87,15 @@ test('a payer is warned of an equal payment that waits behind a missing nonce', 
   assert.equal(await warned(rent), undefined);
 });
 
-test('a cosigner is warned of an equal payment that waits behind a missing nonce', async context => {
+test('any payment of a transaction can have a twin, but the transaction is not its own', async context => {
   const network = new Network(context);
   const wallet = {client: network.client(key(1))};
   const to = addressOf(ANNA);
-  const paying = (...amounts) => ({
-    network: new Uint8Array(32).fill(1),
-    sender: BEN,
-    transfer: {payments: amounts.map(amount => ({to, amount}))}
-  });
-  const id = hex(transactionId(paying(3000)));
-  network.faultOf = () => Response.json({heldUp: [{id, to: wallet.client.addressText(to), amount: 3000}]});
+  const payments = [1, 3000].map(amount => ({to, amount}));
+  network.faultOf = () => Response.json({heldUp: [{id: 'held', to: wallet.client.addressText(to), amount: 3000}]});
 
-  assert.equal(await repeats.hasHeldUpTwin(wallet, paying(1, 3000)), true);
-  assert.equal(await repeats.hasHeldUpTwin(wallet, paying(1)), false);
-  assert.equal(await repeats.hasHeldUpTwin(wallet, paying(3000)), false, 'it is the one that waits');
+  assert.equal(await repeats.releasesTwin(wallet, BEN, payments, 'other'), true);
+  assert.equal(await repeats.releasesTwin(wallet, BEN, payments, 'held'), false);
 });
 
 test('an equal request repeats one that was not declined', () => {

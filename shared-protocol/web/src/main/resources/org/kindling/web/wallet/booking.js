@@ -35,7 +35,7 @@ export function bookingScreen(wallet, kind, member) {
     const payload = payloads.booking([payment], purpose);
     await checkWriteOffs(wallet, payload, account);
     const requests = wallet.signersNeeded(account) > 1 ? await requestsOf(wallet, account) : [];
-    const order = {...payment, reference: purpose.reference, hasTwin: await releasesTwin(wallet, account, payment)};
+    const order = {...payment, reference: purpose.reference, hasTwin: await releasesTwin(wallet, account, [payment])};
     const {text, waiting} = repetition(wallet, account, order, requests) ?? {};
     const imported = await importedBefore(wallet, {payer: account, payee: payment.to, amount: payment.amount, purpose});
     const file = await attachment.read();

@@ -1,13 +1,13 @@
 // Adding a signature to a transaction of a shared account, or to a decision of the administrators.
 import {present} from '../kindling/codec.js';
-import {addressOf, hex, missingSignatures, parseRequest} from '../kindling/index.js';
+import {addressOf, hex, missingSignatures, movements, parseRequest, transactionId} from '../kindling/index.js';
 import {checkWriteOffs} from './debts.js';
 import {decisionScreen} from './decisions.js';
 import {details, wordsOf} from './deeds.js';
 import {VERBATIM, confirmation, facts, field, form, h, open, p} from './dom.js';
 import {t} from './language.js';
 import {demand} from './refusals.js';
-import {hasHeldUpTwin} from './repeats.js';
+import {releasesTwin} from './repeats.js';
 import {scanner} from './sharing.js';
 import {signAndPassOn} from './signing.js';
 
@@ -24,7 +24,7 @@ export function cosignScreen(wallet) {
     const {network} = present(transaction?.body ?? change?.content);
     demand(hex(network) === hex(wallet.client.charter.network), t('otherNetwork'));
     await wallet.loadMembers();
-    if (transaction) open(signScreen(wallet, transaction, await hasHeldUpTwin(wallet, transaction.body)));
+    if (transaction) open(await signScreen(wallet, transaction));
     if (change) open(await decisionScreen(wallet, change.content, change.approvals));
   };
   return {
@@ -33,8 +33,8 @@ export function cosignScreen(wallet) {
   };
 }
 
-/** @type {(wallet: Wallet, transaction: Fields<'Transaction'>, hasTwin: boolean) => Screen} */
-function signScreen(wallet, transaction, hasTwin) {
+/** @type {(wallet: Wallet, transaction: Fields<'Transaction'>) => Promise<Screen>} */
+async function signScreen(wallet, transaction) {
   const {body, approvals} = transaction;
   const {rows, isKnown} = details(body, wordsOf(wallet));
   const own = hex(wallet.key.publicKey);
@@ -47,6 +47,7 @@ function signScreen(wallet, transaction, hasTwin) {
     await checkWriteOffs(wallet, body, body.sender);
     await signAndPassOn(wallet, transaction);
   };
+  const hasTwin = await releasesTwin(wallet, body.sender, movements(body), hex(transactionId(body)));
   const names = signers.map(key => wallet.label(addressOf(key))).join(', ');
   return {
     title: t('confirm'),

@@ -151,7 +151,7 @@ export async function foreignScreen(wallet, text, {amount, reference, file}) {
     if (!hasCode(error, 'partner-limit')) throw error;
     throw new Refusal(t('partnerHasRoom', {amount: wallet.amount(error.values.sendable)}));
   });
-  const hasTwin = await releasesTwin(wallet, account, {to: pledgeAddress(partner.id), amount});
+  const hasTwin = await releasesTwin(wallet, account, [{to: pledgeAddress(partner.id), amount}]);
   const warning = repetition(wallet, account, {to: payee, amount, reference, hasTwin})?.text;
   return reviewScreen(wallet, {
     account,

@@ -133,7 +133,7 @@ export function payScreen(wallet, request) {
     const order = {...readOrder(), to: wallet.client.parseAddress(address), isRequested, id};
     const isShared = wallet.signersNeeded(wallet.account) > 1;
     const requests = isShared ? await requestsOf(wallet, wallet.account) : [];
-    const hasTwin = await releasesTwin(wallet, wallet.account, order);
+    const hasTwin = await releasesTwin(wallet, wallet.account, [order]);
     return open(confirmScreen(wallet, {...order, hasTwin}, requests, await attachment.read()));
   };
   /** @param {boolean} isComplete a hand scanner types a link key by key */

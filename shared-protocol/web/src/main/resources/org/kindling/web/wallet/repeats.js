@@ -14,7 +14,6 @@ import {
   requestId,
   schedules,
   termsOf,
-  transactionId,
   transactionOf
 } from '../kindling/index.js';
 import {paidUnder} from '../kindling/marks.js';
@@ -39,38 +38,18 @@ const REPETITION_MILLIS = 86_400_000;
 const HELD_UP_MILLIS = 1_000;
 
 /**
- * Whether an equal payment, perhaps of another device, waits behind the nonce that this one would take.
- * @type {(wallet: Pick<Wallet, 'client'>, account: Uint8Array, order: Omit<Order, 'reference'>) => Promise<boolean>}
+ * Whether an equal payment, perhaps of another device, waits behind the nonce that these would take. `own` is their id.
+ * @type {(wallet: Pick<Wallet, 'client'>, account: Uint8Array, all: Fields<'Payment'>[], own?: string) =>
+ *     Promise<boolean>}
  */
-export const releasesTwin = (wallet, account, order) => isAnyHeldUp(wallet, account, [order]);
-
-/**
- * @param {Pick<Wallet, 'client'>} wallet
- * @param {Uint8Array} payer
- * @param {Omit<Order, 'reference'>[]} all
- * @param {string} [ownId] of their transaction, which is not its own twin
- * @returns {Promise<boolean>}
- */
-const isAnyHeldUp = ({client}, payer, all, ownId = '') =>
+export const releasesTwin = ({client}, account, all, own = '') =>
   within(HELD_UP_MILLIS, async () => {
     /** @type {{heldUp?: {id: string, to: string, amount: number}[]}} */
-    const {heldUp = []} = await client.peers.all[0].json(`/v1/accounts/${client.addressText(addressOf(payer))}`);
+    const {heldUp = []} = await client.peers.all[0].json(`/v1/accounts/${client.addressText(addressOf(account))}`);
     return all.some(({to, amount}) =>
-      heldUp.some(each => each.id !== ownId && each.to === client.addressText(to) && each.amount === amount)
+      heldUp.some(each => each.id !== own && each.to === client.addressText(to) && each.amount === amount)
     );
   }).catch(() => false);
-
-/**
- * Whether a transaction of several signers pays what a held-up one pays.
- * @type {(wallet: Pick<Wallet, 'client'>, body: Fields<'Body'>) => Promise<boolean>}
- */
-export const hasHeldUpTwin = (wallet, body) =>
-  isAnyHeldUp(
-    wallet,
-    body.sender,
-    movements(body).filter(({from}) => hex(from) === hex(addressOf(body.sender))),
-    hex(transactionId(body))
-  );
 
 const IMPORTED = /^Bank transfer of (\d{4}-\d\d-\d\d)$/;
 const DAY_MILLIS = 86_400_000;

@@ -144,7 +144,7 @@ export default {
   payAgain: '{amount} erneut zahlen',
   paidOn: 'Das hast du schon gezahlt, am {time}.',
   paidOnItsWay: 'Das hast du schon gezahlt. Die Zahlung ist unterwegs.',
-  equalHeldUp: 'Eine gleiche Zahlung dieses Kontos wartet noch. Wenn du fortfährst, können beide gezahlt werden.',
+  equalHeldUp: 'Eine gleiche Zahlung wartet noch. Wenn du fortfährst, können beide gezahlt werden.',
   paidBefore: 'Dieses Konto hat eine gleiche Zahlung schon gemacht.',
   signedOn: 'Du hast am {time} eine gleiche Zahlung unterschrieben. Sie kann ausgeführt sein.',
   equalWaits: 'Eine gleiche Zahlung wartet schon. Eine zweite würde zusätzlich gezahlt.',

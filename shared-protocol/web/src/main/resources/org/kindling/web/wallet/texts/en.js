@@ -135,7 +135,7 @@ export default {
   payAgain: 'Pay {amount} again',
   paidOn: 'You have paid this already, on {time}.',
   paidOnItsWay: 'You have paid this already. That payment is on its way.',
-  equalHeldUp: 'An equal payment of this account still waits. If you go on, both can be paid.',
+  equalHeldUp: 'An equal payment still waits. If you go on, both can be paid.',
   paidBefore: 'This account has made an equal payment before.',
   signedOn: 'You signed an equal payment on {time}. It may have been made.',
   equalWaits: 'An equal payment waits already. A second one would be paid, too.',

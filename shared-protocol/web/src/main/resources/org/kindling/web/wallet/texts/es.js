@@ -139,7 +139,7 @@ export default {
   payAgain: 'Pagar {amount} otra vez',
   paidOn: 'Ya has pagado esto, el {time}.',
   paidOnItsWay: 'Ya has pagado esto. Ese pago está en camino.',
-  equalHeldUp: 'Un pago igual de esta cuenta sigue en espera. Si continúas, pueden pagarse los dos.',
+  equalHeldUp: 'Un pago igual sigue en espera. Si continúas, pueden pagarse los dos.',
   paidBefore: 'Esta cuenta ya ha hecho un pago igual.',
   signedOn: 'Firmaste un pago igual el {time}. Puede que se haya realizado.',
   equalWaits: 'Ya hay un pago igual en espera. Un segundo se pagaría también.',

@@ -143,7 +143,7 @@ export default {
   payAgain: 'Payer à nouveau {amount}',
   paidOn: 'Vous avez déjà payé ceci, le {time}.',
   paidOnItsWay: 'Vous avez déjà payé ceci. Ce paiement est en route.',
-  equalHeldUp: 'Un paiement identique de ce compte attend encore. Si vous continuez, les deux peuvent être payés.',
+  equalHeldUp: 'Un paiement identique attend encore. Si vous continuez, les deux peuvent être payés.',
   paidBefore: 'Ce compte a déjà fait un paiement identique.',
   signedOn: 'Vous avez signé un paiement identique le {time}. Il a peut-être été effectué.',
   equalWaits: 'Un paiement identique attend déjà. Un second serait payé en plus.',

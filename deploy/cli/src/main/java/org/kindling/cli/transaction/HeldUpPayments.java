@@ -15,12 +15,15 @@ import org.kindling.cli.support.Printer;
 import org.kindling.cli.support.StatusText;
 import org.kindling.cli.transaction.journal.BareTransaction;
 import org.kindling.cli.transaction.journal.Continuation;
+import org.kindling.client.http.ProblemException;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.internal.Payloads;
 import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Movement;
 import org.kindling.protocol.ledger.Payload;
+import org.kindling.protocol.ledger.PayloadV2;
+import org.kindling.protocol.ledger.TransactionBody;
 
 /** Payments and removals of files behind a missing nonce. A payment sent again would fill the gap, and count twice. */
 public final class HeldUpPayments {
@@ -49,7 +52,7 @@ public final class HeldUpPayments {
      * Warns before a transaction whose nonce is already chosen, and returns what to ask before it is sent. Rationale
      * for asking instead of refusing: a program that numbers its payments may submit equal ones in any order.
      */
-    public static Optional<String> warnNumbered(
+    static Optional<String> warnNumbered(
             PublicKey signer, AccountAnswer account, Payload payload, long nonce, PeerOption peer) {
         if (nonce != account.nextNonce()) {
             return Optional.empty();
@@ -57,6 +60,24 @@ public final class HeldUpPayments {
         Optional<AccountAnswer.HeldUp> twin = twin(signer, account, payload, peer);
         Optional<String> ofRemovals = warn(account, twin, peer);
         return twin.map(any -> "Pay both?").or(() -> ofRemovals);
+    }
+
+    /**
+     * The same for one that was signed elsewhere. A peer takes transactions before it tells of accounts, and asking
+     * about a part of a fork's inheritance would wait for that very part.
+     */
+    public static Optional<String> warnSigned(TransactionBody body, PeerOption peer) {
+        if (body.payload() instanceof PayloadV2.Inherit) {
+            return Optional.empty();
+        }
+        return peer.query(client -> {
+            try {
+                AccountAnswer account = client.account(Address.of(body.sender()));
+                return warnNumbered(body.sender(), account, body.payload(), body.nonce(), peer);
+            } catch (ProblemException untold) {
+                return Optional.empty();
+            }
+        });
     }
 
     /** The waiting transactions of an account, of any kind, by their nonces. */

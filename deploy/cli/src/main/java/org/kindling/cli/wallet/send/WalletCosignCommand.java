@@ -25,7 +25,6 @@ import org.kindling.cli.transaction.WalletParameter;
 import org.kindling.cli.transaction.journal.Continuation;
 import org.kindling.client.PeerClient;
 import org.kindling.client.SignedPayload;
-import org.kindling.client.http.ProblemException;
 import org.kindling.club.WriteOffPlan;
 import org.kindling.protocol.Fault;
 import org.kindling.protocol.crypto.Hash;
@@ -35,7 +34,6 @@ import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.NetworkSpec;
 import org.kindling.protocol.ledger.PartlySigned;
 import org.kindling.protocol.ledger.Payload;
-import org.kindling.protocol.ledger.PayloadV2;
 import org.kindling.protocol.ledger.TransactionBody;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -105,7 +103,7 @@ public final class WalletCosignCommand implements Runnable {
         SignatureRequest.describe(received, words(received.body())).forEach(printer::message);
         if (isDryRun) {
             if (network == null) {
-                warnOfHeldUp(received.body(), peer);
+                HeldUpPayments.warnSigned(received.body(), peer);
             }
             printer.message("nothing was signed, because of --dry-run");
             return;
@@ -136,28 +134,10 @@ public final class WalletCosignCommand implements Runnable {
                                     + " are meant, begin this one anew once that is final; to replace it, add --force")
                     .because(Fault.CONFLICTING_TRANSACTION.slug());
         }
-        warnOfHeldUp(signed.body(), peer).ifPresent(Sending::confirm);
+        HeldUpPayments.warnSigned(signed.body(), peer).ifPresent(Sending::confirm);
         ReceiptReport.warnWithoutLinks(peer, printer);
         new ReceiptReport(Sender.submit(new SignedPayload(signed.complete(), Optional.empty()), peer))
                 .finish(Dispatch.of(peer));
-    }
-
-    /**
-     * Warns of what a transaction releases, and returns what to ask. A peer takes transactions before it tells of
-     * accounts, and asking about a part of a fork's inheritance would wait for that very part.
-     */
-    static Optional<String> warnOfHeldUp(TransactionBody body, PeerOption peer) {
-        if (body.payload() instanceof PayloadV2.Inherit) {
-            return Optional.empty();
-        }
-        return peer.query(client -> {
-            try {
-                AccountAnswer account = client.account(Address.of(body.sender()));
-                return HeldUpPayments.warnNumbered(body.sender(), account, body.payload(), body.nonce(), peer);
-            } catch (ProblemException untold) {
-                return Optional.empty();
-            }
-        });
     }
 
     /** Files that are begun together have one nonce. A cancellation names what it replaces. */

@@ -76,7 +76,7 @@ public final class WalletSubmitCommand implements Runnable {
             SignedPayload chosen = peer.query(client -> choose(signed, client));
             boolean hasRival = peer.query(client -> hasKnownRival(client, chosen));
             Optional<String> ofRelease =
-                    WalletCosignCommand.warnOfHeldUp(chosen.transaction().body(), peer);
+                    HeldUpPayments.warnSigned(chosen.transaction().body(), peer);
             Optional<String> ofReference = chosen.reference().flatMap(this::warnOfRival);
             ofReference.or(() -> ofRelease).ifPresent(Sending::confirm);
             Receipt receipt = Sender.submit(chosen, peer);

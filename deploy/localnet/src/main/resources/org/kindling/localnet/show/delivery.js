@@ -97,7 +97,7 @@
    * Draws a ring around each receiver, which closes as the file arrives.
    * @param {CanvasRenderingContext2D} pen
    * @param {Delivery} file
-   * @param {function(number): [number, number]} spot the place of a member
+   * @param {(index: number) => [number, number]} spot the place of a member
    * @param {number} radius
    */
   function drawRings(pen, file, spot, radius) {

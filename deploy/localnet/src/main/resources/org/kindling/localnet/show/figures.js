@@ -221,7 +221,7 @@
 
   /**
    * @param {Network[]} shown
-   * @param {function(Network, number): string} causeOf a network with its index; empty if it has no trouble
+   * @param {(network: Network, index: number) => string} causeOf a network with its index; empty if it has no trouble
    * @returns {string[]} a sentence for each cause of trouble, with the networks that have it
    */
   function byCause(shown, causeOf) {
@@ -251,7 +251,7 @@
    * Draws the payments of one network: a bar for each second, and above it the wait until they were final.
    * @param {CanvasRenderingContext2D} pen
    * @param {number} index of the network
-   * @param {{x: function(number): number, from: number, base: number, height: number, bar: number, rem: number,
+   * @param {{x: (value: number) => number, from: number, base: number, height: number, bar: number, rem: number,
    *     waitMax: number}} lane x maps seconds to pixels; waitMax is the wait that fills the lane
    */
   function drawLane(pen, index, {x, from, base, height, bar, rem, waitMax}) {
@@ -281,7 +281,7 @@
    * Draws the links of a network; punched ones have the colour of their introducer.
    * @param {CanvasRenderingContext2D} pen
    * @param {Network} network
-   * @param {function(number): [number, number]} spot the place of a member, the server or the tracker
+   * @param {(index: number) => [number, number]} spot the place of a member, the server or the tracker
    */
   function drawLinks(pen, network, spot) {
     for (const {from, to, origin} of network.links) {

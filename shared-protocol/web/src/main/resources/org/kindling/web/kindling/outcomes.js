@@ -51,7 +51,7 @@ export function unanswered(error) {
   if (!(error instanceof KindlingError)) throw error;
 }
 
-/** @type {(value: unknown) => value is string} */
+/** @param {unknown} value @returns {value is string} */
 export const isId = value => typeof value === 'string' && /^[0-9a-f]{64}$/.test(value);
 
 /**

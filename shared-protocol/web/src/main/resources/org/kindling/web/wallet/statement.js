@@ -202,7 +202,7 @@ async function yearScreen(wallet, isClub, year, account) {
   const printAll = async () => {
     while (!more.hidden && count <= PRINTED_ROWS_MAX) await showMore();
     parts.forEach(part => (part.open = true));
-    parts[0].open = more.hidden;
+    parts[0].open = more.hidden === true;
     print();
   };
   return {

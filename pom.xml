@@ -36,7 +36,7 @@
   </modules>
 
   <properties>
-    <maven.compiler.release>17</maven.compiler.release>
+    <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2025-01-01T00:00:00Z</project.build.outputTimestamp>
 
@@ -48,44 +48,45 @@
     <accp.version>2.5.0</accp.version>
     <acme4j.version>4.0.0</acme4j.version>
     <bouncycastle.version>1.87</bouncycastle.version>
+    <!-- MapDB takes no version after 10. -->
     <eclipse-collections.version>10.4.0</eclipse-collections.version>
-    <guava.version>33.5.0-jre</guava.version>
+    <guava.version>33.8.0-jre</guava.version>
     <hazelcast.version>5.7.0</hazelcast.version>
-    <jackson.version>2.22.3</jackson.version>
+    <jackson.version>2.23.1</jackson.version>
     <fastexcel.version>0.20.2</fastexcel.version>
-    <jmdns.version>3.6.5</jmdns.version>
-    <jspecify.version>1.0.0</jspecify.version>
-    <kotlin.version>2.0.21</kotlin.version>
-    <logback.version>1.6.6</logback.version>
+    <jmdns.version>3.6.6</jmdns.version>
+    <jspecify.version>1.0.1</jspecify.version>
+    <kotlin.version>2.5.0</kotlin.version>
+    <logback.version>1.6.10</logback.version>
     <lz4.version>1.17.1</lz4.version>
     <mapdb.version>3.1.0</mapdb.version>
     <micrometer.version>1.18.1</micrometer.version>
-    <micronaut.version>4.10.26</micronaut.version>
+    <micronaut.version>5.3.4</micronaut.version>
     <!-- The one that this Micronaut uses. -->
-    <reactor.version>3.7.12</reactor.version>
+    <reactor.version>3.9.1</reactor.version>
     <netty.version>4.2.22.Final</netty.version>
     <picocli.version>4.7.7</picocli.version>
-    <protobuf.version>4.36.2</protobuf.version>
+    <protobuf.version>4.37.1</protobuf.version>
     <qrcodegen.version>1.8.0</qrcodegen.version>
-    <slf4j.version>2.0.19</slf4j.version>
-    <snakeyaml.version>2.5</snakeyaml.version>
+    <slf4j.version>2.0.20</slf4j.version>
+    <snakeyaml.version>2.7</snakeyaml.version>
     <swagger-parser.version>2.1.49</swagger-parser.version>
-    <vertx.version>5.2.3</vertx.version>
+    <vertx.version>5.2.4</vertx.version>
 
     <!-- Versions of test libraries and static checks. -->
-    <archunit.version>1.5.0</archunit.version>
+    <archunit.version>1.5.1</archunit.version>
     <assertj.version>3.27.7</assertj.version>
-    <errorprone.version>2.42.0</errorprone.version>
+    <errorprone.version>2.54.0</errorprone.version>
     <jazzer.version>0.30.0</jazzer.version>
     <jimfs.version>1.3.2</jimfs.version>
-    <junit.version>5.14.4</junit.version>
-    <nullaway.version>0.14.3</nullaway.version>
+    <junit.version>6.1.3</junit.version>
+    <nullaway.version>0.14.4</nullaway.version>
     <palantir-java-format.version>2.103.0</palantir-java-format.version>
     <pitest.version>1.30.2</pitest.version>
     <pitest-junit5.version>1.2.3</pitest-junit5.version>
-    <playwright.version>1.62.0</playwright.version>
-    <axe.version>4.10.1</axe.version>
-    <surefire.version>3.5.4</surefire.version>
+    <playwright.version>1.66.1</playwright.version>
+    <axe.version>4.11.3</axe.version>
+    <surefire.version>3.7.0</surefire.version>
 
     <!-- JUnit tags excluded from the default build; the profile with the name of a tag includes it. -->
     <kindling.without.long>long</kindling.without.long>
@@ -98,7 +99,7 @@
     <kindling.long>false</kindling.long>
     <kindling.seeds.all>false</kindling.seeds.all>
     <coverageArgLine/>
-    <kindling.newer.jvm/>
+    <kindling.lint.without/>
     <kindling.linux.jvm/>
     <!-- Test classes of one module that run at a time, each in its own JVM. Integration tests mostly wait. -->
     <kindling.forks>1</kindling.forks>
@@ -114,7 +115,7 @@
          instrumentation; a fuzzing run (JAZZER_FUZZ=1) sets -Djazzer.hooks=true. Without nodelay, each answer of a
          test's HTTP server waits for a delayed TCP acknowledgement. -->
     <jazzer.hooks>false</jazzer.hooks>
-    <kindling.test.jvm>${kindling.newer.jvm} ${kindling.linux.jvm} ${kindling.test.jit} -Djazzer.hooks=${jazzer.hooks} -Djunit.jupiter.extensions.autodetection.enabled=true -Dsun.net.httpserver.nodelay=true -Xshare:auto -XX:+UseSerialGC -XX:MetaspaceSize=256m -XX:+EnableDynamicAgentLoading --add-opens=java.base/java.nio=ALL-UNNAMED --add-opens=java.base/sun.nio.ch=ALL-UNNAMED</kindling.test.jvm>
+    <kindling.test.jvm>${kindling.linux.jvm} ${kindling.test.jit} -Djazzer.hooks=${jazzer.hooks} -Djunit.jupiter.extensions.autodetection.enabled=true -Dsun.net.httpserver.nodelay=true -Xshare:auto -XX:+UseSerialGC -XX:MetaspaceSize=256m -XX:+EnableDynamicAgentLoading --add-opens=java.base/java.nio=ALL-UNNAMED --add-opens=java.base/sun.nio.ch=ALL-UNNAMED --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</kindling.test.jvm>
 
     <kindling.filled.by.picocli>picocli.CommandLine.Spec,picocli.CommandLine.Option,picocli.CommandLine.Parameters,picocli.CommandLine.Mixin,picocli.CommandLine.ParentCommand,picocli.CommandLine.ArgGroup</kindling.filled.by.picocli>
     <kindling.root>${maven.multiModuleProjectDirectory}</kindling.root>
@@ -162,7 +163,7 @@
       </dependency>
       <dependency>
         <groupId>io.vertx</groupId>
-        <artifactId>vertx-stack-depchain</artifactId>
+        <artifactId>vertx-dependencies</artifactId>
         <version>${vertx.version}</version>
         <type>pom</type>
         <scope>import</scope>
@@ -172,7 +173,7 @@
         <artifactId>vertx-core</artifactId>
         <version>${vertx.version}</version>
         <exclusions>
-          <!-- Vert.x would add Jackson 3 to a build with JDK 21 or later. -->
+          <!-- Vert.x would add Jackson 3 beside Jackson 2, with which it works too. -->
           <exclusion>
             <groupId>tools.jackson.core</groupId>
             <artifactId>*</artifactId>
@@ -532,16 +533,16 @@
         </plugin>
         <plugin>
           <artifactId>maven-antrun-plugin</artifactId>
-          <version>3.1.0</version>
+          <version>3.2.0</version>
         </plugin>
         <plugin>
           <artifactId>maven-assembly-plugin</artifactId>
-          <version>3.7.1</version>
+          <version>3.8.0</version>
         </plugin>
         <plugin>
           <groupId>com.google.cloud.tools</groupId>
           <artifactId>jib-maven-plugin</artifactId>
-          <version>3.5.2</version>
+          <version>3.5.4</version>
         </plugin>
         <plugin>
           <groupId>org.cyclonedx</groupId>
@@ -556,9 +557,9 @@
         <plugin>
           <groupId>io.github.ascopes</groupId>
           <artifactId>protobuf-maven-plugin</artifactId>
-          <version>3.10.3</version>
+          <version>5.1.14</version>
           <configuration>
-            <protocVersion>${protobuf.version}</protocVersion>
+            <protoc>${protobuf.version}</protoc>
             <failOnMissingSources>false</failOnMissingSources>
           </configuration>
         </plugin>
@@ -573,7 +574,7 @@
         <plugin>
           <groupId>org.jacoco</groupId>
           <artifactId>jacoco-maven-plugin</artifactId>
-          <version>0.8.14</version>
+          <version>0.8.16</version>
           <configuration>
             <propertyName>coverageArgLine</propertyName>
             <includes>
@@ -587,7 +588,7 @@
         <plugin>
           <groupId>com.diffplug.spotless</groupId>
           <artifactId>spotless-maven-plugin</artifactId>
-          <version>3.11.0</version>
+          <version>3.12.0</version>
           <configuration>
             <java>
               <includes>
@@ -605,6 +606,32 @@
       </plugins>
     </pluginManagement>
     <plugins>
+      <plugin>
+        <artifactId>maven-enforcer-plugin</artifactId>
+        <!-- The last version that runs in Maven 3.8, and so can tell its users what they need. -->
+        <version>3.7.0</version>
+        <inherited>false</inherited>
+        <executions>
+          <execution>
+            <id>tools</id>
+            <goals>
+              <goal>enforce</goal>
+            </goals>
+            <configuration>
+              <rules>
+                <requireJavaVersion>
+                  <version>[${maven.compiler.release},)</version>
+                  <message>Kindling needs JDK ${maven.compiler.release} or newer, not ${java.version}. Set JAVA_HOME to such a JDK.</message>
+                </requireJavaVersion>
+                <requireMavenVersion>
+                  <version>[3.10,)</version>
+                  <message>Kindling needs Maven 3.10 or newer, not ${maven.version}. Install it from https://maven.apache.org.</message>
+                </requireMavenVersion>
+              </rules>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <plugin>
         <artifactId>maven-failsafe-plugin</artifactId>
         <executions>
@@ -669,7 +696,7 @@
                 <id>default-compile</id>
                 <configuration>
                   <compilerArgs combine.children="append">
-                    <arg>-Xlint:all,-processing</arg>
+                    <arg>-Xlint:all,-processing${kindling.lint.without}</arg>
                   </compilerArgs>
                 </configuration>
               </execution>
@@ -738,7 +765,6 @@
                     <include>org/kindling/club/**</include>
                     <include>org/kindling/tracker/directory/**</include>
                   </includes>
-                  <failOnUnresolvableSignatures>true</failOnUnresolvableSignatures>
                 </configuration>
               </execution>
             </executions>
@@ -791,7 +817,7 @@
                 <id>default-testCompile</id>
                 <configuration>
                   <compilerArgs combine.children="append">
-                    <arg>-Xplugin:ErrorProne ${kindling.errorprone} -Xep:NullAway:OFF -Xep:ArrayRecordComponent:OFF -Xep:DoNotCallSuggester:OFF -Xep:IntLongMath:OFF -Xep:NarrowCalculation:OFF -Xep:AddressSelection:OFF</arg>
+                    <arg>-Xplugin:ErrorProne ${kindling.errorprone} -Xep:NullAway:OFF -Xep:ArrayRecordComponent:OFF -Xep:DoNotCallSuggester:OFF -Xep:IntLongMath:OFF -Xep:NarrowCalculation:OFF -Xep:AddressSelection:OFF -Xep:InlineFormatString:OFF</arg>
                   </compilerArgs>
                 </configuration>
               </execution>
@@ -881,16 +907,6 @@
           </plugins>
         </pluginManagement>
       </build>
-    </profile>
-    <!-- Newer Java versions need these options because Netty and the Amazon provider load native code. -->
-    <profile>
-      <id>newer-jvm</id>
-      <activation>
-        <jdk>[24,)</jdk>
-      </activation>
-      <properties>
-        <kindling.newer.jvm>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</kindling.newer.jvm>
-      </properties>
     </profile>
     <!-- mvn -Prelease package: also an archive and a Debian package, in deploy/package/target. -->
     <profile>

@@ -53,7 +53,7 @@ if exist "%k_target%\unused" rmdir /s /q "%k_target%\unused"
 exit /b
 
 :no_maven
-echo kindling: Maven is missing; install Maven 3.8 or newer and JDK 17 or newer, or use the archive of a release>&2
+echo kindling: Maven is missing; install Maven 3.10 or newer and JDK 25 or newer, or use the archive of a release>&2
 exit /b 1
 
 :failed

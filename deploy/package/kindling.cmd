@@ -1,7 +1,7 @@
 @echo off
 rem kindling: starts Kindling on Windows. Installed as HOME\bin\kindling.cmd beside HOME\kindling.jar and HOME\lib.
 rem
-rem JAVA_HOME            the Java to use; if it is missing or older than 17, the java on the PATH
+rem JAVA_HOME            the Java to use; if it is missing or older than 25, the java on the PATH
 rem KINDLING_JAVA_OPTS   JVM options, separated by blanks, in place of those in HOME\lib\*.args
 rem
 rem The script "kindling" beside this one explains the options. Windows has no native cryptography, so peers keep the
@@ -13,13 +13,13 @@ set k_major=0
 if not defined JAVA_HOME goto on_path
 set "k_java=%JAVA_HOME:"=%\bin\java.exe"
 call :read_version
-if %k_major% geq 17 goto found
+if %k_major% geq 25 goto found
 :on_path
 set k_java=
 for %%j in (java.exe) do set "k_java=%%~$PATH:j"
 call :read_version
-if %k_major% geq 17 goto found
-echo kindling: Java 17 or newer is missing. Install it, such as from https://adoptium.net, or set JAVA_HOME.>&2
+if %k_major% geq 25 goto found
+echo kindling: Java 25 or newer is missing. Install it, such as from https://adoptium.net, or set JAVA_HOME.>&2
 exit /b 1
 
 :found
@@ -32,8 +32,7 @@ if "%k_command:~1,1%"=="@" set k_role=other
 
 set k_options=--add-opens=java.base/java.nio=ALL-UNNAMED --add-opens=java.base/sun.nio.ch=ALL-UNNAMED -XX:+DisplayVMOutputToStderr
 for %%c in (peer tracker host init join up demo show) do if "%~1"=="%%c" set k_options=%k_options% -XX:+ExitOnOutOfMemoryError
-if %k_major% geq 22 set k_options=%k_options% --enable-native-access=ALL-UNNAMED
-if %k_major% geq 23 set k_options=%k_options% --sun-misc-unsafe-memory-access=allow
+set k_options=%k_options% --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow
 
 rem Options that the JVM reads by itself. Copied late and without quotation marks, so that their ampersands stay text.
 setlocal EnableDelayedExpansion
@@ -64,7 +63,7 @@ set k_options=%k_options% "@%k_home%\lib\%k_role%.args" -XX:TrimNativeHeapInterv
 "%k_java%" %k_options% %KINDLING_JAVA_OPTS% -cp "%k_home%\kindling.jar" org.kindling.cli.Main %*
 exit /b %ERRORLEVEL%
 
-rem Sets k_major to the version of k_java, which prints: NAME full version "17.0.1+2". This starts no JVM.
+rem Sets k_major to the version of k_java, which prints: NAME full version "25.0.1+2". This starts no JVM.
 :read_version
 set k_major=0
 if not defined k_java exit /b

@@ -79,7 +79,7 @@
           <dependency>
             <groupId>org.cyclonedx</groupId>
             <artifactId>cyclonedx-core-java</artifactId>
-            <version>9.0.5</version>
+            <version>13.5.0</version>
           </dependency>
         </dependencies>
         <executions>
@@ -238,7 +238,7 @@
     <profile>
       <id>image</id>
       <properties>
-        <kindling.image.base>eclipse-temurin:17-jre</kindling.image.base>
+        <kindling.image.base>eclipse-temurin:25-jre</kindling.image.base>
       </properties>
       <build>
         <plugins>

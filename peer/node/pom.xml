@@ -116,7 +116,7 @@
       <!-- Annotations used by acme4j; without them javac prints a warning for each. -->
       <groupId>com.github.spotbugs</groupId>
       <artifactId>spotbugs-annotations</artifactId>
-      <version>4.9.8</version>
+      <version>4.10.5</version>
       <scope>provided</scope>
     </dependency>
     <dependency>

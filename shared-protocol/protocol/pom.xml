@@ -17,6 +17,8 @@
   <properties>
     <!-- No other module is built meanwhile. -->
     <kindling.forks>2</kindling.forks>
+    <!-- The generated messages have these warnings. Error Prone still finds a missing break in the other code. -->
+    <kindling.lint.without>,-serial,-fallthrough</kindling.lint.without>
   </properties>
 
   <dependencies>

@@ -52,8 +52,11 @@ final class Contents {
             index.add(name + ".jar: " + String.join("; ", terms));
         }
         for (String id : ids) {
-            // The library of CycloneDX has the texts of SPDX.
+            // The library of CycloneDX has the texts of SPDX, with a prefix where SPDX has renamed the licence.
             InputStream text = ClassLoader.getSystemResourceAsStream("licenses/" + id + ".txt");
+            if (text == null) {
+                text = ClassLoader.getSystemResourceAsStream("licenses/deprecated_" + id + ".txt");
+            }
             save(Objects.requireNonNull(text, "no text of the licence " + id), licences.resolve(id + ".txt"));
         }
         Files.write(licences.resolve("INDEX"), index);

@@ -105,7 +105,7 @@ public final class OwnAddress {
                         .forEach((network.isUp() ? linked : others)::add);
             }
             linked.addAll(others);
-            return linked;
+            return List.copyOf(linked);
         } catch (SocketException e) {
             return List.of();
         }

@@ -132,7 +132,7 @@ public final class Main implements Commands {
         CommandLine root = parsed.commandSpec().commandLine();
         Settings settings = (Settings) root.getDefaultValueProvider();
         List<CommandLine> commands = parsed.asCommandLineList();
-        CommandLine command = commands.get(commands.size() - 1);
+        CommandLine command = commands.getLast();
         Failures.expect(command);
         Mixins.find(command.getCommandSpec(), MonitorOption.class)
                 .ifPresent(option -> option.formatMessages(command.getCommandSpec()));

@@ -34,7 +34,7 @@ final class Preloader implements Runnable {
             throw new IllegalStateException("this JVM has no HTTP", e);
         }
         if (command == TopCommand.WALLET) {
-            KeyPair unused = KeyPair.fromSeed(Bytes.of(new byte[KeyPair.SEED_SIZE]));
+            KeyPair _ = KeyPair.fromSeed(Bytes.of(new byte[KeyPair.SEED_SIZE]));
         }
     }
 }

@@ -87,12 +87,12 @@ final class CommandsPageTest {
         descendants(root)
                 .sorted(Comparator.comparing(command -> !MAIN_COMMANDS.contains(title(command))))
                 .forEach(command -> rows(command)
-                        .forEach(row -> commands.computeIfAbsent(row, unused -> new ArrayList<>())
+                        .forEach(row -> commands.computeIfAbsent(row, _ -> new ArrayList<>())
                                 .add(title(command))));
         Map<Row, String> places = new HashMap<>();
         Set<String> sharedNames = new HashSet<>();
         commands.entrySet().stream()
-                .sorted(Comparator.comparing(entry -> -entry.getValue().size()))
+                .sorted(Comparator.comparingInt(entry -> -entry.getValue().size()))
                 .forEach(entry -> {
                     boolean isShared = entry.getValue().size() >= SHARING_COMMANDS_MIN
                             && sharedNames.add(entry.getKey().name());

@@ -45,7 +45,7 @@ final class FalseVoter {
                 Vertx.vertx(new VertxOptions().setEventLoopPoolSize(1)).getOrCreateContext();
         FaultCounts faultCounts = new FaultCounts();
         Runtime.getRuntime().addShutdownHook(new Thread(() -> System.err.println("lies " + faultCounts.all())));
-        context.runOnContext(unused -> {
+        context.runOnContext(_ -> {
             LabPeerProcess labPeerProcess = new LabPeerProcess(context, workers, network, address, key);
             Instant now = Instant.now();
             Peer inner = new Peer(labPeerProcess.setup(), heir(network.slotAt(now.toEpochMilli())), now);

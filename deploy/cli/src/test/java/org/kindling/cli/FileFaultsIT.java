@@ -171,7 +171,7 @@ final class FileFaultsIT {
                 club.shell("mount -o remount,size=32m small");
                 club.me().run("file get video --to ~/small/inbox").ok();
                 assertThat(directory.resolve("small/inbox/video")).hasSameBinaryContentAs(original);
-                CommandOutput unused = anna.run("file check");
+                CommandOutput _ = anna.run("file check");
                 club.me()
                         .run("file add ~/club/founder.wallet ~/video --copies 1")
                         .ok();

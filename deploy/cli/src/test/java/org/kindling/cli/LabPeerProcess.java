@@ -128,7 +128,7 @@ final class LabPeerProcess {
     }
 
     private void schedule(Event event) {
-        context.runOnContext(unused -> handle(event));
+        context.runOnContext(_ -> handle(event));
     }
 
     private void perform(Action action) {

@@ -61,8 +61,8 @@ final class LauncherIT {
                 "case $* in *' completion') echo '# kindling Bash Completion'; exit; esac",
                 "echo \"" + RUNNING + "$*\"",
                 "cat");
-        program("jdk/bin/javac", "echo javac 17.0.1");
-        Files.writeString(root.resolve("jdk/release"), "JAVA_VERSION=\"17.0.1\"\n");
+        program("jdk/bin/javac", "echo javac 25.0.1");
+        Files.writeString(root.resolve("jdk/release"), "JAVA_VERSION=\"25.0.1\"\n");
         maven("");
     }
 
@@ -210,7 +210,7 @@ final class LauncherIT {
     void theFirstJavaThatIsNewEnoughIsUsed() throws Exception {
         runToItsEnd("version");
         program("old/bin/java", "echo old");
-        Files.writeString(root.resolve("old/release"), "JAVA_VERSION=\"11.0.2\"\n");
+        Files.writeString(root.resolve("old/release"), "JAVA_VERSION=\"21.0.2\"\n");
         String launcher = builds().get(0).resolve("bin/kindling").toString();
         String old = root.resolve("old").toString();
 
@@ -219,14 +219,23 @@ final class LauncherIT {
 
         assertThat(output(start(bothJavas, launcher, "version"))).startsWith(RUNNING);
         Process refused = start(onlyOldJava, launcher, "version");
-        assertThat(output(refused)).contains("Java 17 or newer is missing", old + "/bin/java is Java 11.0.2");
+        assertThat(output(refused)).contains("Java 25 or newer is missing", old + "/bin/java is Java 21.0.2");
         assertThat(refused.waitFor()).isEqualTo(1);
+    }
+
+    @Test
+    void aBuildNamesTheToolThatIsTooOld() throws Exception {
+        program("bin/mvn", "echo 'Apache Maven 3.9.16'");
+        assertThat(output(start("build"))).contains("Maven 3.9 is too old; Kindling needs 3.10 or newer");
+
+        program("jdk/bin/javac", "echo javac 21.0.2");
+        assertThat(output(start("build"))).contains("jdk is too old; Kindling needs JDK 25 or newer");
     }
 
     @Test
     void optionsForJavaAreReplacedAndTheClassArchiveIsUsed() throws Exception {
         runToItsEnd("version");
-        Path archive = Files.createFile(builds().get(0).resolve("classes-17.0.1-tracker.jsa"));
+        Path archive = Files.createFile(builds().get(0).resolve("classes-25.0.1-tracker.jsa"));
         String launcher = builds().get(0).resolve("bin/kindling").toString();
 
         assertThat(output(start(Map.of(), launcher, "tracker")))
@@ -264,7 +273,7 @@ final class LauncherIT {
         runToItsEnd("version");
         Path home = builds().get(0);
         for (String role : List.of("peer", "tracker", "short")) {
-            Files.createFile(home.resolve("classes-17.0.1-" + role + ".jsa"));
+            Files.createFile(home.resolve("classes-25.0.1-" + role + ".jsa"));
         }
         program("jdk/bin/java", "echo \"$*\"");
         String launcher = home.resolve("bin/kindling").toString();
@@ -337,7 +346,7 @@ final class LauncherIT {
         String quickOnly = argumentFile(JvmOptions.NATIVE);
 
         String afterTrial = output(start(Map.of(), launcher, "peer"));
-        Files.createFile(builds().get(0).resolve("classes-17.0.1.native"));
+        Files.createFile(builds().get(0).resolve("classes-25.0.1.native"));
 
         assertThat(afterTrial).contains("Main peer").doesNotContain(quickOnly);
         assertThat(output(start(Map.of(), launcher, "peer"))).contains(quickOnly);
@@ -465,7 +474,7 @@ final class LauncherIT {
     private void maven(String line) throws IOException {
         program(
                 "bin/mvn",
-                "[ \"$1\" != --version ] || { echo 'Apache Maven 3.9.0'; exit; }",
+                "[ \"$1\" != --version ] || { echo 'Apache Maven 3.10.0'; exit; }",
                 "echo run >>maven.runs",
                 line,
                 "mkdir -p deploy/cli/target/quick/lib",

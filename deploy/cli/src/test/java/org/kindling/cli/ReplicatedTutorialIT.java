@@ -72,7 +72,7 @@ final class ReplicatedTutorialIT {
     /** The services are threads of this JVM, which {@code kindling stop} would end as a whole. */
     private String run(List<String> words) throws Exception {
         String data = words.get(words.indexOf("--data") + 1);
-        switch (words.get(0)) {
+        return switch (words.get(0)) {
             case "tracker", "init", "join" -> {
                 running.put(data, InJvm.start(directory, (String.join(" ", words) + " --json").split(" ", -1)));
                 running.get(data).ready();
@@ -84,16 +84,14 @@ final class ReplicatedTutorialIT {
                                             .size()
                                     == 2);
                 }
-                return "";
+                yield "";
             }
-            case "stop" -> {
-                return running.remove(data).interrupt().out();
-            }
+            case "stop" -> running.remove(data).interrupt().out();
             default -> {
                 Kindling.Said said = InJvm.run(directory, words.toArray(String[]::new));
                 assertThat(said.exitCode()).as("%s", said).isZero();
-                return said.out();
+                yield said.out();
             }
-        }
+        };
     }
 }

@@ -42,7 +42,7 @@ import picocli.CommandLine;
 /** Text files that an editor, a mail program or another system has saved again mean the same as before. */
 final class SavedFilesTest {
     /** A way of saving. */
-    private enum Saved {
+    enum Saved {
         MARK(StandardCharsets.UTF_8, "\uFEFF", "\r\n", ""),
         UTF_16(StandardCharsets.UTF_16LE, "\uFEFF", "\r\n", ""),
         UTF_16_BIG_ENDIAN(StandardCharsets.UTF_16BE, "\uFEFF", "\n", ""),

@@ -74,7 +74,7 @@ final class SybilProcess {
         Runtime.getRuntime()
                 .addShutdownHook(
                         new Thread(() -> System.err.println("swallowed " + faultCounts.of("message-swallowed"))));
-        context.runOnContext(unused -> {
+        context.runOnContext(_ -> {
             List<Future<Integer>> open = new ArrayList<>();
             for (Endpoint endpoint : homes) {
                 LabPeerProcess labPeerProcess =

@@ -198,7 +198,7 @@ public final class LocalPeer {
         connected(new Api(started.apiUrl(), started.node().apiToken()));
         inJvm = started;
         // The JDK may still hold a connection to the previous run. A read replaces it; a change would fail on it.
-        Optional<ProbeAnswer> unused = read(PeerRoutes.LIVE.at());
+        Optional<ProbeAnswer> _ = read(PeerRoutes.LIVE.at());
         started.node().stopped().onFailure(failure -> {
             if (started.equals(inJvm)) {
                 plan.exits().accept(this + " ended: " + failure.getMessage());
@@ -384,7 +384,7 @@ public final class LocalPeer {
                                     : new Instruction.Unban(other.hex()));
         }
         try {
-            BansAnswer unused = isBanned
+            BansAnswer _ = isBanned
                     ? api().call(PeerRoutes.BAN.at(), new BanRequest(other.hex(), SPLIT.toSeconds(), BAN_REASON))
                     : api().call(PeerRoutes.UNBAN.at(other.hex()));
             return Future.succeededFuture();

@@ -196,7 +196,7 @@ public final class PartnerClubs implements AutoCloseable {
 
     /** The other clubs reach this listener. */
     private void serveWallets(LocalPeer peer) {
-        Integer unused = Await.result(
+        Integer _ = Await.result(
                 RememberedPort.in(peer.directory().resolve("partners.port"))
                         .listen(0, port -> listen(peer, port), port -> port),
                 peer + " does not serve its partners");
@@ -218,7 +218,7 @@ public final class PartnerClubs implements AutoCloseable {
         Wallet treasury = club.wallet(0);
         long sent = ask(club, view -> view.nextNonce(treasury.address()));
         if (sent == 0) {
-            Receipt unused = client.send(
+            Receipt _ = client.send(
                     treasury,
                     new PayloadV2.Rename(treasury.publicKey(), club.spec().name()));
         }
@@ -231,11 +231,11 @@ public final class PartnerClubs implements AutoCloseable {
                         .of(club.spec(), treasury.key(), List.of())
                         .invitation()
                         .orElseThrow();
-                Receipt unused = client.send(member, new Payload.Join(invitation.credentialOf(member.publicKey())));
+                Receipt _ = client.send(member, new Payload.Join(invitation.credentialOf(member.publicKey())));
             }
         }
         if (sent <= 1) {
-            Receipt unused = client.send(treasury, new Payload.Transfer(funds));
+            Receipt _ = client.send(treasury, new Payload.Transfer(funds));
         }
     }
 
@@ -254,12 +254,12 @@ public final class PartnerClubs implements AutoCloseable {
             if (added.isEmpty()) {
                 Introduction introduction = theirs.introduce(
                         LIMIT_UNITS, Duration.ofMillis(Partnership.NOTICE_MILLIS), password(club, other), contact);
-                Receipt unused = client.send(club.wallet(0), own.add(name, introduction));
+                Receipt _ = client.send(club.wallet(0), own.add(name, introduction));
             } else if (added.get().state() != PartnerAnswer.State.ENDED
                     && !added.get()
                             .urls()
                             .equals(contact.urls().stream().map(WalletUrl::text).toList())) {
-                Receipt unused = client.send(club.wallet(0), own.locate(name, contact));
+                Receipt _ = client.send(club.wallet(0), own.locate(name, contact));
             }
         }
     }

@@ -25,7 +25,7 @@ final class LargeFileIT {
 
     @Test
     void itIsAddedInFewRequestsAndCopiedOnce(@TempDir Path directory) throws Exception {
-        SignatureRule unused = SignatureRule.best(); // loads the native SHA-256
+        SignatureRule _ = SignatureRule.best(); // loads the native SHA-256
         int size = (MIB << 20) + 1;
         Path video = Files.write(
                 directory.resolve("video"), Bytes.random(new Random(1), size).unwrap());

@@ -29,6 +29,9 @@ import org.yaml.snakeyaml.Yaml;
 final class PackagesIT {
     private static final Path PACKAGES = Path.of(System.getProperty("kindling.packages"));
 
+    /** The first release of Debian with Java 25. */
+    private static final String DEBIAN_13 = "trixie";
+
     /**
      * Enters the system whose directory is the first argument, with the loopback device as its only network and a
      * read-only temporary directory.
@@ -132,20 +135,19 @@ final class PackagesIT {
     static void createSystem(@TempDir Path temporary) throws Exception {
         // Unlike the temporary directory, this one is accessible to all users.
         original = temporary.resolve("debian");
-        // The release itself, not its updates, whose code name continues with "-updates" or "-security".
+        // The mirror of this system's release, not of its updates, whose code name continues with a hyphen.
         String release = run("apt-get", "indextargets", "--format", "$(CODENAME) $(REPO_URI)", "Created-By: Packages")
                 .lines()
                 .filter(line -> line.matches("[a-z]+ .*"))
                 .findFirst()
                 .orElseThrow();
-        String[] nameAndMirror = release.split(" ", 2);
         run(
                 "debootstrap",
                 "--variant=minbase",
-                "--include=openjdk-17-jre-headless,adduser,systemd-sysv,dbus,curl,nftables",
-                nameAndMirror[0],
+                "--include=openjdk-25-jre-headless,adduser,systemd-sysv,dbus,curl,nftables",
+                DEBIAN_13,
                 original.toString(),
-                nameAndMirror[1]);
+                release.split(" ", 2)[1]);
     }
 
     @BeforeEach

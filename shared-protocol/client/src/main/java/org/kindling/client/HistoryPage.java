@@ -65,9 +65,7 @@ public record HistoryPage(Answer<HistoryAnswer> answer, Optional<HistoryQuery> n
     private static HistoryAnswer filteredHere(PeerClient peer, String address, HistoryQuery query) throws IOException {
         HistoryAnswer all = peer.call(target(address, query, HistoryQuery.COUNT_MAX));
         List<Line> lines = all.lines();
-        long cut = lines.size() < HistoryQuery.COUNT_MAX
-                ? -1
-                : lines.get(lines.size() - 1).height();
+        long cut = lines.size() < HistoryQuery.COUNT_MAX ? -1 : lines.getLast().height();
         boolean isOneBlock = !lines.isEmpty() && lines.get(0).height() == cut;
         List<Line> found = new ArrayList<>();
         Optional<String> next = Optional.empty();

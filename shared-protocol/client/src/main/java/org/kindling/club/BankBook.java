@@ -126,7 +126,7 @@ final class BankBook {
                 .takeWhile(Optional::isPresent)
                 .flatMap(Optional::stream)
                 .toList();
-        BankEntry last = again.isEmpty() ? entry : again.get(again.size() - 1);
+        BankEntry last = again.isEmpty() ? entry : again.getLast();
         boolean isInBank =
                 entry.bankDate().filter(date -> date.isOpenAt(entry.time())).isPresent();
         Item item =

@@ -80,7 +80,7 @@ public final class FilesBench {
     }
 
     public Result run() {
-        SignatureRule unused = SignatureRule.best();
+        SignatureRule _ = SignatureRule.best();
         KindlingPair own = new KindlingPair(load);
         // The others come first, so that a wrong path is noticed early.
         Map<String, Contender> contenders = new LinkedHashMap<>();

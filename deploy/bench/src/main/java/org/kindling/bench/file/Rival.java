@@ -55,7 +55,7 @@ final class Rival implements AutoCloseable {
     private StartFailed failed() throws IOException {
         List<String> lines =
                 new String(Files.readAllBytes(errors), UTF_8).strip().lines().toList();
-        return new StartFailed(failure + (lines.isEmpty() ? "" : ". Its last message: " + lines.get(lines.size() - 1)));
+        return new StartFailed(failure + (lines.isEmpty() ? "" : ". Its last message: " + lines.getLast()));
     }
 
     @Override

@@ -89,7 +89,7 @@ public final class ChequesBench {
             Wallet payee = Wallet.generate();
             List<Tab> tabs = open(client, payer, payee.address());
             Till till = Till.open(directory.resolve("till"), payee.address());
-            List<HeldTab> unused = client.tabs().refresh(till);
+            List<HeldTab> _ = client.tabs().refresh(till);
             network.peer(0).stop();
 
             progress.accept("timing " + load.purchases() + " purchases, while no peer runs");
@@ -147,7 +147,7 @@ public final class ChequesBench {
             last = client.send(payer, Payload.Pledging.of(new PledgeAct.OpenTab(tab)))
                     .id();
         }
-        TransactionAnswer unused = client.awaitFinal(last);
+        TransactionAnswer _ = client.awaitFinal(last);
         return tabs;
     }
 
@@ -191,7 +191,7 @@ public final class ChequesBench {
     private static void acceptAll(Till till, List<Cheque> cheques) {
         try {
             for (Cheque cheque : cheques) {
-                Till.Sale unused = till.accept(cheque);
+                Till.Sale _ = till.accept(cheque);
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);

@@ -70,7 +70,7 @@ public final class PartnersBench {
                     stopper);
             List<LocalNetwork> clubs = both.clubs();
             // The first payment loads classes.
-            double unused = pay(clubs.get(0), clubs.get(1), 0);
+            double _ = pay(clubs.get(0), clubs.get(1), 0);
             List<Double> outOfRest = new ArrayList<>();
             List<Double> awake = new ArrayList<>();
             for (int i = 0; i < payments; i++) {
@@ -118,7 +118,7 @@ public final class PartnersBench {
         long before = PartnerClubs.ask(to, view -> view.account(payee).balance().units());
         stopper.pause(Math.floorMod(momentMillis - System.currentTimeMillis(), PartnerClubs.SLOT_MILLIS));
         long start = System.nanoTime();
-        Receipt unused = client.send(payer, payment);
+        Receipt _ = client.send(payer, payment);
         while (finalBalance(to, payee) <= before) {
             if (stopper.pause(POLL_MILLIS) || System.nanoTime() - start > PATIENCE.toNanos()) {
                 throw new StartFailed("a payment has not arrived at the partner");

@@ -320,7 +320,7 @@ public final class PropagationBench {
     private double spreadMillis(Hash id) {
         List<Long> nanos =
                 arrivals.getOrDefault(id, Map.of()).values().stream().sorted().toList();
-        return (nanos.get(nanos.size() - 1) - nanos.get(0)) / 1e6;
+        return (nanos.getLast() - nanos.get(0)) / 1e6;
     }
 
     private void await(String what, BooleanSupplier isDone) {

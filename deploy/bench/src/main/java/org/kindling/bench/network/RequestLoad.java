@@ -76,7 +76,7 @@ public record RequestLoad(int accounts, int transactions, int batch, int connect
             List<List<String>> rest = payments.stream()
                     .map(own -> own.subList((int) (WARM_UP * own.size()), own.size()))
                     .toList();
-            Result unused = time(server, first, pool);
+            Result _ = time(server, first, pool);
             return time(server, rest, pool);
         } finally {
             pool.shutdownNow();

@@ -278,10 +278,10 @@ public final class ThroughputBench {
     private Blocks blocksSince(Reading from) {
         List<Integer> sizes = new ArrayList<>(blocks.subList(from.blocks(), blocks.size()));
         while (sizes.size() > 1 && sizes.get(0) == 0) {
-            sizes.remove(0);
+            sizes.removeFirst();
         }
-        while (sizes.size() > 1 && sizes.get(sizes.size() - 1) == 0) {
-            sizes.remove(sizes.size() - 1);
+        while (sizes.size() > 1 && sizes.getLast() == 0) {
+            sizes.removeLast();
         }
         Distribution all = Distribution.of(
                 sizes.isEmpty() ? DoubleStream.of(0) : sizes.stream().mapToDouble(Integer::doubleValue));

@@ -128,7 +128,7 @@ final class FileAddCommand implements Callable<Integer> {
         FileSigner signer = signing.signer(session, () -> beforeSigning(sources));
         Optional<Hash> attachedTo = attachment.resolve(session.peer());
         session.requireToken();
-        SignatureRule unused = SignatureRule.best(); // loads the native SHA-256
+        SignatureRule _ = SignatureRule.best(); // loads the native SHA-256
         // Several arguments may be a folder that the shell has expanded.
         boolean restores = withRemoved || (paths.size() == 1 && !Files.isDirectory(paths.get(0)));
         List<LocalFile> local = sources.stream()

@@ -63,7 +63,7 @@ final class FileCheckCommand implements Runnable {
                 + Count.of(begun.activity().partners(), "other peer"));
         awaitChecks();
         if (summary(status()).activity().damaged() > before.damaged()) {
-            List<FileAnswer> unused = Replication.await(
+            List<FileAnswer> _ = Replication.await(
                     session.peer(),
                     stored,
                     file -> (file.isWhole() || file.claimed() == 0) && file.otherCopies() >= file.claimed(),

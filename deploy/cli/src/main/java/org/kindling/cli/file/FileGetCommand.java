@@ -119,7 +119,7 @@ final class FileGetCommand implements Runnable {
                     "--to - writes one file to a pipe or a redirection, without --json; this means "
                             + Count.of(chosen.size(), "file") + "; for a folder, write --to DIR");
         }
-        long unused = session.call(files -> {
+        long _ = session.call(files -> {
             try (ScratchDirectory scratch = ScratchDirectory.in(Path.of(System.getProperty("java.io.tmpdir")), "get")) {
                 return Files.copy(
                         files.getAs(chosen.get(0), scratch.path().resolve("content"), SharedFiles.Existing.KEEP)
@@ -159,7 +159,7 @@ final class FileGetCommand implements Runnable {
     }
 
     private List<Saved> save(List<FileAnswer> files) {
-        SignatureRule unused = SignatureRule.best(); // loads the native SHA-256
+        SignatureRule _ = SignatureRule.best(); // loads the native SHA-256
         Path target = folder == null ? Path.of(".") : folder;
         try {
             return session

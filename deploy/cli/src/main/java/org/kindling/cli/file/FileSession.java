@@ -77,7 +77,7 @@ final class FileSession {
     /** Fails at once at a peer that does not run, or is of an earlier release; the client would keep trying. */
     LedgerWords words() {
         if (words == null) {
-            FilesAnswer unused =
+            FilesAnswer _ =
                     peer.query(client -> client.call(PeerRoutes.FILES.at().with("count", 1)));
             words = LedgerWords.of(peer);
         }
@@ -86,7 +86,7 @@ final class FileSession {
 
     /** Converts failures to messages and exit codes. */
     <T> T call(Call<T> call) {
-        LedgerWords unused = words();
+        LedgerWords _ = words();
         try {
             if (files == null) {
                 files = KindlingClient.connect(peer.client())
@@ -116,7 +116,7 @@ final class FileSession {
     /** Rationale: a record that was sent without the token would list a file whose bytes the peer refuses. */
     void requireToken() {
         try {
-            UploadAnswer unused = peer.client()
+            UploadAnswer _ = peer.client()
                     .upload(
                             PeerRoutes.FILE_UPLOAD.at(Hash.ZERO.hex()).with("offset", 0),
                             new byte[0],

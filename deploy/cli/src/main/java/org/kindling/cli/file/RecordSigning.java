@@ -85,7 +85,7 @@ final class RecordSigning {
      */
     FileSigner signer(FileSession session, Runnable check) {
         PeerOption peer = session.peer();
-        LedgerWords unused = session.words();
+        LedgerWords _ = session.words();
         waiting.requireReachable(peer);
         Club.ifAny(peer).filter(any -> !actor.isNamed()).ifPresent(this::requireAccount);
         Wallet wallet = actor.signer(peer);

@@ -8,8 +8,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.ExitCode;
 import org.kindling.cli.support.Printer;
@@ -39,13 +37,10 @@ public final class ShareClassesCommand implements Runnable {
     private static final String LIST = "all.classes";
     private static final String NEW_ARCHIVE = "new.jsa";
 
-    /** Starts the line of a lambda, before the class that contains it. */
-    private static final String LAMBDA = "@lambda-proxy ";
-
     /** Marks classes of class loaders other than the JVM's own. */
     private static final String OTHER_LOADER = " source: ";
 
-    /** Newer JVMs number the classes of a list, which makes numbers of two lists collide. */
+    /** The JVM numbers the classes of a list, which makes numbers of two lists collide. */
     private static final Pattern NUMBER = Pattern.compile(" id: \\d+$");
 
     @Spec
@@ -85,7 +80,7 @@ public final class ShareClassesCommand implements Runnable {
         Set<String> classes = new LinkedHashSet<>();
         for (Path list : lists) {
             Files.readAllLines(list).stream()
-                    .filter(line -> !isLambdaWithPicocli(line) && !line.contains(OTHER_LOADER))
+                    .filter(line -> !line.contains(OTHER_LOADER))
                     .map(line -> NUMBER.matcher(line).replaceFirst(""))
                     .forEach(classes::add);
         }
@@ -96,29 +91,6 @@ public final class ShareClassesCommand implements Runnable {
                 List.of("-Xshare:dump", "-XX:SharedClassListFile=" + LIST, "-XX:SharedArchiveFile=" + NEW_ARCHIVE));
         Files.move(directory.resolve(NEW_ARCHIVE), archive, StandardCopyOption.ATOMIC_MOVE);
         new Printer(spec).line("created " + archive);
-    }
-
-    /**
-     * Rationale: JDK 17 cannot link classes older than Java 6, such as picocli's, in an archive, and crashes on a
-     * lambda that needs one.
-     */
-    private static boolean isLambdaWithPicocli(String line) {
-        if (!line.startsWith(LAMBDA + "org/kindling/cli/")) {
-            return false;
-        }
-        String name = line.substring(LAMBDA.length(), line.indexOf(' ', LAMBDA.length()));
-        Class<?> caller = Class.forName(ShareClassesCommand.class.getModule(), name.replace('/', '.'));
-        return line.contains("picocli/")
-                || caller == null
-                || extendsPicocli(caller)
-                || extendsPicocli(caller.getNestHost());
-    }
-
-    private static boolean extendsPicocli(@Nullable Class<?> type) {
-        return type != null
-                && (type.getPackageName().equals("picocli")
-                        || extendsPicocli(type.getSuperclass())
-                        || Stream.of(type.getInterfaces()).anyMatch(ShareClassesCommand::extendsPicocli));
     }
 
     private static String property(String name) {

@@ -77,7 +77,7 @@ public final class Failures {
         effect.map(WriteReport::transactions)
                 .filter(ids -> !ids.isEmpty())
                 .ifPresent(ids -> System.err.println("kindling: interrupted; transaction "
-                        + ids.get(ids.size() - 1).hex() + " may count; the same command continues this one"));
+                        + ids.getLast().hex() + " may count; the same command continues this one"));
         if (isProcessJson) {
             System.err.println(
                     Json.write(new Interruption("interrupted", effect, "stopped before the command had finished")));
@@ -103,7 +103,7 @@ public final class Failures {
         boolean isUsage = failure != null && failure.exitCode() == ExitCode.USAGE;
         String origins = failure == null ? "" : OptionOrigin.origins(String.valueOf(failure.getMessage()), command);
         List<CommandLine> words = parsed.asCommandLineList();
-        CommandLine typed = words.get(words.size() - 1);
+        CommandLine typed = words.getLast();
         List<String> values = values(command, isUsage);
         values.addAll(values(typed, isUsage));
         return print(thrown, origins, command.getErr(), new SecretArguments(values), isJson(typed));

@@ -34,7 +34,7 @@ public record SecretArguments(Collection<String> arguments) {
                 SECRET.matcher(argument).results().map(MatchResult::group).forEach(secrets::add);
             }
         }
-        secrets.sort(Comparator.comparing(String::length).reversed());
+        secrets.sort(Comparator.comparingInt(String::length).reversed());
         String text = message;
         for (String secret : secrets) {
             text = text.replace(secret.strip(), HIDDEN);

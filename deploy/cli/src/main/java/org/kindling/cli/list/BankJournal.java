@@ -97,11 +97,7 @@ final class BankJournal {
             journal.post(JournalText.CASH, units);
         }
         if (hasBalances) {
-            close(
-                    journal,
-                    account,
-                    days.get(days.size() - 1).toString(),
-                    file.closing().orElseThrow());
+            close(journal, account, days.getLast().toString(), file.closing().orElseThrow());
         }
         return withChecksum(
                 journal.text("Rows of the bank that the club's journal lacks", closing(file, account, unit)));

@@ -44,8 +44,8 @@ final class Payouts {
         this.members = members;
         List<BankRow.Transfer> all =
                 rows.stream().flatMap(row -> row.transfer().stream()).toList();
-        this.isOldestFirst = !all.isEmpty()
-                && all.get(0).date().isBefore(all.get(all.size() - 1).date());
+        this.isOldestFirst =
+                !all.isEmpty() && all.get(0).date().isBefore(all.getLast().date());
         Set<Long> amounts = all.stream().map(BankRow.Transfer::units).collect(Collectors.toSet());
         for (BankRow row : rows) {
             row.transfer()

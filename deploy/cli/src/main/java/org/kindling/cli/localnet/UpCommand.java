@@ -222,7 +222,7 @@ public final class UpCommand implements Runnable {
                 .files(files)
                 .keyReader(file -> {
                     keys.add(ValidatorKey.open(file));
-                    return keys.get(keys.size() - 1).key();
+                    return keys.getLast().key();
                 })
                 .onExit(printer::message)
                 .build()) {

@@ -75,7 +75,7 @@ final class NetworkVerifyCommand implements Runnable {
             client = client.shown(proofs.get(i).header(), proofs.get(i).certificate(), SignatureRule.best())
                     .fold((checkpoint, next) -> next, fault -> rejected(file, fault));
         }
-        print(proofs.get(proofs.size() - 1).certificate());
+        print(proofs.getLast().certificate());
     }
 
     private void print(Certificate certificate) {

@@ -110,7 +110,7 @@ public final class BackupCommand implements Runnable {
         try {
             PeerClient peer = PeerClient.of(data);
             // This fails at once, whereas the client would keep trying.
-            FilesAnswer unused = peer.call(PeerRoutes.FILES.at().with("count", 1));
+            FilesAnswer _ = peer.call(PeerRoutes.FILES.at().with("count", 1));
             return Optional.of(KindlingClient.connect(peer).files().list(FileQuery.PRESENT).stream()
                     .map(FileAnswer::entry)
                     .toList());

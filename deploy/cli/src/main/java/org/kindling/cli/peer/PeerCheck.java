@@ -294,7 +294,7 @@ final class PeerCheck {
                             "payments here may not count in '" + other.name() + "'",
                             LedgerWords.letterDue(other, due))));
         }
-        return complaints;
+        return List.copyOf(complaints);
     }
 
     /** None in a fork that still lacks what it inherits; other checks say why it does. */

@@ -79,7 +79,7 @@ final class ClubSetup implements NetworkFounder.Admins {
     @Override
     public void write(NetworkSpec network, List<KeyPair> admins, Path directory) {
         if (Feature.RENAMING.isIn(network.firstRules())) {
-            Transaction naming = TransactionSigner.offline(network, admins.get(admins.size() - 1), 0, NAME_VALID)
+            Transaction naming = TransactionSigner.offline(network, admins.getLast(), 0, NAME_VALID)
                     .sign(new PayloadV2.Rename(admins.get(0).publicKey(), network.name()), Amount.ZERO);
             NewFile.write(directory.resolve(NAME_FILE), LedgerCodec.encode(naming), NewFile.PRIVATE);
         }

@@ -108,7 +108,7 @@ final class FirstStart {
     void check() {
         monitor.formatLog(command.commandLine().getCommandSpec());
         https.check();
-        FileSettings unused = storage.settings();
+        FileSettings _ = storage.settings();
     }
 
     Path directory() {

@@ -95,7 +95,7 @@ final class TrackerNetworksCommand implements Runnable {
                     .filter(any -> !answers.isEmpty())
                     .forEach(network -> output.message("left out: " + network));
         }
-        print(answers.get(answers.size() - 1), output);
+        print(answers.getLast(), output);
     }
 
     @Command(

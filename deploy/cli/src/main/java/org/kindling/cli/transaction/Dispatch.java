@@ -299,7 +299,7 @@ public final class Dispatch {
                 waiting.until(sent.get(i).id(), peer, printer);
             }
             if (!sent.isEmpty()) {
-                await(sent.get(sent.size() - 1).id());
+                await(sent.getLast().id());
             }
         } finally {
             print();

@@ -251,7 +251,7 @@ public final class PlanFile {
     private static Optional<String> obstacle(Incident incident, List<Incident> before, int seconds) {
         int at = incident.atSecond();
         Kind kind = incident.kind();
-        if (!before.isEmpty() && at < before.get(before.size() - 1).atSecond()) {
+        if (!before.isEmpty() && at < before.getLast().atSecond()) {
             return Optional.of("the events are not in the order of their times; move the one at " + at + " s up");
         }
         // A restore at the very end still lets the last payments become final.

@@ -233,7 +233,7 @@ public final class RealRun {
                 doubleSpends,
                 network.wallet(1).key(),
                 network.wallet(2).key(),
-                running.isEmpty() ? running : List.of(running.get(0), running.get(running.size() - 1)));
+                running.isEmpty() ? running : List.of(running.get(0), running.getLast()));
     }
 
     /** The payer is random, as in the simulation. */

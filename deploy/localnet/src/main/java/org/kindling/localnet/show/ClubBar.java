@@ -66,10 +66,10 @@ final class ClubBar {
                     Till.open(directory.resolve("till"), payee));
             Tabs tabs = client().tabs(customer).withTimeout(patience());
             if (tabs.refresh(opened.book()).isEmpty()) {
-                HeldTab unused =
+                HeldTab _ =
                         tabs.open(opened.book(), payee, TAB_UNITS, Instant.now().plus(Duration.ofDays(30)));
             }
-            List<HeldTab> unused = tabs.refresh(opened.till());
+            List<HeldTab> _ = tabs.refresh(opened.till());
             synchronized (this) {
                 counter = Optional.of(opened);
                 setFailure(Optional.empty());
@@ -133,7 +133,7 @@ final class ClubBar {
         for (Optional<Till> till = unsettled(); till.isPresent(); till = unsettled()) {
             try {
                 KindlingClient client = client();
-                List<Settlement> unused = client.tabs().withTimeout(patience()).settle(till.get());
+                List<Settlement> _ = client.tabs().withTimeout(patience()).settle(till.get());
                 boolean isFinal = till.get().tabs().stream().allMatch(tab -> tab.unsettled() == 0);
                 if (isFinal) {
                     settled(client.balance(payee.text(network.spec().addressPrefix())));

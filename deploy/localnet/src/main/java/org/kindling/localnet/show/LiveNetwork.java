@@ -280,7 +280,7 @@ abstract class LiveNetwork implements AutoCloseable {
         try {
             RunningPeer origin = origin(file);
             KindlingClient client = peerOf(file.author()).orElseThrow().client();
-            Receipt unused =
+            Receipt _ =
                     client.send(network.wallet(MEMBERS_MAX), fileRecord(file).inscription());
             Await.until(
                     "a block with its record",

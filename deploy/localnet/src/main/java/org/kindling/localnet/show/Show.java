@@ -60,8 +60,7 @@ final class Show implements AutoCloseable {
 
     /** Sends a frame to the viewers twice a second. */
     void startClock(ShowServer viewers) {
-        ScheduledFuture<?> unused =
-                clock.scheduleWithFixedDelay(() -> tick(viewers), 0, TICK_MILLIS, TimeUnit.MILLISECONDS);
+        ScheduledFuture<?> _ = clock.scheduleWithFixedDelay(() -> tick(viewers), 0, TICK_MILLIS, TimeUnit.MILLISECONDS);
     }
 
     private void tick(ShowServer viewers) {

@@ -61,7 +61,7 @@ final class PlanFileTest {
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock = """
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
             events: []                                    | line 1: 'seconds' is missing
             seconds: soon                                 | line 1: 'seconds' is 'soon'; write a number from 0 to 3600
             seconds: 60 NL colour: red                    | line 2: unknown key 'colour'

@@ -220,7 +220,7 @@ final class DiskWriter {
 
     private void closeFiles() {
         boolean isHasty = wasKilled();
-        (isHasty ? follower.kill() : follower.stop()).onComplete(unused -> closeFiles(isHasty));
+        (isHasty ? follower.kill() : follower.stop()).onComplete(_ -> closeFiles(isHasty));
     }
 
     private void closeFiles(boolean isHasty) {

@@ -126,6 +126,7 @@ final class MailboxTest {
         assertThat(taken.indexOf(gossip)).isLessThan(5);
     }
 
+    @SuppressWarnings("ReferenceEquality") // earlier events may equal the last one
     private Mailbox mailbox(Event end) {
         return new Mailbox(
                 context,

@@ -99,27 +99,26 @@ final class JsonTree {
     }
 
     private static void print(Object tree, JsonGenerator generator) throws IOException {
-        if (tree instanceof String text) {
-            generator.writeString(text);
-        } else if (tree instanceof Numeral number) {
-            generator.writeNumber(number.text());
-        } else if (tree instanceof Boolean truth) {
-            generator.writeBoolean(truth);
-        } else if (tree instanceof Map<?, ?> fields) {
-            generator.writeStartObject();
-            for (Map.Entry<?, ?> field : fields.entrySet()) {
-                generator.writeFieldName((String) field.getKey());
-                print(field.getValue(), generator);
+        switch (tree) {
+            case String text -> generator.writeString(text);
+            case Numeral number -> generator.writeNumber(number.text());
+            case Boolean truth -> generator.writeBoolean(truth);
+            case Map<?, ?> fields -> {
+                generator.writeStartObject();
+                for (Map.Entry<?, ?> field : fields.entrySet()) {
+                    generator.writeFieldName((String) field.getKey());
+                    print(field.getValue(), generator);
+                }
+                generator.writeEndObject();
             }
-            generator.writeEndObject();
-        } else if (tree instanceof List<?> items) {
-            generator.writeStartArray();
-            for (Object item : items) {
-                print(item, generator);
+            case List<?> items -> {
+                generator.writeStartArray();
+                for (Object item : items) {
+                    print(item, generator);
+                }
+                generator.writeEndArray();
             }
-            generator.writeEndArray();
-        } else {
-            generator.writeNull();
+            case null, default -> generator.writeNull();
         }
     }
 }

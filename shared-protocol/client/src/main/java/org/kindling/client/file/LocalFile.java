@@ -66,7 +66,7 @@ public record LocalFile(Path path, String name, boolean restores) {
             }
         });
         found.sort(Comparator.comparing(LocalFile::name));
-        return found;
+        return List.copyOf(found);
     }
 
     /** The size, if the ledger can list this file. */

@@ -87,7 +87,7 @@ public final class DirectRoute implements SendRoute {
         List<PeerReply> replies = new ArrayList<>();
         for (InFlight each : transactions) {
             replies.add(
-                    replies.isEmpty() || replies.get(replies.size() - 1) instanceof PeerReply.Acknowledged
+                    replies.isEmpty() || replies.getLast() instanceof PeerReply.Acknowledged
                             ? submitAlone(each)
                             : PeerReply.unknown(new UnreachableException(
                                     "the peer has not taken an earlier transaction of this wallet",

@@ -29,7 +29,7 @@ final class IdPayment {
     final Payload.Booking terms;
     final Hash mark;
     final CompletableFuture<Paid> result = new CompletableFuture<>() {
-        /** It may have been paid already. */
+        // It may have been paid already.
         @Override
         public boolean cancel(boolean mayInterruptIfRunning) {
             return false;

@@ -233,7 +233,7 @@ public final class IdQueues {
                     underWay.add(payment);
                 }
             }
-            return !underWay.contains(some.get(some.size() - 1));
+            return !underWay.contains(some.getLast());
         }
 
         private List<MarksAnswer.Entry> marks(List<Hash> marks) throws IOException {

@@ -77,7 +77,7 @@ public final class FinalWatch {
     public void read(PeerClient peer, Batches batches) throws IOException {
         readInPlace(peer, events -> {
             boolean goesOn = batches.take(events);
-            cursor = Cursor.parse(events.get(events.size() - 1).cursor());
+            cursor = Cursor.parse(events.getLast().cursor());
             return goesOn;
         });
     }

@@ -238,7 +238,7 @@ public final class HttpQueries {
          */
         Bytes last(String name) {
             List<Bytes> all = all(name);
-            return all.isEmpty() ? Bytes.EMPTY : all.get(all.size() - 1);
+            return all.isEmpty() ? Bytes.EMPTY : all.getLast();
         }
 
         /** The only value of a name. Different ones are refused, because parsers disagree on which one counts. */

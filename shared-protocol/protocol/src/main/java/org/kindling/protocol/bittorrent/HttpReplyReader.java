@@ -151,7 +151,7 @@ public final class HttpReplyReader {
         for (Bencode item : sequence.items()) {
             peer(item).ifPresent(peers::add);
         }
-        return peers;
+        return List.copyOf(peers);
     }
 
     /**

@@ -98,9 +98,7 @@ public final class UdpReplies {
                 UdpRequests.requireBytes("an answer to a scrape", HEADER_BYTES + COUNTS_BYTES, datagram);
                 yield new UdpReply.Scraped(transactionId, counts(in));
             }
-            case UdpRequests.ERROR -> {
-                yield new UdpReply.Refused(transactionId, reason(datagram));
-            }
+            case UdpRequests.ERROR -> new UdpReply.Refused(transactionId, reason(datagram));
             default -> throw new MalformedException(Fault.UNKNOWN_MESSAGE, "action " + action + ", at byte 0");
         };
     }

@@ -35,13 +35,13 @@ final class TreeLevels {
             parents.add(nodes.join(level.get(left), level.get(left + 1)));
         }
         if (level.size() % 2 == 1) {
-            parents.add(level.get(level.size() - 1));
+            parents.add(level.getLast());
         }
         return parents;
     }
 
     Hash root() {
-        return levels.get(levels.size() - 1).get(0);
+        return levels.getLast().get(0);
     }
 
     /** The sibling hashes on the path from a leaf to the root (RFC 9162 §2.1.3.1). */

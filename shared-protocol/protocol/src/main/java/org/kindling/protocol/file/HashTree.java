@@ -58,7 +58,7 @@ public final class HashTree {
     }
 
     public Hash top() {
-        return levels.get(levels.size() - 1).get(0);
+        return levels.getLast().get(0);
     }
 
     /** The path from a node to the top; the index counts within this tree. */

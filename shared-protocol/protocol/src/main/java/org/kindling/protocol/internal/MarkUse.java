@@ -42,7 +42,7 @@ public record MarkUse(Address account, Payload.Booking terms, boolean pays) {
                                 .anyMatch(moved -> moved.request().isPresent())));
             }
         }
-        return uses;
+        return List.copyOf(uses);
     }
 
     public static boolean names(Transaction transaction, Address account, Hash mark) {

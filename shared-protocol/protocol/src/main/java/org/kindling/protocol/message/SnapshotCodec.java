@@ -34,14 +34,12 @@ public final class SnapshotCodec {
     /** A step as part of a larger message. */
     public static SnapshotMessage toSchema(SnapshotStep step) {
         SnapshotMessage.Builder out = SnapshotMessage.newBuilder();
-        if (step instanceof SnapshotStep.GetOffer request) {
-            out.setGetOffer(schema(request.anchor().bytes()));
-        } else if (step instanceof SnapshotStep.Offer offer) {
-            out.setOffer(toSchema(offer));
-        } else if (step instanceof SnapshotStep.GetChunk request) {
-            out.setGetChunk(name(request));
-        } else {
-            out.setChunk(toSchema((SnapshotStep.Chunk) step));
+        switch (step) {
+            case SnapshotStep.GetOffer request ->
+                out.setGetOffer(schema(request.anchor().bytes()));
+            case SnapshotStep.Offer offer -> out.setOffer(toSchema(offer));
+            case SnapshotStep.GetChunk request -> out.setGetChunk(name(request));
+            case SnapshotStep.Chunk chunk -> out.setChunk(toSchema(chunk));
         }
         return out.build();
     }

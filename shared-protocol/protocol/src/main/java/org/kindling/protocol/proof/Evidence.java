@@ -117,7 +117,7 @@ public record Evidence(
 
     /** The last step, if that is a certificate. */
     public Optional<ValidatorStep.Certified> finality() {
-        return !steps.isEmpty() && steps.get(steps.size() - 1) instanceof ValidatorStep.Certified last
+        return !steps.isEmpty() && steps.getLast() instanceof ValidatorStep.Certified last
                 ? Optional.of(last)
                 : Optional.empty();
     }

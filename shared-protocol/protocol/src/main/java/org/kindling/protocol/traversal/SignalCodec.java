@@ -26,25 +26,26 @@ public final class SignalCodec {
     /** All bytes of the signal. */
     public static Bytes encode(Signal signal) {
         ByteBuffer out = ByteBuffer.allocate(Signal.BYTES_MAX);
-        if (signal instanceof Signal.Challenge challenge) {
-            out.put((byte) CHALLENGE).put(challenge.nonce().toArray());
-            TraversalFields.put(out, challenge.seenAddress()).putShort((short) challenge.seenPort());
-        } else if (signal instanceof Signal.Register register) {
-            out.put((byte) REGISTER)
-                    .put(register.network().hash().toArray())
-                    .put(register.key().toArray())
-                    .put(register.signature().bytes().toArray());
-        } else if (signal instanceof Signal.Present present) {
-            out.put((byte) PRESENT).put((byte) present.others().size());
-            present.others().forEach(node -> out.put(node.bytes().toArray()));
-        } else if (signal instanceof Signal.Introduce introduce) {
-            out.put((byte) INTRODUCE).put(introduce.offer().encoded().toArray());
-        } else if (signal instanceof Signal.CallBack callBack) {
-            out.put((byte) CALL_BACK).putShort((short) callBack.port());
-        } else {
-            Signal.CalledBack calledBack = (Signal.CalledBack) signal;
-            TraversalFields.put(
-                    out.put((byte) CALLED_BACK).putShort((short) calledBack.port()), calledBack.isReached());
+        switch (signal) {
+            case Signal.Challenge challenge -> {
+                out.put((byte) CHALLENGE).put(challenge.nonce().toArray());
+                TraversalFields.put(out, challenge.seenAddress()).putShort((short) challenge.seenPort());
+            }
+            case Signal.Register register ->
+                out.put((byte) REGISTER)
+                        .put(register.network().hash().toArray())
+                        .put(register.key().toArray())
+                        .put(register.signature().bytes().toArray());
+            case Signal.Present present -> {
+                out.put((byte) PRESENT).put((byte) present.others().size());
+                present.others().forEach(node -> out.put(node.bytes().toArray()));
+            }
+            case Signal.Introduce introduce ->
+                out.put((byte) INTRODUCE).put(introduce.offer().encoded().toArray());
+            case Signal.CallBack callBack -> out.put((byte) CALL_BACK).putShort((short) callBack.port());
+            case Signal.CalledBack calledBack ->
+                TraversalFields.put(
+                        out.put((byte) CALLED_BACK).putShort((short) calledBack.port()), calledBack.isReached());
         }
         return TraversalFields.written(out);
     }

@@ -135,7 +135,7 @@ public final class Leases {
             swarms.remove(lease.network());
             InfoHash hash = InfoHash.of(lease.network());
             networks(hash).ifPresent(networks -> networks.remove(swarm));
-            networks(hash).filter(CollidingNetworks::isEmpty).ifPresent(unused -> byInfoHash.remove(hash));
+            networks(hash).filter(CollidingNetworks::isEmpty).ifPresent(_ -> byInfoHash.remove(hash));
         }
     }
 

@@ -111,7 +111,7 @@ public final class Swarm {
             if (position == null) {
                 throw new InvariantBroken(lease.node() + " is not in the set");
             }
-            Lease last = leases.remove(leases.size() - 1);
+            Lease last = leases.removeLast();
             if (position < leases.size()) {
                 place(last, position);
             }

@@ -56,7 +56,7 @@ record PackedAddress(long high, long low, int port) {
         return isIpv4() ? low : high;
     }
 
-    /** A key that is equal for addresses of one {@link SeenHost#subnet}. */
+    /** A key that is equal for addresses of one {@link SeenHost#neighbourhood}. */
     long subnetKey() {
         return isIpv4() ? low >>> 8 : high >>> 16;
     }

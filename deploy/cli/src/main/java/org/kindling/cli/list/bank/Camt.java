@@ -182,7 +182,7 @@ final class Camt {
                 "the parts of this batch give %s, and not %s; book them by hand",
                 terms.unit().text(sum),
                 terms.unit().text(total.get()));
-        return batch;
+        return List.copyOf(batch);
     }
 
     private static String id(XmlElement entry, XmlElement part) {

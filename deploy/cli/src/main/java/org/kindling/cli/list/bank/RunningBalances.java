@@ -25,8 +25,7 @@ final class RunningBalances {
         List<Step> ordered = oldestFirst(steps);
         return Stream.of(ordered, reversed(ordered))
                 // A balance stands after the last row of its day.
-                .sorted(Comparator.comparing(
-                        each -> each.get(each.size() - 1).balance().isEmpty()))
+                .sorted(Comparator.comparing(each -> each.getLast().balance().isEmpty()))
                 .map(RunningBalances::openings)
                 .filter(all -> all.size() == 1)
                 .map(all -> all.keySet().iterator().next())
@@ -40,7 +39,7 @@ final class RunningBalances {
     }
 
     private static List<Step> oldestFirst(List<Step> steps) {
-        return steps.get(0).date().isAfter(steps.get(steps.size() - 1).date()) ? reversed(steps) : steps;
+        return steps.get(0).date().isAfter(steps.getLast().date()) ? reversed(steps) : steps;
     }
 
     private static List<Step> reversed(List<Step> steps) {

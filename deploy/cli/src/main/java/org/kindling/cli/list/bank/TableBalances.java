@@ -124,7 +124,7 @@ final class TableBalances {
             return read;
         }
         RunningBalances.Step top = known.get(0);
-        RunningBalances.Step bottom = known.get(known.size() - 1);
+        RunningBalances.Step bottom = known.getLast();
         LocalDate last = known.stream()
                 .map(RunningBalances.Step::date)
                 .max(Comparator.naturalOrder())
@@ -176,7 +176,7 @@ final class TableBalances {
         if (read.size() < 3) {
             return Optional.empty();
         }
-        List<Long> ends = Stream.of(read.get(0), read.get(read.size() - 1))
+        List<Long> ends = Stream.of(read.get(0), read.getLast())
                 .filter(row -> row.subject().isEmpty()
                         && row.texts().others().values().stream().noneMatch(BankColumns::isName))
                 .flatMap(row -> row.transfer().stream())

@@ -126,8 +126,8 @@ record Workbook(List<Grid.Cells> rows, List<String> notes) {
                 line = Math.max(line + 1, row.getRowNum());
                 List<String> cells = new ArrayList<>();
                 row.forEach(cell -> cells.add(cell == null ? "" : text(cell, dayZero)));
-                while (!cells.isEmpty() && cells.get(cells.size() - 1).isEmpty()) {
-                    cells.remove(cells.size() - 1);
+                while (!cells.isEmpty() && cells.getLast().isEmpty()) {
+                    cells.removeLast();
                 }
                 Check.argument(
                         cells.size() <= Grid.COLUMNS_MAX, "line %s has more than %s cells", line, Grid.COLUMNS_MAX);

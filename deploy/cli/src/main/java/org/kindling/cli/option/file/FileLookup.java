@@ -59,7 +59,7 @@ public record FileLookup(PeerOption peer) {
                     .forEach(found::add);
             page = page.size() < FilesAnswer.COUNT_MAX
                     ? List.of()
-                    : ask(all.with("after", page.get(page.size() - 1).id().hex()));
+                    : ask(all.with("after", page.getLast().id().hex()));
         }
         return found.size() == 1 ? Optional.of(found.get(0)) : Optional.empty();
     }

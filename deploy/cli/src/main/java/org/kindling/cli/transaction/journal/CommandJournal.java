@@ -45,7 +45,7 @@ final class CommandJournal {
      */
     record Step(int number, Hash key, List<SignedPayload> versions) {
         Transaction newest() {
-            return versions.get(versions.size() - 1).transaction();
+            return versions.getLast().transaction();
         }
     }
 

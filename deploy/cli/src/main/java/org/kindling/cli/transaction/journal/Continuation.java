@@ -399,7 +399,6 @@ public final class Continuation {
     }
 
     private static String words(List<Hash> ids) {
-        return "transaction " + ids.get(ids.size() - 1).hex()
-                + (ids.size() > 1 ? " and " + (ids.size() - 1) + " before it" : "");
+        return "transaction " + ids.getLast().hex() + (ids.size() > 1 ? " and " + (ids.size() - 1) + " before it" : "");
     }
 }

@@ -98,6 +98,6 @@ public record SignedFile(List<SignedPayload> alternatives) {
                 .filter(alternative -> alternative.transaction().body().expiry().value() - height
                         <= TransactionSigner.LIFETIME_BLOCKS_MAX)
                 .findFirst()
-                .orElse(alternatives.get(alternatives.size() - 1));
+                .orElse(alternatives.getLast());
     }
 }

@@ -92,7 +92,7 @@ public final class WalletWithdrawCommand implements Runnable {
                     "this wallet has no unstaked units to withdraw; to unstake some: kindling wallet unstake "
                             + ShellWord.of(order.wallet()) + " UNITS" + order.validatorOption());
         }
-        StakeAnswer.Leaving next = locked.get(locked.size() - 1);
+        StakeAnswer.Leaving next = locked.getLast();
         return new CommandFailed(
                 ExitCode.NOT_READY,
                 "all units are still locked; the next " + next.due() + " are free in about "

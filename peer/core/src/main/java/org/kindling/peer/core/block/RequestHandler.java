@@ -64,7 +64,7 @@ public final class RequestHandler {
         }
         out.send(to, new Message.Headers(headers));
         if (!headers.isEmpty()) {
-            gossip.noteBlock(to, headers.get(headers.size() - 1).id());
+            gossip.noteBlock(to, headers.getLast().id());
         }
         if (leavesBeforeFinal(request.locator(), headers)) {
             sendFinality(to, nowMillis);

@@ -117,7 +117,7 @@ public final class LogFreezer {
     private Optional<FrozenPage> next() {
         long last = end.height() + FrozenPage.BLOCKS;
         List<Node> page = branch(tip, last);
-        isAtFinal = !page.isEmpty() && !isFinal(page.get(page.size() - 1));
+        isAtFinal = !page.isEmpty() && !isFinal(page.getLast());
         if (page.isEmpty() || isAtFinal) {
             return Optional.empty();
         }
@@ -128,7 +128,7 @@ public final class LogFreezer {
         }
         long first = end.height() + 1;
         hasFrozen = true;
-        end = page.get(page.size() - 1);
+        end = page.getLast();
         List<Hash> sideBlocks = forgetUpTo(last, entries);
         return Optional.of(new FrozenPage(first, entries, history, sideBlocks));
     }

@@ -81,7 +81,7 @@ final class Lookup {
     private void sort() {
         candidates.sort((one, other) -> target.compareDistance(one.contact.id(), other.contact.id()));
         while (candidates.size() > CANDIDATES_MAX) {
-            candidates.remove(candidates.size() - 1);
+            candidates.removeLast();
         }
     }
 

@@ -413,7 +413,7 @@ public final class Discovery {
         return book.contacts().stream()
                 .map(this::knownPeer)
                 .sorted(Comparator.comparing(PeerView.KnownPeer::isManual)
-                        .thenComparing(PeerView.KnownPeer::lastTriedMillis)
+                        .thenComparingLong(PeerView.KnownPeer::lastTriedMillis)
                         .reversed())
                 .limit(most)
                 .toList();

@@ -134,7 +134,7 @@ final class Mesh {
         gossipLink.joinMesh();
         if (!gossipLink.isOutbound() && members().size() > limits.meshMax()) {
             List<GossipLink> inbound = select(member -> member.isInMesh() && !member.isOutbound());
-            prune(inbound.get(inbound.size() - 1), nowMillis, out);
+            prune(inbound.getLast(), nowMillis, out);
         }
     }
 

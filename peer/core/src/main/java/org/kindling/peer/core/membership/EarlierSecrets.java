@@ -50,7 +50,7 @@ final class EarlierSecrets {
             Optional<Block> block = chain.headerAt(Height.of(height)).flatMap(header -> chain.blockToSend(header.id()));
             if (block.isEmpty()) {
                 nextMillis = nowMillis + MISSING_BLOCK_PAUSE_MILLIS;
-                return found;
+                return List.copyOf(found);
             }
             List<Transaction> transactions = block.get().transactions();
             for (int i = transactions.size() - 1; i >= 0 && unread > 0; i--) {
@@ -61,7 +61,7 @@ final class EarlierSecrets {
             read += 1 + transactions.size();
         }
         nextMillis = hasMore() ? nowMillis + PAUSE_MILLIS : Long.MAX_VALUE;
-        return found;
+        return List.copyOf(found);
     }
 
     private boolean hasMore() {

@@ -145,9 +145,7 @@ final class SenderQueue {
 
     /** Transactions with unused nonces after the result of {@link #validFor}. */
     List<WaitingTransaction> uncovered(Account account, List<WaitingTransaction> valid) {
-        long last = valid.isEmpty()
-                ? account.nonce() - 1
-                : valid.get(valid.size() - 1).nonce();
+        long last = valid.isEmpty() ? account.nonce() - 1 : valid.getLast().nonce();
         return endsBefore(last + 1) ? List.of() : after(last);
     }
 
@@ -165,7 +163,7 @@ final class SenderQueue {
             }
             valid.add(waiting);
         }
-        return valid;
+        return List.copyOf(valid);
     }
 
     /** The first free nonce from {@code from} on. */

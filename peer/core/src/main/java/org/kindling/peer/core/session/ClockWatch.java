@@ -71,7 +71,7 @@ public final class ClockWatch {
     public Optional<Long> smallestOffsetMillis() {
         return sessions.established().stream()
                 .map(session -> session.clockOffsetMillis() - time.remainingMillis())
-                .min(Comparator.comparing(Math::abs));
+                .min(Comparator.comparingLong(Math::abs));
     }
 
     /** Whether the clock of any linked peer, inbound or outbound, agrees with the local one. */
@@ -101,7 +101,10 @@ public final class ClockWatch {
         List<Long> offsets = offsetsMillis();
         return offsets.size() >= CLOCKS_TO_JUDGE_MIN
                 ? offsetMillis()
-                : offsets.stream().skip(1).min(Comparator.comparing(Math::abs)).orElse(0L);
+                : offsets.stream()
+                        .skip(1)
+                        .min(Comparator.comparingLong(Math::abs))
+                        .orElse(0L);
     }
 
     /**

@@ -371,7 +371,7 @@ public final class Sessions {
                 out.send(session.link(), ping);
             }
         }
-        return expired;
+        return List.copyOf(expired);
     }
 
     /** Next time for {@link #wake}; {@link Long#MAX_VALUE} if there is none. */

@@ -84,8 +84,7 @@ public final class NextInLine {
             List<Transaction> waiting = mempool.of(first.sender());
             waiting.forEach(this::spend);
             boolean isLast = waiting.isEmpty()
-                    || waiting.get(waiting.size() - 1).body().nonce()
-                            < first.body().nonce();
+                    || waiting.getLast().body().nonce() < first.body().nonce();
             return isLast && fits(first);
         }
 

@@ -103,7 +103,7 @@ public final class Comparison {
                 * ComparisonRun.seconds(plan);
         List<RunResult> results =
                 runAll(runs, Integer.MAX_VALUE, () -> seconds.get() / allSeconds, progress, isStopped);
-        results.sort(Comparator.comparing(RunResult::design).thenComparing(RunResult::seed));
+        results.sort(Comparator.comparing(RunResult::design).thenComparingLong(RunResult::seed));
         return results;
     }
 

@@ -297,7 +297,7 @@ final class ComparisonRun {
         List<Integer> running = running();
         int killed = (int) Math.round(share * running.size());
         for (int i = 0; i < killed; i++) {
-            int member = running.remove(victims.nextInt(running.size()));
+            int member = running.remove(/* index */ victims.nextInt(running.size()));
             if (design == Design.CLIENT_SERVER) {
                 clients.put(member, false);
             } else {
@@ -388,7 +388,7 @@ final class ComparisonRun {
     private void spendTwice() {
         List<Integer> running = running();
         running.removeIf(member -> member >= members);
-        List<Integer> payees = running.isEmpty() ? List.of() : List.of(running.get(0), running.get(running.size() - 1));
+        List<Integer> payees = running.isEmpty() ? List.of() : List.of(running.get(0), running.getLast());
         long nonce = payees.stream()
                 .flatMap(payee -> viewOf(payee).stream())
                 .mapToLong(view -> view.nextNonce(doubleSpends.payer()))

@@ -73,7 +73,7 @@ public final class FileComparison {
         int atOnce = (int) Math.max(1, Runtime.getRuntime().maxMemory() / (3L * members * BYTES));
         return Comparison.runAll(runs, atOnce, () -> done.get() / work, progress, isStopped).stream()
                 .flatMap(List::stream)
-                .sorted(Comparator.comparing(FileResult::design).thenComparing(FileResult::seed))
+                .sorted(Comparator.comparing(FileResult::design).thenComparingLong(FileResult::seed))
                 .toList();
     }
 
@@ -85,7 +85,7 @@ public final class FileComparison {
             worked.accept(size);
         }
         // The same run ends before the origin is killed, so it need not be repeated.
-        FileResult calm = results.get(results.size() - 1);
+        FileResult calm = results.getLast();
         results.add(
                 calm.isComplete() && calm.seconds() < halfwaySeconds(members)
                         ? calm.with(Kill.SERVER_HALFWAY)

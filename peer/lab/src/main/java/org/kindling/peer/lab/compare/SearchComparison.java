@@ -72,7 +72,7 @@ public record SearchComparison(int peers, long seedFrom, long seedTo) {
         return Comparison.runAll(runs, Integer.MAX_VALUE, () -> done.doubleValue() / runs.size(), progress, isStopped)
                 .stream()
                 .flatMap(List::stream)
-                .sorted(Comparator.comparing(Result::design).thenComparing(Result::seed))
+                .sorted(Comparator.comparing(Result::design).thenComparingLong(Result::seed))
                 .toList();
     }
 

@@ -157,7 +157,7 @@ public final class LabHome {
 
     /** Whether a packet to this endpoint that is not admitted gets RST. */
     boolean isResetting(Endpoint outer) {
-        return !isIpv6(outer) && routers.get(routers.size() - 1).kind().isResetting();
+        return !isIpv6(outer) && routers.getLast().kind().isResetting();
     }
 
     // ------------------------------------------------------------------ port mapping and faults
@@ -197,7 +197,7 @@ public final class LabHome {
         List<LabPeer> peers = peers();
         String other = simulation.network().vacate(this);
         address = other;
-        routers.get(routers.size() - 1).changeAddress(other);
+        routers.getLast().changeAddress(other);
         firewall.forgetConnections();
         peers.forEach(peer -> peer.readdress(other));
         peers.forEach(peer -> simulation.network().list(this, peer));

@@ -79,6 +79,6 @@ public final class LabSeeds {
                 received.add(peer.plan().endpoint());
             }
         }
-        return received;
+        return List.copyOf(received);
     }
 }

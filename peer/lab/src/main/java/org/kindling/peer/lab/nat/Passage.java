@@ -21,7 +21,7 @@ public record Passage(Endpoint local, List<Router.Tracked> routers) {
 
     /** Where the other end sees this one. */
     public Endpoint seen() {
-        return routers.isEmpty() ? local : routers.get(routers.size() - 1).outer();
+        return routers.isEmpty() ? local : routers.getLast().outer();
     }
 
     /** Whether every router still knows the connection. */

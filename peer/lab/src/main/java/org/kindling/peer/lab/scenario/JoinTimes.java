@@ -92,15 +92,16 @@ public final class JoinTimes implements StepListener {
     }
 
     private boolean note(Startup startup, Fact fact) {
-        if (fact instanceof Fact.TipChanged tip) {
-            startup.height = tip.height().value();
-            highest = Math.max(highest, startup.height);
-        } else if (fact instanceof Fact.LinkOpened opened) {
-            startup.links = opened.links();
-        } else if (fact instanceof Fact.LinkClosed closed) {
-            startup.links = closed.links();
-        } else {
-            return false;
+        switch (fact) {
+            case Fact.TipChanged tip -> {
+                startup.height = tip.height().value();
+                highest = Math.max(highest, startup.height);
+            }
+            case Fact.LinkOpened opened -> startup.links = opened.links();
+            case Fact.LinkClosed closed -> startup.links = closed.links();
+            default -> {
+                return false;
+            }
         }
         return true;
     }

@@ -72,7 +72,7 @@ final class FilesCheck {
     void add(LabPeer at) {
         if (files.isEmpty() || (files.size() < SIZES.size() && random.nextBoolean())) {
             files.add(SimulatedFile.of(club.simulation(), "file " + files.size(), SIZES.get(files.size())));
-            add(at, files.get(files.size() - 1));
+            add(at, files.getLast());
         } else {
             add(at, anyFile(at));
         }
@@ -102,7 +102,7 @@ final class FilesCheck {
         submissions.submit(at, senders.get(random.nextInt(senders.size())), payload);
         if (kind == FileRecord.Change.Kind.ERASE && random.nextBoolean()) {
             List<KeyPair> admins = club.founding().admins();
-            submissions.submit(at, admins.get(admins.size() - 1), payload);
+            submissions.submit(at, admins.getLast(), payload);
         }
     }
 

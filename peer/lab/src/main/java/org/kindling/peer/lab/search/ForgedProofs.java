@@ -85,7 +85,7 @@ final class ForgedProofs {
 
     private PublicKey lightest() {
         Validators trusted = last.certificate().electorate().now();
-        return Collections.min(trusted.keys(), Comparator.comparing((PublicKey key) -> trusted.weightOf(key)));
+        return Collections.min(trusted.keys(), Comparator.comparingLong((PublicKey key) -> trusted.weightOf(key)));
     }
 
     private boolean decidesAlone(PublicKey validator) {

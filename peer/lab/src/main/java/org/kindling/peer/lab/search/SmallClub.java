@@ -129,7 +129,8 @@ final class SmallClub {
     /** The same, beginning with the one of this number or the next. */
     List<LabPeer> from(int number) {
         return machines().stream()
-                .sorted(Comparator.comparing(machine -> Math.floorMod(machine.index() - number, founding.machines())))
+                .sorted(Comparator.comparingInt(
+                        machine -> Math.floorMod(machine.index() - number, founding.machines())))
                 .toList();
     }
 

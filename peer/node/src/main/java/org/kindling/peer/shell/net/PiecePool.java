@@ -17,7 +17,7 @@ import org.kindling.protocol.file.Content;
 public final class PiecePool {
     private static final int FREE_MAX = 64;
 
-    /** By identity, as arrays compare. */
+    @SuppressWarnings("UndefinedEquals") // by identity, as arrays compare
     private static final Map<byte[], Boolean> LENT = new WeakHashMap<>();
 
     /** The latest first, because it may still be in the processor's cache. */

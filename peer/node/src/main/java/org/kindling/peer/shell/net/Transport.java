@@ -414,6 +414,7 @@ public final class Transport {
      * Queues a message for a link; it is sent with the next {@link #flush}. Does nothing if the link is closed. A piece
      * from the {@link PiecePool} returns there, so it can be sent only once.
      */
+    @SuppressWarnings("ReferenceEquality") // one message for many links is encoded once
     public void send(LinkId link, Message message) {
         LinkSocket socket = links.get(link);
         if (socket == null) {

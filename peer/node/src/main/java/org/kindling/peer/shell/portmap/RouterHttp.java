@@ -24,7 +24,8 @@ import java.util.Optional;
 /**
  * HTTP requests to the router and to no other host: no names, proxies or redirects; size and time are bounded.
  *
- * <p>Rationale: the clients of Java 17 cannot choose their local address, and routers map only to the sender.
+ * <p>Rationale: routers map only to the sender, so the local address is chosen, and a peer does not load the HTTP
+ * client of the JDK (decision 19).
  */
 record RouterHttp(Gateway gateway, Duration limit) {
     static final int BODY_BYTES_MAX = 128 * 1_024;
@@ -117,7 +118,7 @@ record RouterHttp(Gateway gateway, Duration limit) {
         } catch (CodecException | ChannelException e) {
             throw new IOException("the answer is incomplete or too long", e);
         } finally {
-            ChannelFuture unused = decoder.pipeline().close();
+            ChannelFuture _ = decoder.pipeline().close();
             decoder.releaseInbound();
         }
     }

@@ -179,7 +179,7 @@ final class UpnpClient implements MappingClient {
     private boolean isDisconnected() {
         try {
             return !call("GetStatusInfo", "").field("NewConnectionStatus").matches("(?i)Connected|Up|");
-        } catch (IOException unused) {
+        } catch (IOException _) {
             return false;
         }
     }
@@ -187,7 +187,7 @@ final class UpnpClient implements MappingClient {
     private Optional<IpAddress> askAddressQuietly() {
         try {
             return askAddress();
-        } catch (IOException unused) {
+        } catch (IOException _) {
             return Optional.empty();
         }
     }

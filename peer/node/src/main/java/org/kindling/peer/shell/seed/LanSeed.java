@@ -206,7 +206,7 @@ public final class LanSeed {
                             .ifPresent(addresses::add);
                 }
             }
-            return addresses;
+            return List.copyOf(addresses);
         }
 
         private static Optional<InetAddress> best(NetworkInterface network) {

@@ -36,7 +36,7 @@ final class ContinuedPages implements PagedTopic.Pages {
             pages = reading;
             last = now;
         }
-        last = posts.isEmpty() ? last : List.of(posts.get(posts.size() - 1));
+        last = posts.isEmpty() ? last : List.of(posts.getLast());
         return page;
     }
 }

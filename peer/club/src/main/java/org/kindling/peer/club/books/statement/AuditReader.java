@@ -174,7 +174,7 @@ public final class AuditReader {
         return given.values().stream()
                 .sorted(Comparator.comparing(
                                 (Inclusion naming) -> naming.header().height())
-                        .thenComparing(Inclusion::index))
+                        .thenComparingInt(Inclusion::index))
                 .toList();
     }
 

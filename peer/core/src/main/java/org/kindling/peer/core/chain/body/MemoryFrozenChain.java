@@ -27,7 +27,7 @@ public final class MemoryFrozenChain implements FrozenChain {
     /** Adds a page in place of those from its height on. */
     public void add(FrozenPage page) {
         while (height() >= page.first()) {
-            FrozenPage replaced = pages.remove(pages.size() - 1);
+            FrozenPage replaced = pages.removeLast();
             replaced.entries().forEach(entry -> heights.remove(entry.id()));
         }
         pages.add(page);
@@ -44,7 +44,7 @@ public final class MemoryFrozenChain implements FrozenChain {
     /** Whether a real disk would not read this header at a start. */
     public boolean contains(BlockHeader header) {
         return header.height().value() <= height()
-                && !pages.get(pages.size() - 1).sideBlocks().contains(header.id());
+                && !pages.getLast().sideBlocks().contains(header.id());
     }
 
     @Override

@@ -122,7 +122,7 @@ public final class DuesByHand {
             return share(state, request.from(), new LinkedHashMap<>()).stream()
                     .filter(rest -> asked.stream()
                             .filter(dues -> dues.takes(rest.category()))
-                            .reduce(asked.get(asked.size() - 1), (earlier, later) -> later)
+                            .reduce(asked.getLast(), (earlier, later) -> later)
                             .request()
                             .equals(request))
                     .mapToLong(Paid::units)

@@ -86,10 +86,6 @@ public record SentPayments(Hash previous, long before, List<SentPayments.Sent> p
     /** All after a running total. */
     public List<Remittance.Batch> batches(long after) {
         return batches(
-                after,
-                payments.isEmpty()
-                        ? Height.GENESIS
-                        : payments.get(payments.size() - 1).height(),
-                Integer.MAX_VALUE);
+                after, payments.isEmpty() ? Height.GENESIS : payments.getLast().height(), Integer.MAX_VALUE);
     }
 }

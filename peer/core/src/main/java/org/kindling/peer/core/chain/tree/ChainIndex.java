@@ -30,7 +30,7 @@ public final class ChainIndex {
     }
 
     public BlockNode tip() {
-        return byHeight.get(byHeight.size() - 1);
+        return byHeight.getLast();
     }
 
     /** Height of the lowest block in memory. */

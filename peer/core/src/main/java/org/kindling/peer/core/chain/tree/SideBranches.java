@@ -56,7 +56,7 @@ final class SideBranches {
         List<BlockNode> ranked = new ArrayList<>(inOrder);
         ranked.sort(Comparator.<BlockNode, Boolean>comparing(node -> !heavy.contains(node))
                 .thenComparing(heaviestTipFirst)
-                .thenComparing(BlockNode::height));
+                .thenComparingLong(BlockNode::height));
         int heavyKept = (int) Math.min(heavy.size(), Math.min(heavyMax, appliedHeight));
         int light = Math.min(ranked.size() - heavyKept, lightMax / 2);
         remove(ranked.subList(heavyKept + light, ranked.size()), inOrder);

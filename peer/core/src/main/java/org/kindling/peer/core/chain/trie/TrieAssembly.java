@@ -96,7 +96,7 @@ public final class TrieAssembly {
             for (int bit = 0; bit < depth; bit++) {
                 own = own << 1 | leaf.keyBit(bit);
             }
-            if (own != path || !leaves.isEmpty() && TrieLeaf.compare(leaves.get(leaves.size() - 1), leaf) >= 0) {
+            if (own != path || !leaves.isEmpty() && TrieLeaf.compare(leaves.getLast(), leaf) >= 0) {
                 return false;
             }
             leaves.add(leaf);

@@ -32,7 +32,7 @@ public final class DialFailures {
     public Optional<PeerView.Refusal> latest(List<Endpoint> endpoints) {
         return endpoints.stream()
                 .flatMap(endpoint -> Optional.ofNullable(latest.get(endpoint)).stream())
-                .max(Comparator.comparing(PeerView.Refusal::atMillis));
+                .max(Comparator.comparingLong(PeerView.Refusal::atMillis));
     }
 
     /** Latest first. */

@@ -49,8 +49,8 @@ public final class CopiedKeys extends Scenario {
         simulation.addListener(contradictions);
         List<LabPeer> peers = List.copyOf(simulation.peers());
         List<LabPeer> validators = peers.subList(0, peers.size() - FOLLOWERS);
-        LabPeer last = validators.get(validators.size() - 1);
-        LabPeer stale = peers.get(peers.size() - 1);
+        LabPeer last = validators.getLast();
+        LabPeer stale = peers.getLast();
         if (simulation.seed() % 2 != 0) {
             keepApart(simulation, validators);
         }

@@ -46,7 +46,7 @@ public final class OneRouter extends HomeScenario {
         Simulation simulation = run.simulation();
         List<LabPeer> housemates =
                 simulation.peers().get(0).home().orElseThrow().peers();
-        LabPeer last = housemates.get(housemates.size() - 1);
+        LabPeer last = housemates.getLast();
         run.note("the shared home is that of " + describe(last));
         run.startPeers(simulation.peers(), Duration.ofSeconds(2));
         run.measure(

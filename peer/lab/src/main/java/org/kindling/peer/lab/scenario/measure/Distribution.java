@@ -29,6 +29,6 @@ public record Distribution(List<Double> ascending) {
     }
 
     public double max() {
-        return ascending.get(ascending.size() - 1);
+        return ascending.getLast();
     }
 }

@@ -50,13 +50,11 @@ public final class SimulatedTabs {
         }
 
         long total() {
-            return accepted.isEmpty()
-                    ? 0
-                    : accepted.get(accepted.size() - 1).total().units();
+            return accepted.isEmpty() ? 0 : accepted.getLast().total().units();
         }
 
         Optional<Cheque> unsettled(long paid) {
-            return total() > paid ? Optional.of(accepted.get(accepted.size() - 1)) : Optional.empty();
+            return total() > paid ? Optional.of(accepted.getLast()) : Optional.empty();
         }
     }
 

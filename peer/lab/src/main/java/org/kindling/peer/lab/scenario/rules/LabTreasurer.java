@@ -513,7 +513,7 @@ public final class LabTreasurer {
         Request waiting = anyRequest(
                 (request, progress) -> request.payer().equals(treasury()) && progress.stage() == Progress.Stage.OPEN,
                 () -> {});
-        cosign(signers.get(signers.size() - 1), treasury(), new Payload.Answer(waiting, Action.ACCEPT));
+        cosign(signers.getLast(), treasury(), new Payload.Answer(waiting, Action.ACCEPT));
     }
 
     private Request request(PublicKey payer, PublicKey payee, Purpose purpose, Schedule schedule) {

@@ -79,7 +79,7 @@ final class FrozenIds implements Closeable {
 
     /** Number of pages whose ids are here. */
     synchronized int pages() {
-        return tables.isEmpty() ? 0 : tables.get(tables.size() - 1).end();
+        return tables.isEmpty() ? 0 : tables.getLast().end();
     }
 
     /**
@@ -120,7 +120,7 @@ final class FrozenIds implements Closeable {
 
     private void mergeLastTwo() throws IOException {
         Table left = tables.get(tables.size() - 2);
-        Table right = tables.get(tables.size() - 1);
+        Table right = tables.getLast();
         ByteBuffer one = content(left);
         ByteBuffer other = content(right);
         ByteBuffer merged = ByteBuffer.allocate(one.capacity() + other.capacity());
@@ -133,7 +133,7 @@ final class FrozenIds implements Closeable {
         }
         Table both = write(left.first(), left.pages() + right.pages(), merged.array());
         tables.set(tables.size() - 2, both);
-        tables.remove(tables.size() - 1);
+        tables.removeLast();
         delete(left);
         delete(right);
     }
@@ -162,7 +162,7 @@ final class FrozenIds implements Closeable {
     /** Removes the ids of this page and all later ones; those of some earlier pages may go, too. */
     synchronized void removeFrom(int page) throws IOException {
         while (pages() > page) {
-            Table last = tables.remove(tables.size() - 1);
+            Table last = tables.removeLast();
             delete(last);
             PrivateFiles.syncDirectory(last.path());
         }

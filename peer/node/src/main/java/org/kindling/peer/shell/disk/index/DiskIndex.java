@@ -354,7 +354,7 @@ public final class DiskIndex extends Index {
                 return List.of();
             }
         }
-        return found;
+        return List.copyOf(found);
     }
 
     /** Rebuilds the index, unless the block is at fault: a part alone is not checked against the transaction root. */

@@ -87,7 +87,7 @@ public final class FinalTopics {
                     .toList();
             TopicTree.root(new TopicTree.Span(0, size.get()), after - earlier, leaves, span -> {
                 path.add(table.node(name, earlier, span));
-                return path.get(path.size() - 1);
+                return path.getLast();
             });
         }
         Optional<Hash> earlierIn = posts(name, 0, Math.min(1, earlier), 1).stream()

@@ -61,8 +61,8 @@ public final class FrameLog implements Closeable {
         } catch (IOException e) {
             throw stop("its sync failed", e);
         }
-        end = places.get(places.size() - 1).end();
-        return places;
+        end = places.getLast().end();
+        return List.copyOf(places);
     }
 
     private <T> void write(List<T> items, Function<T, LogFrame.Content> encoding, List<LogFrame.Place> places)

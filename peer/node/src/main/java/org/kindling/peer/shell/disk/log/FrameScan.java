@@ -95,8 +95,7 @@ public final class FrameScan<T> {
     }
 
     private Result<T> withoutTornTail() {
-        long newestBatch =
-                frames.isEmpty() ? start : frames.get(frames.size() - 1).batch();
+        long newestBatch = frames.isEmpty() ? start : frames.getLast().batch();
         long end = size;
         for (Gap gap : gaps) {
             if (gap.from() >= newestBatch || gap.to() == size) {

@@ -73,21 +73,18 @@ final class OwnLog implements Closeable {
         obsoleteBytes = 0;
         for (FrameScan.Found<OwnLogEntry> frame : opened.frames()) {
             OwnLogEntry content = frame.content();
-            if (content instanceof OwnLogEntry.Accepted transaction) {
-                places.putIfAbsent(transaction.transaction(), frame.place());
-                continue;
+            if (!(content instanceof OwnLogEntry.Accepted)) {
+                obsoleteBytes += LogFrame.HEADER_BYTES + frame.place().length();
             }
-            obsoleteBytes += LogFrame.HEADER_BYTES + frame.place().length();
-            if (content instanceof OwnLogEntry.Sequence reserved) {
-                sequence = Math.max(sequence, reserved.number());
-            } else if (content instanceof OwnLogEntry.Signed vote) {
-                signed = vote.last();
-            } else if (content instanceof OwnLogEntry.LaterRules) {
-                hasLaterRules = true;
-            } else {
-                LastFinal checkpoint = ((OwnLogEntry.Final) content).last();
-                note(checkpoint);
-                checkpoint.proof().ifPresent(certificates::add);
+            switch (content) {
+                case OwnLogEntry.Accepted(Hash transaction) -> places.putIfAbsent(transaction, frame.place());
+                case OwnLogEntry.Sequence reserved -> sequence = Math.max(sequence, reserved.number());
+                case OwnLogEntry.Signed vote -> signed = vote.last();
+                case OwnLogEntry.LaterRules _ -> hasLaterRules = true;
+                case OwnLogEntry.Final(LastFinal checkpoint) -> {
+                    note(checkpoint);
+                    checkpoint.proof().ifPresent(certificates::add);
+                }
             }
         }
         return opened.log();
@@ -261,9 +258,7 @@ final class OwnLog implements Closeable {
             log = load();
             throw e;
         }
-        long newest = written.isEmpty()
-                ? LogHeader.BYTES
-                : written.get(written.size() - 1).offset();
+        long newest = written.isEmpty() ? LogHeader.BYTES : written.getLast().offset();
         log = opening.open(OwnLogEntry::read, fresh -> newest).log();
         places.clear();
         obsoleteBytes = 0;

@@ -56,7 +56,7 @@ public final class StatementReport {
                             .map(other -> Map.entry(other.account().label(), other.closing())),
                     unit));
         }
-        return tables;
+        return List.copyOf(tables);
     }
 
     /** The sentences below the {@link #tables}. */
@@ -75,7 +75,7 @@ public final class StatementReport {
             notes.add("Rows that count on the day of their entry, because the year of the bank's date was closed: "
                     + late);
         }
-        return notes;
+        return List.copyOf(notes);
     }
 
     /** For a club without the change of what it owes, by which its income would be negative. */

@@ -11,6 +11,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.ExitCode;
+import org.kindling.cli.support.Printer;
 import org.kindling.client.wallet.Passphrase;
 import org.kindling.protocol.Printable;
 
@@ -47,9 +48,7 @@ public final class Terminal {
      * @param option names a file with the same answer
      */
     public static Terminal open(String why, String option) {
-        // Other implementations, the default since Java 22, also exist without a terminal.
-        System.setProperty("jdk.console", "java.base");
-        Terminal terminal = new Terminal(System.console(), hasStty());
+        Terminal terminal = new Terminal(Printer.console(), hasStty());
         if (terminal.console == null && !terminal.hasStty) {
             throw new CommandFailed(
                     ExitCode.REFUSED, why + "; run the command on a terminal, or add " + option + " FILE");
@@ -59,8 +58,7 @@ public final class Terminal {
 
     /** Asks a question that only "yes" affirms; true without a terminal, where no user could answer. */
     public static boolean agrees(String question) {
-        System.setProperty("jdk.console", "java.base");
-        Terminal terminal = new Terminal(System.console(), /* hasStty= */ false);
+        Terminal terminal = new Terminal(Printer.console(), /* hasStty= */ false);
         // A script that captures the output has no console, even if it was started on a terminal.
         return terminal.console == null
                 || terminal.line(question + " [yes/no] ")
@@ -75,8 +73,7 @@ public final class Terminal {
 
     /** Whether standard input and output are a terminal. */
     public static boolean isAttached() {
-        System.setProperty("jdk.console", "java.base");
-        return new Terminal(System.console(), /* hasStty= */ false).console != null;
+        return Printer.console() != null;
     }
 
     private static boolean hasStty() {
@@ -152,8 +149,8 @@ public final class Terminal {
         return next < 0 && line.size() == 0 ? Optional.empty() : Optional.of(line.toByteArray());
     }
 
-    private Charset locale() {
-        return console == null ? Charset.defaultCharset() : console.charset();
+    private static Charset locale() {
+        return Charset.forName(System.getProperty("stdin.encoding"), StandardCharsets.UTF_8);
     }
 
     /** Never writes to a redirected standard output, which is for results. */

@@ -1,12 +1,15 @@
 package org.kindling.cli.support;
 
+import java.io.Console;
 import java.io.PrintWriter;
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.kindling.api.json.Answer;
 import org.kindling.api.json.Json;
 import org.kindling.protocol.Printable;
@@ -31,18 +34,25 @@ public final class Printer {
     }
 
     /**
-     * Makes picocli write UTF-8 to files and pipes, and to terminals whose locale has only ASCII. Rationale: Java 17
+     * Makes picocli write UTF-8 to files and pipes, and to terminals whose locale has only ASCII. Rationale: Java
      * would put question marks into names and references, also in JSON and CSV.
      */
     public static void preferUtf8() {
-        for (String property : List.of("sun.stdout.encoding", "sun.stderr.encoding")) {
-            String terminal = System.getProperty(property);
-            if (terminal == null
-                    || terminal.equals("US-ASCII")
-                    || StandardCharsets.US_ASCII.aliases().contains(terminal)) {
-                System.setProperty(property, StandardCharsets.UTF_8.name());
-            }
+        for (String property : List.of("stdout.encoding", "stderr.encoding")) {
+            Charset local = Charset.forName(System.getProperty(property), StandardCharsets.UTF_8);
+            boolean isKept = !local.equals(StandardCharsets.UTF_8)
+                    && !local.equals(StandardCharsets.US_ASCII)
+                    && console() != null;
+            // The name under which picocli looks for it.
+            System.setProperty("sun." + property, (isKept ? local : StandardCharsets.UTF_8).name());
         }
+    }
+
+    /** Null unless standard input and output are a terminal. */
+    @SuppressWarnings("SystemConsoleNull") // it is null again since Java 25
+    public static @Nullable Console console() {
+        Console console = System.console();
+        return console != null && console.isTerminal() ? console : null;
     }
 
     public boolean isJson() {

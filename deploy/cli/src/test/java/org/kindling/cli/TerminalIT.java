@@ -62,8 +62,10 @@ final class TerminalIT {
     @Test
     void aTerminalGetsItsNationalEncodingAndAFileUtf8() throws Exception {
         assertThat(onRussianTerminal("", "address кошелёк")).contains("кошелёк");
+        assertThat(onRussianTerminal("", "address кошелёк </dev/null >/dev/null"))
+                .contains("кошелёк");
 
-        onRussianTerminal("", "address кошелёк >file 2>&1");
+        onRussianTerminal("", "address кошелёк 2>file");
 
         assertThat(Files.readString(directory.resolve("file"))).contains("кошелёк");
     }

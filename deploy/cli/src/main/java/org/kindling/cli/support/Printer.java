@@ -1,9 +1,12 @@
 package org.kindling.cli.support;
 
 import java.io.Console;
+import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -38,13 +41,27 @@ public final class Printer {
      * would put question marks into names and references, also in JSON and CSV.
      */
     public static void preferUtf8() {
-        for (String property : List.of("stdout.encoding", "stderr.encoding")) {
-            Charset local = Charset.forName(System.getProperty(property), StandardCharsets.UTF_8);
-            boolean isKept = !local.equals(StandardCharsets.UTF_8)
-                    && !local.equals(StandardCharsets.US_ASCII)
-                    && console() != null;
-            // The name under which picocli looks for it.
-            System.setProperty("sun." + property, (isKept ? local : StandardCharsets.UTF_8).name());
+        preferUtf8("stdout.encoding", 1);
+        preferUtf8("stderr.encoding", 2);
+    }
+
+    private static void preferUtf8(String property, int descriptor) {
+        Charset local = Charset.forName(System.getProperty(property), StandardCharsets.UTF_8);
+        boolean isKept = !local.equals(StandardCharsets.UTF_8)
+                && !local.equals(StandardCharsets.US_ASCII)
+                && isTerminal(descriptor);
+        // The name under which picocli looks for it.
+        System.setProperty("sun." + property, (isKept ? local : StandardCharsets.UTF_8).name());
+    }
+
+    /** Java tells this only of input and output together, but Linux of each stream. */
+    private static boolean isTerminal(int descriptor) {
+        try {
+            return Files.readSymbolicLink(Path.of("/proc/self/fd/" + descriptor))
+                    .toString()
+                    .matches("/dev/(pts/|tty|console).*");
+        } catch (IOException otherSystem) {
+            return console() != null;
         }
     }
 

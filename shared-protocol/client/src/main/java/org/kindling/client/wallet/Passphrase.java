@@ -11,6 +11,8 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.kindling.client.wallet.WalletException.Reason;
 import org.kindling.protocol.Printable;
@@ -26,6 +28,10 @@ import org.kindling.protocol.crypto.KeyPair;
 public final class Passphrase {
     /** What Java makes of bytes that do not fit an encoding. */
     private static final char REPLACEMENT = '\uFFFD';
+
+    /** The variants of letters and digits that Unicode 14 to 16 have added, and that NFKC replaces. */
+    private static final String LATER_VARIANTS =
+            "\\uA7F2-\\uA7F4\\x{10781}-\\x{107BA}\\x{1CCD6}-\\x{1CCF9}\\x{1E030}-\\x{1E06D}";
 
     private final String text;
     private final List<String> misreadings;
@@ -59,6 +65,13 @@ public final class Passphrase {
 
     private String standard() {
         return Printable.typed(Normalizer.normalize(text, Form.NFKC));
+    }
+
+    /** The standard form as Java 17 made it, which left the characters alone that it did not know. */
+    private String standardOfUnicode13() {
+        return Printable.typed(Pattern.compile("[^" + LATER_VARIANTS + "]+")
+                .matcher(text)
+                .replaceAll(known -> Matcher.quoteReplacement(Normalizer.normalize(known.group(), Form.NFKC))));
     }
 
     public boolean isEmpty() {
@@ -103,8 +116,12 @@ public final class Passphrase {
 
     /** Each takes half a second to try; a passphrase in ASCII without blanks around it has one. */
     private List<String> readings() {
-        Stream<String> forms =
-                Stream.of(standard(), text, Normalizer.normalize(text, Form.NFC), Normalizer.normalize(text, Form.NFD));
+        Stream<String> forms = Stream.of(
+                standard(),
+                standardOfUnicode13(),
+                text,
+                Normalizer.normalize(text, Form.NFC),
+                Normalizer.normalize(text, Form.NFD));
         return Stream.concat(forms, misreadings.stream())
                 .flatMap(reading -> Stream.of(reading, reading.strip()))
                 .distinct()

@@ -55,6 +55,13 @@ final class PassphraseTest {
     }
 
     @Test
+    void whatJava17NormalisedOnlyInPartOpensWithAWarning() {
+        assertThat(Passphrase.of("Ｐass$1\ua7f2 ｘ").open(encrypted("Pass$1\ua7f2 x"), warnings::add))
+                .isPresent();
+        assertThat(warnings).containsExactly(Outdated.SPELLING);
+    }
+
+    @Test
     void aNewPassphraseThatCouldNotBeEnteredAgainIsRefused() {
         assertThatThrownBy(Passphrase.of("Käse".getBytes(ISO_8859_1), US_ASCII)::forEncryption)
                 .hasMessageContaining("unknown encoding");

@@ -118,9 +118,10 @@ final class PaymentList {
         Check.argument(
                 !Words.isDamaged(reference + category), "a text has damaged letters; save the file as CSV UTF-8");
         return new Purpose(
-                kind.isEmpty() ? terms.standard().kind() : kind(kind),
-                category.isEmpty() ? terms.standard().category() : category,
-                reference.isEmpty() ? terms.standard().reference() : reference);
+                        kind.isEmpty() ? terms.standard().kind() : kind(kind),
+                        category.isEmpty() ? terms.standard().category() : category,
+                        reference.isEmpty() ? terms.standard().reference() : reference)
+                .signable();
     }
 
     private static Purpose.Kind kind(String cell) {

@@ -4,7 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.nio.charset.StandardCharsets;
+import java.util.IntSummaryStatistics;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.kindling.protocol.Bytes;
 import org.kindling.protocol.Samples;
@@ -44,6 +48,49 @@ final class PaymentReferenceTest {
                     .as(text)
                     .isInstanceOf(IllegalArgumentException.class)
                     .hasMessageContaining("a reference");
+        }
+    }
+
+    /** The figures are those of release 0.4 on Java 17. */
+    @Test
+    void theLedgerJudgesEachCharacterAsJava17Did() {
+        assertThat(refused(character -> character)).isEqualTo(List.of(2_290L, 207_227_673L));
+        assertThat(refused(character -> "a" + character)).isEqualTo(List.of(2_262L, 206_942_044L));
+    }
+
+    @Test
+    void aLaterFormatCharacterIsReadButNotSigned() throws Exception {
+        for (String text : List.of("Gift " + Character.toString(0x13439), "\u0890")) {
+            Payload.Transfer transfer =
+                    (Payload.Transfer) Samples.transfer(1).body().payload();
+            Purpose purpose = new Purpose(Purpose.Kind.PAYMENT, text, "");
+            for (Payload payload : List.of(
+                    new Payload.Transfer(transfer.payments(), Optional.of(text)),
+                    new Payload.Booking(transfer.payments(), purpose, Optional.empty(), Optional.empty()))) {
+                TransactionBody body = Samples.body(1, payload);
+                Transaction earlier = new Transaction(body, Samples.key(1).sign(body.id()));
+
+                assertThat(LedgerReader.transaction(earlier.encoded().toArray()))
+                        .isEqualTo(earlier);
+                assertThatThrownBy(() -> body.sign(Samples.key(1))).hasMessageContaining("a reference or category");
+                assertThatThrownBy(() -> body.approve(Samples.key(2))).hasMessageContaining("a reference or category");
+            }
+        }
+    }
+
+    /** The number of code points whose text is refused, and their sum. */
+    private static List<Long> refused(UnaryOperator<String> text) {
+        IntSummaryStatistics refused = IntStream.rangeClosed(0, Character.MAX_CODE_POINT)
+                .filter(character -> !isAccepted(text.apply(Character.toString(character))))
+                .summaryStatistics();
+        return List.of(refused.getCount(), refused.getSum());
+    }
+
+    private static boolean isAccepted(String text) {
+        try {
+            return new PaymentReference(PAYMENT, text).text().equals(text);
+        } catch (IllegalArgumentException refused) {
+            return false;
         }
     }
 

@@ -29,7 +29,8 @@ final class ReferenceOption {
         @Override
         public String convert(String text) {
             try {
-                return new PaymentReference(Hash.ZERO, new LedgerText().convert(text)).text();
+                return PaymentReference.signable(
+                        new PaymentReference(Hash.ZERO, new LedgerText().convert(text)).text());
             } catch (IllegalArgumentException e) {
                 throw new TypeConversionException(e.getMessage());
             }

@@ -98,6 +98,9 @@
     <kindling.without>${kindling.without.vectors} | ${kindling.without.long} | ${kindling.without.bench} | ${kindling.without.processes} | ${kindling.without.interop} | ${kindling.without.ui}</kindling.without>
     <kindling.long>false</kindling.long>
     <kindling.seeds.all>false</kindling.seeds.all>
+    <!-- Failsafe does not read skipTests itself. -->
+    <skipTests>false</skipTests>
+    <skipITs>${skipTests}</skipITs>
     <coverageArgLine/>
     <kindling.lint.without/>
     <kindling.linux.jvm/>

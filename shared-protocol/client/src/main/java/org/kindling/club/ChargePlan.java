@@ -64,8 +64,7 @@ public final class ChargePlan {
         if (rest.amount() == 0 || amount.units() > rest.amount()) {
             return Plan.against(rest.amount() == 0 ? Reason.TOO_LATE : Reason.TOO_MUCH);
         }
-        Purpose booked =
-                new Purpose(Purpose.Kind.valueOf(rest.kind().name()), wish.category(), wish.reference()).signable();
+        Purpose booked = new Purpose(Purpose.Kind.valueOf(rest.kind().name()), wish.category(), wish.reference());
         return vote(
                 books,
                 account,

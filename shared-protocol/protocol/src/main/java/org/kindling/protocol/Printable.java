@@ -13,9 +13,9 @@ import java.util.regex.Pattern;
  * (which reorder or hide text, Unicode TR 36 §2.5) and unpaired surrogates. Rationale: untrusted text must not end a
  * log line, colour a terminal or make an encoder fail.
  *
- * <p>{@link #isPrintable} and {@link #of} are part of the wire format and of the ledger's rules, and never change. Text
- * for people goes through {@link #line} or {@link #lines}, which also keep the format characters that scripts and emoji
- * need.
+ * <p>Text for people goes through {@link #line} or {@link #lines}, which also keep the format characters that scripts
+ * and emoji need. Like {@link #isPrintable} and {@link #of}, they never change: the wire format, the ledger's rules and
+ * the check of statements depend on them.
  */
 public final class Printable {
     private static final int REPLACEMENT = '?';
@@ -51,7 +51,9 @@ public final class Printable {
             return Unicode.FLAG_OR_HARMFUL
                     .matcher(text)
                     .replaceAll(found -> Matcher.quoteReplacement(
-                            found.group(1) == null ? replacement.apply(found.group()) : found.group()));
+                            found.group(1) == null && !isPrintable(found.group())
+                                    ? replacement.apply(found.group())
+                                    : found.group()));
         }
         StringBuilder escaped = new StringBuilder(text.length());
         for (int i = 0; i < text.length(); i++) {
@@ -77,6 +79,13 @@ public final class Printable {
     /** Whether {@link #line} keeps the text as it is. */
     public static boolean isLine(String text) {
         return line(text).equals(text);
+    }
+
+    /** Whether it has nothing but U+0020 and format characters of Unicode 13. */
+    public static boolean isOnlyFormat(String text) {
+        return text.codePoints()
+                .allMatch(character -> character == ' '
+                        || Character.getType(character) == Character.FORMAT && !isPrintable(character));
     }
 
     /**
@@ -138,7 +147,7 @@ public final class Printable {
     private static final class Unicode {
         /** Joiners, the Mongolian vowel separator, and the visible signs that Unicode counts as format characters. */
         private static final String OF_SCRIPTS =
-                "\\u200C\\u200D\\u180E\\u0600-\\u0605\\u06DD\\u070F\\u0890\\u0891\\u08E2\\x{110BD}\\x{110CD}";
+                "\\u200C\\u200D\\u180E\\u0600-\\u0605\\u06DD\\u070F\\u08E2\\x{110BD}\\x{110CD}";
 
         /** The flag of a region (Unicode TS 51, annex C), whose tags would hide text anywhere else. */
         private static final String FLAG = "\\x{1F3F4}[\\x{E0030}-\\x{E0039}\\x{E0061}-\\x{E007A}]{3,7}\\x{E007F}";

@@ -96,8 +96,8 @@ final class BankList {
         if (transfer.units() <= 0) {
             return without(row, RowState.SKIPPED, "outgoing", all);
         }
-        Purpose purpose = new Purpose(Purpose.Kind.DEPOSIT, category, new BankDate(transfer.date()).transferReference())
-                .signable();
+        Purpose purpose =
+                new Purpose(Purpose.Kind.DEPOSIT, category, new BankDate(transfer.date()).transferReference());
         ImportPlan.Row item = new ImportPlan.Row(all.get(0), Amount.of(transfer.units()), purpose, Optional.empty());
         return new Entry(
                 new BookingRow(row.line(), RowState.UNMATCHED, row.subject(), "", Optional.of(item)),

@@ -118,10 +118,9 @@ final class PaymentList {
         Check.argument(
                 !Words.isDamaged(reference + category), "a text has damaged letters; save the file as CSV UTF-8");
         return new Purpose(
-                        kind.isEmpty() ? terms.standard().kind() : kind(kind),
-                        category.isEmpty() ? terms.standard().category() : category,
-                        reference.isEmpty() ? terms.standard().reference() : reference)
-                .signable();
+                kind.isEmpty() ? terms.standard().kind() : kind(kind),
+                category.isEmpty() ? terms.standard().category() : category,
+                reference.isEmpty() ? terms.standard().reference() : reference);
     }
 
     private static Purpose.Kind kind(String cell) {

@@ -36,7 +36,7 @@ public final class PurposeOption {
     /** Fails with a message if a text does not fit. */
     public static Purpose of(Purpose.Kind kind, String category, String reference) {
         try {
-            return new Purpose(kind, category, reference).signable();
+            return new Purpose(kind, category, reference);
         } catch (IllegalArgumentException e) {
             throw new CommandFailed(ExitCode.USAGE, e.getMessage() + "; nothing was signed", e);
         }

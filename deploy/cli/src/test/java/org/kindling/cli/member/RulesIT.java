@@ -65,6 +65,23 @@ final class RulesIT {
     }
 
     @Test
+    void aReferenceThatCouldSplitEarlierReleasesWaitsForTheUpgrade() throws IOException {
+        String text = "Gift" + Character.toString(0x13439);
+        try (TestNetwork club = Networks.club(directory, "--rules 3 --unit EUR")) {
+            club.play("""
+                    me$ wallet send ~/club/founder.wallet --to treasury=1 --reference %s
+                    exit: 4
+                    err: kindling network upgrade
+                    admin@me$ network upgrade --until-active
+                    me$ wallet send ~/club/founder.wallet --to treasury=1 --reference %s --wait final
+                    """, text, text);
+
+            assertThat(club.me().run("wallet history ~/club/founder.wallet").out())
+                    .contains(text);
+        }
+    }
+
+    @Test
     @Tag("processes")
     void anAdministratorExcludesALostValidatorOfARestingClubAndAppointsItAgain() throws IOException {
         try (TestNetwork club = Networks.club(directory, "--idle 1h")) {

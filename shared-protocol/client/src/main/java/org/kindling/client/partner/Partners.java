@@ -38,7 +38,6 @@ import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Amount;
 import org.kindling.protocol.ledger.BankTransfer;
 import org.kindling.protocol.ledger.Payload;
-import org.kindling.protocol.ledger.PaymentReference;
 import org.kindling.protocol.ledger.Pledge;
 import org.kindling.protocol.ledger.PledgeAct;
 import org.kindling.protocol.ledger.Recovery;
@@ -260,12 +259,8 @@ public final class Partners {
         if (divergence.isPresent()) {
             throw new IOException("this payment was not signed: " + divergence.get());
         }
-        Remittance payment = new Remittance(
-                payer,
-                ListedName.of(payer, peer::entries),
-                to.address(),
-                Amount.of(units),
-                PaymentReference.signable(reference));
+        Remittance payment =
+                new Remittance(payer, ListedName.of(payer, peer::entries), to.address(), Amount.of(units), reference);
         return Payload.Pledging.of(
                 new PledgeAct.Send(new Pledge(to.ledger().id()), payment, MemberName.stored(to.name())));
     }

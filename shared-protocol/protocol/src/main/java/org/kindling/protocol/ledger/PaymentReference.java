@@ -4,7 +4,6 @@ import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
-import java.util.function.Predicate;
 import org.kindling.protocol.Bytes;
 import org.kindling.protocol.Check;
 import org.kindling.protocol.Printable;
@@ -43,36 +42,10 @@ public record PaymentReference(Hash payment, String text) {
         requireLine(text, "reference");
     }
 
-    /** The ledger's rule, for which characters are what they were in Unicode 13. */
     static void requireLine(String text, String what) {
-        requireLine(text, what, character -> !Printable.isPrintable(character));
-    }
-
-    /**
-     * Checks a new reference or category, which may be empty, more strictly than the ledger does. Rationale: releases
-     * up to 0.4 judge by the Unicode of their Java, and refuse a block with a format character that it has added.
-     *
-     * @return the text
-     */
-    public static String signable(String text) {
-        if (!text.isEmpty()) {
-            requireLine(text, "reference or category", _ -> true);
-        }
-        return text;
-    }
-
-    /** @param counts whether a character that Java takes for invisible counts as such */
-    private static void requireLine(String text, String what, Predicate<String> counts) {
-        boolean isInvisible = text.codePoints()
-                .allMatch(character -> character == ' '
-                        || Character.getType(character) == Character.FORMAT
-                                && counts.test(Character.toString(character)));
-        Check.argument(!text.isBlank() && !isInvisible, "a %s without text", what);
+        Check.argument(!text.isBlank() && !Printable.isOnlyFormat(text), "a %s without text", what);
         Check.argument(
-                Printable.escaped(text, harmful -> counts.test(harmful) ? "?" : harmful)
-                        .equals(text),
-                "a %s has no line breaks, control characters or invisible characters",
-                what);
+                Printable.isLine(text), "a %s has no line breaks, control characters or invisible characters", what);
     }
 
     /** The payload that stores this reference in the ledger. */

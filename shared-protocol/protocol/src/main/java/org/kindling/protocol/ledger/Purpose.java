@@ -72,13 +72,6 @@ public record Purpose(Kind kind, String category, String reference) {
         }
     }
 
-    /** This purpose, if its texts are {@link PaymentReference#signable}. */
-    public Purpose signable() {
-        PaymentReference.signable(category);
-        PaymentReference.signable(reference);
-        return this;
-    }
-
     /** Without a category. */
     public static Purpose of(Kind kind, String reference) {
         return new Purpose(kind, "", reference);

@@ -84,7 +84,6 @@ public record TransactionBody(
 
     /** The signature of one of the {@link #signers}. */
     public Recovery.Approval approve(KeyPair signer) {
-        requireSignable(payload);
         return new Recovery.Approval(signer.publicKey(), signer.sign(id()));
     }
 
@@ -101,39 +100,14 @@ public record TransactionBody(
     /**
      * Signs the transaction.
      *
-     * @throws IllegalArgumentException if the key is not the sender's, or does not sign for it alone, or if a new
-     *     text is not {@link PaymentReference#signable}
+     * @throws IllegalArgumentException if the key is not the sender's, or does not sign for it alone
      */
     public Transaction sign(KeyPair key) {
         if (signers.isPresent()) {
             return new Transaction(this, List.of(approve(key)));
         }
         Check.argument(key.publicKey().equals(sender), "the key pair is not the sender's");
-        requireSignable(payload);
         byte[] encoded = LedgerCodec.encode(this);
         return new Transaction(this, key.sign(LedgerCodec.transactionId(encoded, 0, encoded.length)), encoded);
-    }
-
-    /** A text that only repeats one of the ledger stays possible, whatever it is. */
-    private static void requireSignable(Payload payload) {
-        switch (payload) {
-            case Payload.Transfer transfer -> transfer.reference().ifPresent(PaymentReference::signable);
-            case Payload.Booking booking -> booking.purpose().signable();
-            case Payload.Ask ask -> ask.purpose().signable();
-            case Payload.Cosign cosign -> requireSignable(cosign.act());
-            case Payload.Inscription _ -> {}
-            case Payload.Notarisation _ -> {}
-            case Payload.Stake _ -> {}
-            case Payload.Unstake _ -> {}
-            case Payload.Withdrawal _ -> {}
-            case Payload.GoOn _ -> {}
-            case Payload.Join _ -> {}
-            case Payload.ChangeMember _ -> {}
-            case Payload.Answer _ -> {}
-            case Payload.Collect _ -> {}
-            case Payload.Configure _ -> {}
-            case Payload.Pledging _ -> {}
-            case PayloadV2 _ -> {}
-        }
     }
 }

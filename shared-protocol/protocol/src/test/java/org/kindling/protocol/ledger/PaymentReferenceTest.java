@@ -11,6 +11,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.kindling.protocol.Bytes;
+import org.kindling.protocol.Printable;
 import org.kindling.protocol.Samples;
 import org.kindling.protocol.crypto.Hash;
 
@@ -59,22 +60,14 @@ final class PaymentReferenceTest {
     }
 
     @Test
-    void aLaterFormatCharacterIsReadButNotSigned() throws Exception {
+    void aLaterFormatCharacterIsReadAndWrittenAsItIs() throws Exception {
         for (String text : List.of("Gift " + Character.toString(0x13439), "\u0890")) {
-            Payload.Transfer transfer =
-                    (Payload.Transfer) Samples.transfer(1).body().payload();
-            Purpose purpose = new Purpose(Purpose.Kind.PAYMENT, text, "");
-            for (Payload payload : List.of(
-                    new Payload.Transfer(transfer.payments(), Optional.of(text)),
-                    new Payload.Booking(transfer.payments(), purpose, Optional.empty(), Optional.empty()))) {
-                TransactionBody body = Samples.body(1, payload);
-                Transaction earlier = new Transaction(body, Samples.key(1).sign(body.id()));
+            List<Payment> payments =
+                    ((Payload.Transfer) Samples.transfer(1).body().payload()).payments();
+            Transaction payment = Samples.signed(1, new Payload.Transfer(payments, Optional.of(text)));
 
-                assertThat(LedgerReader.transaction(earlier.encoded().toArray()))
-                        .isEqualTo(earlier);
-                assertThatThrownBy(() -> body.sign(Samples.key(1))).hasMessageContaining("a reference or category");
-                assertThatThrownBy(() -> body.approve(Samples.key(2))).hasMessageContaining("a reference or category");
-            }
+            assertThat(LedgerReader.transaction(payment.encoded().toArray())).isEqualTo(payment);
+            assertThat(Printable.line(text)).as("in a statement").isEqualTo(text);
         }
     }
 

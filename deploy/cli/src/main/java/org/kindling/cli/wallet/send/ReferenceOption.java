@@ -29,8 +29,7 @@ final class ReferenceOption {
         @Override
         public String convert(String text) {
             try {
-                return PaymentReference.signable(
-                        new PaymentReference(Hash.ZERO, new LedgerText().convert(text)).text());
+                return new PaymentReference(Hash.ZERO, new LedgerText().convert(text)).text();
             } catch (IllegalArgumentException e) {
                 throw new TypeConversionException(e.getMessage());
             }

@@ -107,6 +107,11 @@ public final class SubmissionHandler {
             report(event.token(), transaction, verdict);
             return;
         }
+        if (DisputedTexts.maySplit(
+                transaction.body().payload(), chain.stateNow().rulesVersion())) {
+            report(event.token(), transaction, new Verdict.Rejected(Fault.RULES_TOO_OLD));
+            return;
+        }
         Optional<Fault> overload = overload(transaction, nowMillis);
         if (overload.isPresent()) {
             report(event.token(), transaction, new Verdict.Rejected(overload.get()));

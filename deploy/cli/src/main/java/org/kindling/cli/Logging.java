@@ -6,14 +6,19 @@ import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.spi.Configurator;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.classic.spi.ThrowableProxyUtil;
+import ch.qos.logback.classic.turbo.TurboFilter;
 import ch.qos.logback.core.ConsoleAppender;
 import ch.qos.logback.core.LayoutBase;
 import ch.qos.logback.core.encoder.LayoutWrappingEncoder;
 import ch.qos.logback.core.spi.ContextAwareBase;
+import ch.qos.logback.core.spi.FilterReply;
+import io.netty.handler.codec.compression.DecompressionException;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.Locale;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
+import org.slf4j.Marker;
 
 /**
  * Configures Logback: one line per event, to stderr. {@code KINDLING_LOG} sets the level of Kindling's own loggers.
@@ -36,6 +41,7 @@ public final class Logging extends ContextAwareBase implements Configurator {
             return ExecutionStatus.INVOKE_NEXT_IF_ANY;
         }
         loggers.addTurboFilter(new OpenFilesFilter());
+        loggers.addTurboFilter(new FalseEncodingFilter());
         loggers.getLogger("ROOT").setLevel(Level.WARN);
         loggers.getLogger("ROOT").addAppender(stderr(loggers));
         // Kindling's own source logs failures of multicast DNS.
@@ -63,6 +69,23 @@ public final class Logging extends ContextAwareBase implements Configurator {
         appender.setEncoder(encoder);
         appender.start();
         return appender;
+    }
+
+    /** Drops Netty's stack trace for each answer that falsely claims gzip. The peer logs that failure of a tracker. */
+    private static final class FalseEncodingFilter extends TurboFilter {
+        @Override
+        public FilterReply decide(
+                @Nullable Marker marker,
+                Logger logger,
+                Level level,
+                @Nullable String format,
+                Object @Nullable [] parameters,
+                @Nullable Throwable failure) {
+            return logger.getName().equals("io.netty.channel.DefaultChannelPipeline")
+                            && failure instanceof DecompressionException
+                    ? FilterReply.DENY
+                    : FilterReply.NEUTRAL;
+        }
     }
 
     /**

@@ -18,6 +18,7 @@ import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -95,6 +96,32 @@ final class PeerIT {
         Capsule capsule = Capsule.parse(ready.path("capsule").asText());
         assertThat(capsule.trackers()).hasSizeBetween(1, 3);
         assertThat(capsule.doors()).isNotEmpty();
+    }
+
+    @Test
+    void aTrackerThatFalselyClaimsGzipIsLoggedWithoutAStackTrace() throws Exception {
+        AtomicInteger announces = new AtomicInteger();
+        HttpServer tracker = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        tracker.createContext("/", exchange -> {
+            byte[] answer = "{\"intervalSeconds\":60}".getBytes(StandardCharsets.UTF_8);
+            announces.incrementAndGet();
+            exchange.getResponseHeaders().set("Content-Encoding", "gzip");
+            exchange.sendResponseHeaders(200, answer.length);
+            try (OutputStream body = exchange.getResponseBody()) {
+                body.write(answer);
+            }
+        });
+        tracker.start();
+        try {
+            String url = "http://127.0.0.1:" + tracker.getAddress().getPort();
+            Kindling peer = spawn("peer", "--network", "village", "--data", "me", "--tracker", url, "--json");
+            peer.ready();
+            Patience.until("the peer has asked again", () -> announces.get() > 1);
+
+            assertThat(peer.interrupt().err()).contains("lost-tracker", "GZIP").doesNotContain("\tat ");
+        } finally {
+            tracker.stop(0);
+        }
     }
 
     @Test

@@ -41,6 +41,12 @@ final class InitIT {
                     "--save",
                     "anna.txt",
                     "--json");
+            assertThat(InJvm.run(directory, "status", "--data", "me").out())
+                    .contains("as the only validator it needs none")
+                    .doesNotContain("may be outdated");
+            assertThat(InJvm.run(directory, "wallet", "balance", "Anna", "--data", "me")
+                            .err())
+                    .contains("an invited person has a name only after joining");
             try (Kindling anna =
                     InJvm.start(directory, "join", "anna.txt", "--data", "anna", "--listen", "127.0.0.1:0", "--json")) {
                 anna.ready();

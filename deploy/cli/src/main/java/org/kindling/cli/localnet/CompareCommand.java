@@ -340,7 +340,7 @@ public final class CompareCommand implements Runnable {
     }
 
     private static String progress(int done, int all, double share, long nanos) {
-        Duration left = Duration.ofNanos(Math.round(nanos / share * (1 - share)));
+        Duration left = Duration.ofSeconds((long) Math.ceil(nanos / 1e9 / share * (1 - share)));
         return String.format(
                 Locale.ROOT, "%d of %d runs, about %d:%02d left", done, all, left.toMinutes(), left.toSecondsPart());
     }

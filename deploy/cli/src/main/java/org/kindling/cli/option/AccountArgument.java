@@ -214,11 +214,13 @@ public final class AccountArgument {
 
     private CommandFailed unknown(String text) {
         requireAllNames(text);
+        boolean hasMembers = !members.get().value().members().isEmpty();
         return new CommandFailed(
                 ExitCode.USAGE,
                 "'" + text + "' is not an address of this network"
-                        + (members.get().value().members().isEmpty() ? "" : ", nor a name in 'kindling member list'")
-                        + ", nor a path such as ./me; addresses begin with " + prefix + "1 and contain a checksum");
+                        + (hasMembers ? ", nor a name in 'kindling member list'" : "")
+                        + ", nor a path such as ./me; addresses begin with " + prefix + "1 and contain a checksum"
+                        + (hasMembers ? "; an invited person has a name only after joining" : ""));
     }
 
     private String addressOf(MemberAnswer member) {

@@ -24,6 +24,7 @@ import org.kindling.cli.support.CutPeers;
 import org.kindling.cli.support.Durations;
 import org.kindling.cli.support.ExitCode;
 import org.kindling.cli.support.Printer;
+import org.kindling.cli.support.StatusText;
 import org.kindling.cli.support.Steps;
 import org.kindling.cli.transaction.Club;
 import org.kindling.peer.boundary.PeerView;
@@ -144,7 +145,7 @@ public final class StatusCommand implements Runnable {
         status.duplicateNode()
                 .ifPresent(duplicate -> printer.line("duplicate " + duplicate.words() + "; " + duplicate.remedy()));
         if (isIsolated(status)) {
-            printer.line(isolation(status.discovery().known()));
+            printer.line(isolation(status));
         }
         printer.line("waiting   " + Count.of(status.waiting(), "transaction"));
         printStorage(status);
@@ -262,9 +263,11 @@ public final class StatusCommand implements Runnable {
         return isIsolated(status) ? "no peer to compare it with" : "caught up";
     }
 
-    private static String isolation(int known) {
-        return "isolated: " + PeerCheck.solitude(known)
-                + ", so its chain may be outdated, and other peers do not receive the transactions submitted here";
+    private static String isolation(StatusAnswer status) {
+        return "isolated: " + PeerCheck.solitude(status.discovery().known())
+                + (StatusText.needsNoLink(status)
+                        ? ", and as the only validator it needs none"
+                        : ", so its chain may be outdated, and other peers do not receive the transactions submitted here");
     }
 
     private static boolean isIsolated(StatusAnswer status) {

@@ -6,6 +6,7 @@ import org.kindling.api.chain.Confirmation;
 import org.kindling.api.ledger.BlockAnswer;
 import org.kindling.api.ledger.TransactionAnswer;
 import org.kindling.api.ledger.TransactionSummary;
+import org.kindling.api.status.StatusAnswer;
 import org.kindling.protocol.Slug;
 
 /** Describes the assurance of a block or a transaction in words, from the fields that the API of a peer reports. */
@@ -45,6 +46,12 @@ public final class StatusText {
     public static String fillCommand(long nonce, Optional<String> account) {
         return "kindling wallet cancel WALLET --nonce " + nonce
                 + account.map(name -> " --account " + name).orElse("");
+    }
+
+    /** The only validator needs no link while it knows no other peer. */
+    public static boolean needsNoLink(StatusAnswer status) {
+        return status.discovery().known() == 0
+                && status.validator().filter(own -> own.share() >= 1).isPresent();
     }
 
     public static String ofBlock(BlockAnswer block) {

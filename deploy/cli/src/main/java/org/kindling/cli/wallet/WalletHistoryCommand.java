@@ -390,7 +390,8 @@ final class WalletHistoryCommand implements Runnable {
     private static String note(Line line, Optional<String> reference) {
         return reference
                 .or(() -> line.failed().map(id -> "not made: " + id.hex()))
-                .or(() -> line.notarised().map(hash -> "notarises " + hash.hex()))
+                .or(() -> line.notarised()
+                        .map(hash -> hash.equals(Hash.ZERO) ? "fills a missing nonce" : "notarises " + hash.hex()))
                 .orElse("");
     }
 

@@ -41,7 +41,10 @@ final class WaitingTransactionsIT {
             club.play("""
                     me$ wallet cancel %s --nonce 0
                     me$ tx %s --wait final
-                    """, wallet, cancellation);
+                    me$ wallet history %s
+                    out: fills a missing nonce
+                    no out: notarises 00000000
+                    """, wallet, cancellation, wallet);
 
             assertThat(club.me()
                             .run("wallet cancel %s %s", wallet, cancellation)

@@ -41,12 +41,10 @@ record ReceiptReport(Receipt receipt, Optional<Hash> replaces, Optional<Hash> ca
     /** @param isShown false if the peer is too old to show it; else absent */
     private record Reference(@JsonInline SubmitAnswer answer, Optional<Boolean> isShown) {}
 
-    /** Called before anything is signed. The only validator needs no link while it knows no other peer. */
+    /** Called before anything is signed. */
     static void warnWithoutLinks(PeerOption peer, Printer printer) {
         StatusAnswer status = peer.query(PeerClient::status);
-        boolean isOnlyPeer = status.discovery().known() == 0
-                && status.validator().filter(own -> own.share() >= 1).isPresent();
-        if (status.links() == 0 && !isOnlyPeer) {
+        if (status.links() == 0 && !StatusText.needsNoLink(status)) {
             printer.message(
                     "warning: this peer has no links, so other peers receive the transaction only once it has one");
         }

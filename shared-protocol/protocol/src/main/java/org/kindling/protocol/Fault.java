@@ -173,6 +173,7 @@ public enum Fault {
     CHILD_ENDED(Blame.NONE, "a payment in a child ledger that has ended"),
     CHECKED_CHILD(
             Blame.NONE, "a fee, key change, standing order, reversal or payout to the same key in a checked child"),
+    DISPUTED_TEXT(Blame.NONE, "a reference or category with a rare, possibly invisible character that 0.4 may refuse"),
 
     // snapshots
     BLOCK_NOT_VOUCHED(Blame.NONE, "a chain without the block that the invitation names"),
@@ -257,6 +258,8 @@ public enum Fault {
                 "pay less, or wait until the clubs have settled; 'kindling partner list' shows what can be sent";
             case CHECKED_CHILD ->
                 "its parent accepts only single payments without a fee, signed by the first key; name a payee there as NAME@PARENT";
+            case DISPUTED_TEXT ->
+                "type the text anew; within this ledger, it also passes after: kindling network upgrade";
             case CHILD_ENDED -> "the balances are paid in the parent ledger: 'kindling child exit'";
             case INHERITANCE_OPEN -> "wait until the founder's peer has sent them";
             case BLOCK_NOT_VOUCHED -> "ask for a new invitation, and start the peer with it";

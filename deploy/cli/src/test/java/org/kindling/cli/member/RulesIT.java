@@ -71,10 +71,14 @@ final class RulesIT {
             club.play("""
                     me$ wallet send ~/club/founder.wallet --to treasury=1 --reference %s
                     exit: 4
-                    err: kindling network upgrade
+                    err: rare, possibly invisible character … type the text anew … kindling network upgrade
+                    me$ order new ~/club/founder.wallet --to ~/club/admin-2.wallet=1 --every year --last 2200-01-01 --reference %s
+                    exit: 4
+                    err: rare, possibly invisible character
+                    me$ wallet send ~/club/founder.wallet --to treasury=1 --reference Gift --wait final
                     admin@me$ network upgrade --until-active
                     me$ wallet send ~/club/founder.wallet --to treasury=1 --reference %s --wait final
-                    """, text, text);
+                    """, text, text, text);
 
             assertThat(club.me().run("wallet history ~/club/founder.wallet").out())
                     .contains(text);

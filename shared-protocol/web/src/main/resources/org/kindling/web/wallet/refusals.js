@@ -25,7 +25,7 @@ export const CODES = {
   badAmount: 'bad-amount amount-overflow out-of-range wrong-price',
   badAddress: 'bad-address',
   badName: 'bad-name',
-  badReference: 'bad-reference bad-id',
+  badReference: 'bad-reference bad-id disputed-text',
   unknownMember: 'unknown-member',
   ambiguousMember: 'ambiguous-member',
   toFormer: 'former-member',

@@ -1,16 +1,17 @@
 package org.kindling.peer.core.transaction;
 
-import java.util.Optional;
 import java.util.stream.Stream;
+import org.kindling.peer.core.chain.entry.StateView;
 import org.kindling.protocol.Printable;
 import org.kindling.protocol.internal.PayloadKind;
 import org.kindling.protocol.internal.Payloads;
 import org.kindling.protocol.ledger.Payload;
 import org.kindling.protocol.ledger.PledgeAct;
+import org.kindling.protocol.ledger.Progress;
 
 /**
  * References and categories that are valid, but that releases up to 0.4 refuse on a Java after 17, together with their
- * block. Those releases judge by the Unicode of their Java, which has gained nine format characters.
+ * block or letter. Those releases judge by the Unicode of their Java, which has gained nine format characters.
  */
 final class DisputedTexts {
     /** Under later rules, no such release is left in the network. */
@@ -18,42 +19,35 @@ final class DisputedTexts {
 
     private DisputedTexts() {}
 
-    /** Whether a block with this payload could split a network with these rules. */
-    static boolean maySplit(Payload payload, long rulesVersion) {
-        return rulesVersion <= LAST_RULES_OF_THOSE_RELEASES && newTexts(payload).anyMatch(DisputedTexts::isDisputed);
+    /** Whether this payload brings such a text to a ledger in which those releases may run. */
+    static boolean maySplit(Payload payload, StateView state) {
+        // The rules and releases of the other ledger are unknown here.
+        if (Payloads.pledgeAct(payload).orElse(null) instanceof PledgeAct.Send send) {
+            return isDisputed(send.payment().reference());
+        }
+        return texts(payload).anyMatch(DisputedTexts::isDisputed)
+                && state.rulesVersion() <= LAST_RULES_OF_THOSE_RELEASES
+                && !repeatsLedger(payload, state);
     }
 
-    /** Without the texts of a request that is answered or collected. */
-    private static Stream<String> newTexts(Payload payload) {
-        return switch (PayloadKind.of(payload)) {
-            case TRANSFER -> ((Payload.Transfer) payload).reference().stream();
-            case BOOKING, ASK ->
-                payload.statedPurpose().stream().flatMap(purpose -> Stream.of(purpose.category(), purpose.reference()));
-            case COSIGN -> newTexts(((Payload.Cosign) payload).act());
-            case PLEDGING ->
-                Payloads.pledgeAct(payload)
-                        .flatMap(act -> act instanceof PledgeAct.Send send
-                                ? Optional.of(send.payment().reference())
-                                : Optional.empty())
-                        .stream();
-            case INSCRIPTION,
-                    NOTARISATION,
-                    STAKE,
-                    UNSTAKE,
-                    WITHDRAWAL,
-                    EXCLUSION,
-                    JOIN,
-                    CHANGE_MEMBER,
-                    SET_KEYS,
-                    RECOVER_KEYS,
-                    READY,
-                    RENEW_SECRET,
-                    RENAME,
-                    INHERIT,
-                    ANSWER,
-                    COLLECT,
-                    CONFIGURE -> Stream.empty();
-        };
+    private static Stream<String> texts(Payload payload) {
+        return Stream.of(
+                        Payloads.transfer(payload).flatMap(Payload.Transfer::reference).stream(),
+                        payload.statedPurpose().stream()
+                                .flatMap(purpose -> Stream.of(purpose.category(), purpose.reference())),
+                        Payloads.pledgeAct(payload).stream()
+                                .flatMap(act -> act.payouts().stream())
+                                .map(PledgeAct.Payout::reference))
+                .flatMap(some -> some);
+    }
+
+    /** All peers of a ledger have accepted the texts of its requests, and of the payments that it has sent. */
+    private static boolean repeatsLedger(Payload payload, StateView state) {
+        return PayloadKind.of(payload) == PayloadKind.COLLECT
+                || Payloads.pledgeAct(payload).orElse(null) instanceof PledgeAct.Return
+                || Payloads.answer(payload)
+                        .filter(answer -> state.progress(answer.request()).stage() != Progress.Stage.NONE)
+                        .isPresent();
     }
 
     /** The controls of hieroglyphs anywhere, or two Arabic signs of currencies without other text. */

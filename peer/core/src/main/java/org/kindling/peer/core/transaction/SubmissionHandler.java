@@ -107,9 +107,8 @@ public final class SubmissionHandler {
             report(event.token(), transaction, verdict);
             return;
         }
-        if (DisputedTexts.maySplit(
-                transaction.body().payload(), chain.stateNow().rulesVersion())) {
-            report(event.token(), transaction, new Verdict.Rejected(Fault.RULES_TOO_OLD));
+        if (DisputedTexts.maySplit(transaction.body().payload(), chain.stateNow())) {
+            report(event.token(), transaction, new Verdict.Rejected(Fault.DISPUTED_TEXT));
             return;
         }
         Optional<Fault> overload = overload(transaction, nowMillis);

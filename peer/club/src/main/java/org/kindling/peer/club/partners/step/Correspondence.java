@@ -18,6 +18,7 @@ import org.kindling.peer.core.pledge.ChildExit;
 import org.kindling.peer.core.pledge.PledgeClaims;
 import org.kindling.peer.core.pledge.TheirHistory;
 import org.kindling.protocol.Bytes;
+import org.kindling.protocol.Fault;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.ledger.Height;
 import org.kindling.protocol.ledger.Partnership;
@@ -67,6 +68,9 @@ final class Correspondence {
     private long contactMillis;
     private long calledMillis;
     private boolean hasRefusedPage;
+
+    /** The nonce of a claim that was refused for a text; any claim that uses it ends the problem. */
+    private long disputedNonce = -1;
 
     /** In a parent: until when the latest state of the child shows that it runs. */
     private long runsUntilMillis;
@@ -143,6 +147,7 @@ final class Correspondence {
                         .or(exits::problem)
                         .or(this::distrust)
                         .or(this::refusedPage)
+                        .or(this::disputedText)
                         .or(this::runningChild)
                         .or(() -> caller.problem()
                                 .filter(any -> !isCalled)
@@ -218,6 +223,13 @@ final class Correspondence {
                         + " or need a deposit or a notice that a fork lacks; no later one counts, so stop paying there; "
                         + remedy() + "; a member alone uses: kindling child leave " + name + " WALLET")
                 .filter(any -> hasRefusedPage && standing.stage().isBefore(Partnership.Stage.DECIDED));
+    }
+
+    private Optional<String> disputedText() {
+        return Optional.of("a payment of '" + partner.open().name() + "' has a rare character in its reference, which"
+                        + " could split off peers of 0.4; it and later ones arrive with the next letter once all peers"
+                        + " here are updated, and an administrator has run: kindling network upgrade")
+                .filter(any -> disputedNonce == standing.collectorNonce() && !standing.isOver());
     }
 
     private Optional<String> runningChild() {
@@ -339,6 +351,9 @@ final class Correspondence {
                         new PostFailure(PostFailure.Reason.BUSY, "another claim waits, or the rules forbid this one"));
         return around.<Verdict>ask((driver, outcome) -> driver.submit(signed, outcome))
                 .map(verdict -> {
+                    if (verdict.refusal().equals(Optional.of(Fault.DISPUTED_TEXT))) {
+                        disputedNonce = signed.body().nonce();
+                    }
                     if (!verdict.isAccepted() && !verdict.equals(Verdict.ALREADY_KNOWN)) {
                         throw new PostFailure(PostFailure.Reason.BUSY, verdict.code());
                     }

@@ -206,6 +206,20 @@ final class PostTest {
     }
 
     @Test
+    void aPaymentThatWaitsForItsTextIsAProblemUntilItHasArrived() {
+        assertThat(rowing.side.pay(BEN, CLEO, 20)).isEmpty();
+        chess.verdict = new Verdict.Rejected(Fault.DISPUTED_TEXT);
+        chess.runWith(rowing, 5);
+        assertThat(chess.contact().problem().orElseThrow()).contains("rare character", "kindling network upgrade");
+
+        chess.verdict = Verdict.ACCEPTED;
+        chess.runWith(rowing, 5);
+
+        assertThat(chess.side.club.shown(CLEO)).isEqualTo(20);
+        assertThat(chess.contact().problem()).isEmpty();
+    }
+
+    @Test
     void onlyKnownPartnershipsGoOnWhileTheIndexLags() {
         assertThat(chess.side.pay(ANNA, CLEO, 70)).isEmpty();
         rowing.isIndexBehind = true;

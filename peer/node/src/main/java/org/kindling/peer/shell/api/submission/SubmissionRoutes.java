@@ -356,6 +356,7 @@ public final class SubmissionRoutes {
                     DECISION_WAITS,
                     DECISION_CONTRADICTED,
                     RULES_TOO_OLD,
+                    DISPUTED_TEXT,
                     WRONG_SIGNERS,
                     SIGNER_REMOVED,
                     KEY_REPLACED,

@@ -259,7 +259,7 @@ public enum Fault {
             case CHECKED_CHILD ->
                 "its parent accepts only single payments without a fee, signed by the first key; name a payee there as NAME@PARENT";
             case DISPUTED_TEXT ->
-                "type the text anew; within this ledger, it also passes after: kindling network upgrade";
+                "use another text; unless it goes to another ledger, it also passes after: kindling network upgrade";
             case CHILD_ENDED -> "the balances are paid in the parent ledger: 'kindling child exit'";
             case INHERITANCE_OPEN -> "wait until the founder's peer has sent them";
             case BLOCK_NOT_VOUCHED -> "ask for a new invitation, and start the peer with it";

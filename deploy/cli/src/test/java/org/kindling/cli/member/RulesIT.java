@@ -71,7 +71,7 @@ final class RulesIT {
             club.play("""
                     me$ wallet send ~/club/founder.wallet --to treasury=1 --reference %s
                     exit: 4
-                    err: rare, possibly invisible character … type the text anew … kindling network upgrade
+                    err: rare, possibly invisible character … use another text … kindling network upgrade
                     me$ order new ~/club/founder.wallet --to ~/club/admin-2.wallet=1 --every year --last 2200-01-01 --reference %s
                     exit: 4
                     err: rare, possibly invisible character

@@ -10,6 +10,7 @@ import org.kindling.peer.core.chain.entry.StoredPartner;
 import org.kindling.peer.core.chain.payload.pledge.JournalRules;
 import org.kindling.peer.core.chain.payload.pledge.ReportRule;
 import org.kindling.peer.core.chain.register.PledgeRegister;
+import org.kindling.peer.core.chain.state.DisputedTexts;
 import org.kindling.protocol.Bytes;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.SignatureRule;
@@ -60,6 +61,22 @@ public final class Courier {
                 : Optional.empty();
     }
 
+    /** Whether the next payments of the letter wait for later rules. Its other news still give claims. */
+    public static boolean holdsBack(StoredPartner stored, Letter letter) {
+        return (stored.role() == Partnership.Role.PARENT || !stored.status().hasEnded())
+                && nextBatch(stored, letter)
+                        .filter(batch -> DisputedTexts.maySplit(batch, stored.state()))
+                        .isPresent();
+    }
+
+    private static Optional<Remittance.Batch> nextBatch(StoredPartner stored, Letter letter) {
+        return letter.batches().stream()
+                .filter(any -> !stored.keepsBalances())
+                .filter(all -> all.before() <= stored.received() && all.after() > stored.received())
+                .findFirst()
+                .flatMap(all -> all.from(stored.received()));
+    }
+
     private Optional<PledgeAct> next() {
         Optional<ValidatorStep.Certified> finality = letter.evidence().finality();
         Optional<BlockHeader> header = letter.evidence().header();
@@ -106,12 +123,9 @@ public final class Courier {
             PledgeAct.Sighting seen, List<ValidatorStep> steps, Optional<BlockHeader> header) {
         Pledge pledge = partner.pledge();
         long room = stored.available() + stored.confirmedBy(seen.status()) - stored.confirmed();
-        Remittance.Batch batch = letter.batches().stream()
-                .filter(any -> !stored.keepsBalances())
-                .filter(all -> all.before() <= stored.received() && all.after() > stored.received())
-                .findFirst()
-                .flatMap(all -> all.from(stored.received()))
+        Remittance.Batch batch = nextBatch(stored, letter)
                 .filter(rest -> ReportRule.takesPayments(stored, seen)
+                        && !DisputedTexts.maySplit(rest, stored.state())
                         && rest.previous().equals(stored.inbox())
                         && rest.units() <= room
                         && letter.evidence()

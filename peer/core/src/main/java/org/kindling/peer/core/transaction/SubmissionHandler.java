@@ -14,6 +14,7 @@ import org.kindling.peer.boundary.step.Event;
 import org.kindling.peer.boundary.step.Outbox;
 import org.kindling.peer.boundary.storage.StoredEntry;
 import org.kindling.peer.core.chain.Chain;
+import org.kindling.peer.core.chain.state.DisputedTexts;
 import org.kindling.peer.core.congestion.Backpressure;
 import org.kindling.peer.core.gossip.Gossip;
 import org.kindling.peer.core.mempool.Mempool;

@@ -15,10 +15,10 @@ import org.kindling.peer.core.chain.entry.StoredJournal;
 import org.kindling.peer.core.chain.entry.StoredPartner;
 import org.kindling.peer.core.chain.register.PledgeRegister;
 import org.kindling.peer.core.pledge.ChildExit;
+import org.kindling.peer.core.pledge.Courier;
 import org.kindling.peer.core.pledge.PledgeClaims;
 import org.kindling.peer.core.pledge.TheirHistory;
 import org.kindling.protocol.Bytes;
-import org.kindling.protocol.Fault;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.ledger.Height;
 import org.kindling.protocol.ledger.Partnership;
@@ -68,9 +68,6 @@ final class Correspondence {
     private long contactMillis;
     private long calledMillis;
     private boolean hasRefusedPage;
-
-    /** The nonce of a claim that was refused for a text; any claim that uses it ends the problem. */
-    private long disputedNonce = -1;
 
     /** In a parent: until when the latest state of the child shows that it runs. */
     private long runsUntilMillis;
@@ -227,9 +224,13 @@ final class Correspondence {
 
     private Optional<String> disputedText() {
         return Optional.of("a payment of '" + partner.open().name() + "' has a rare character in its reference, which"
-                        + " could split off peers of 0.4; it and later ones arrive with the next letter once all peers"
+                        + " could split off peers of 0.4; it and others wait until all peers"
                         + " here are updated, and an administrator has run: kindling network upgrade")
-                .filter(any -> disputedNonce == standing.collectorNonce() && !standing.isOver());
+                .filter(any -> inbox.holdsBack(stored()));
+    }
+
+    private StoredPartner stored() {
+        return PledgeClaims.state(around.view(), around.now()).partner(partner.pledge());
     }
 
     private Optional<String> runningChild() {
@@ -336,7 +337,9 @@ final class Correspondence {
 
     /** Fails if the claim is refused. */
     private Pending<Inbox.Kept> submit(Inbox.Kept kept, Optional<PledgeAct> claim) {
-        if (claim.isEmpty()) {
+        if (claim.isEmpty() && Courier.holdsBack(stored(), kept.arrival.letter())) {
+            inbox.postpone(around.timerMillis(), kept);
+        } else if (claim.isEmpty()) {
             inbox.exhausted(around.timerMillis(), kept);
         }
         if (claim.isEmpty()
@@ -351,9 +354,6 @@ final class Correspondence {
                         new PostFailure(PostFailure.Reason.BUSY, "another claim waits, or the rules forbid this one"));
         return around.<Verdict>ask((driver, outcome) -> driver.submit(signed, outcome))
                 .map(verdict -> {
-                    if (verdict.refusal().equals(Optional.of(Fault.DISPUTED_TEXT))) {
-                        disputedNonce = signed.body().nonce();
-                    }
                     if (!verdict.isAccepted() && !verdict.equals(Verdict.ALREADY_KNOWN)) {
                         throw new PostFailure(PostFailure.Reason.BUSY, verdict.code());
                     }

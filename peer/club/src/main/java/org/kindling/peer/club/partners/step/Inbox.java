@@ -117,9 +117,19 @@ final class Inbox {
         return due;
     }
 
+    /** Whether a letter has payments that wait for later rules. */
+    boolean holdsBack(StoredPartner stored) {
+        return letters.values().stream().anyMatch(kept -> Courier.holdsBack(stored, kept.arrival.letter()));
+    }
+
+    /** The letter gives no claim now, but may later. */
+    void postpone(long now, Kept kept) {
+        kept.restsUntilMillis = now + EXIT_RETRY_MILLIS;
+    }
+
     /** The letter gives no claim. */
     void exhausted(long now, Kept kept) {
-        kept.restsUntilMillis = now + EXIT_RETRY_MILLIS;
+        postpone(now, kept);
         letters.remove(Place.SIGNED, kept);
         letters.remove(Place.RUNNING, kept);
     }

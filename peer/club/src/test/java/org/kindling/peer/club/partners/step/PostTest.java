@@ -24,8 +24,12 @@ import org.kindling.peer.core.books.LinkedClub;
 import org.kindling.protocol.Fault;
 import org.kindling.protocol.MalformedException;
 import org.kindling.protocol.crypto.Hash;
+import org.kindling.protocol.ledger.Amount;
 import org.kindling.protocol.ledger.Partnership;
 import org.kindling.protocol.ledger.Pledge;
+import org.kindling.protocol.ledger.PledgeAct;
+import org.kindling.protocol.ledger.Remittance;
+import org.kindling.protocol.ledger.RuleSet;
 import org.kindling.protocol.proof.AccountPath;
 import org.kindling.protocol.proof.LedgerProof;
 import org.kindling.protocol.proof.Letter;
@@ -206,14 +210,19 @@ final class PostTest {
     }
 
     @Test
-    void aPaymentThatWaitsForItsTextIsAProblemUntilItHasArrived() {
-        assertThat(rowing.side.pay(BEN, CLEO, 20)).isEmpty();
-        chess.verdict = new Verdict.Rejected(Fault.DISPUTED_TEXT);
-        chess.runWith(rowing, 5);
+    void aDisputedTextHoldsBackPaymentsUntilTheUpgradeButNoConfirmation() {
+        Remittance gift =
+                new Remittance(address(BEN), "", address(CLEO), Amount.of(20), "Gift" + Character.toString(0x13439));
+        assertThat(rowing.side.act(BEN, new PledgeAct.Send(rowing.side.pledge(), gift, "")))
+                .isEmpty();
+        assertThat(chess.side.pay(ANNA, CLEO, 7)).isEmpty();
+        chess.runWith(rowing, 15);
+        assertThat(chess.side.stored().underWay()).isZero();
+        assertThat(chess.side.club.shown(CLEO)).isZero();
         assertThat(chess.contact().problem().orElseThrow()).contains("rare character", "kindling network upgrade");
 
-        chess.verdict = Verdict.ACCEPTED;
-        chess.runWith(rowing, 5);
+        chess.side.club.upgrade(new RuleSet(4, ClubFixture.THIRD.idleMillis()));
+        chess.grow(10);
 
         assertThat(chess.side.club.shown(CLEO)).isEqualTo(20);
         assertThat(chess.contact().problem()).isEmpty();

@@ -1,13 +1,16 @@
-package org.kindling.peer.core.transaction;
+package org.kindling.peer.core.chain.state;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.kindling.peer.core.books.ClubFixture.ANNA;
 import static org.kindling.peer.core.books.ClubFixture.BEN;
+import static org.kindling.peer.core.books.ClubFixture.CLEO;
+import static org.kindling.peer.core.books.ClubFixture.EVE;
 import static org.kindling.peer.core.books.ClubFixture.FOUNDER;
 import static org.kindling.peer.core.books.ClubFixture.address;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.kindling.peer.core.books.ClubFixture;
 import org.kindling.peer.core.books.LinkedClub;
@@ -71,21 +74,59 @@ final class DisputedTextsTest {
     }
 
     @Test
-    void aPaymentThatAnEarlierReleaseHasSentArrivesAfterTheUpgradeOrReturns() {
+    void aPaymentThatAnEarlierReleaseHasSentIsReportedOnlyUnderVersion4() {
         List<LinkedClub> both = LinkedClub.partners();
         LinkedClub chess = both.get(0);
         LinkedClub rowing = both.get(1);
-        PledgeAct.Send sent = send(chess, GIFT);
-        assertThat(chess.act(ANNA, sent)).isEmpty();
+        ClubFixture third = new ClubFixture();
+        assertThat(chess.act(ANNA, send(chess, GIFT))).isEmpty();
+        assertThat(rowing.next(chess.letter(rowing))).isEmpty();
 
-        Payload report = Payload.Pledging.free(rowing.next(chess.letter(rowing)).orElseThrow());
-        Payload back = Payload.Pledging.free(
-                new PledgeAct.Return(chess.pledge(), new Remittance.Batch(Hash.ZERO, 0, List.of(sent.payment()))));
-
-        assertThat(maySplit(back, chess.club)).isFalse();
-        assertThat(maySplit(report, rowing.club)).isTrue();
         rowing.club.upgrade(FOURTH);
+        Payload report = Payload.Pledging.free(rowing.next(chess.letter(rowing)).orElseThrow());
+
         assertThat(maySplit(report, rowing.club)).isFalse();
+        assertThat(maySplit(report, third)).isTrue();
+    }
+
+    @Test
+    void anEndReturnsThatPaymentAndNoneThatHasArrivedMeanwhile() {
+        List<LinkedClub> both = LinkedClub.partners();
+        LinkedClub chess = both.get(0);
+        LinkedClub rowing = both.get(1);
+        PledgeAct.Send held = send(chess, GIFT);
+        assertThat(chess.act(ANNA, held)).isEmpty();
+        assertThat(rowing.pay(BEN, CLEO, 7)).isEmpty();
+        chess.exchange(rowing);
+        assertThat(rowing.stored().underWay()).isZero();
+
+        assertThat(rowing.end(EVE)).isEmpty();
+        chess.exchange(rowing);
+
+        assertThat(Stream.of(ANNA, CLEO).map(chess.club::shown)).containsExactly(1_000L, 7L);
+        assertThat(rowing.club.shown(BEN)).isEqualTo(993);
+        Remittance.Batch batch = new Remittance.Batch(Hash.ZERO, 0, List.of(held.payment()));
+        assertThat(maySplit(Payload.Pledging.free(new PledgeAct.Return(chess.pledge(), batch)), chess.club))
+                .isFalse();
+    }
+
+    @Test
+    void aParentPaysItAfterTheUpgradeAlthoughTheChildHasEnded() {
+        List<LinkedClub> both = LinkedClub.family();
+        LinkedClub club = both.get(0);
+        LinkedClub camp = both.get(1);
+        assertThat(club.pay(ANNA, ANNA, 100)).isEmpty();
+        club.exchange(camp);
+        assertThat(camp.act(ANNA, send(camp, GIFT))).isEmpty();
+        assertThat(camp.end(EVE)).isEmpty();
+        club.exchange(camp);
+        club.take(camp.exit(club, List.of(PledgeAct.Choice.same(ANNA.publicKey()))));
+        assertThat(Stream.of(ANNA, BEN).map(club.club::shown)).containsExactly(999L, 1_000L);
+
+        club.club.upgrade(FOURTH);
+        club.take(camp.exit(club, List.of(PledgeAct.Choice.same(ANNA.publicKey()))));
+
+        assertThat(Stream.of(ANNA, BEN).map(club.club::shown)).containsExactly(999L, 1_001L);
     }
 
     private static boolean maySplit(Payload payload, ClubFixture club) {

@@ -1,4 +1,4 @@
-package org.kindling.peer.core.transaction;
+package org.kindling.peer.core.chain.state;
 
 import java.util.stream.Stream;
 import org.kindling.peer.core.chain.entry.StateView;
@@ -8,26 +8,34 @@ import org.kindling.protocol.internal.Payloads;
 import org.kindling.protocol.ledger.Payload;
 import org.kindling.protocol.ledger.PledgeAct;
 import org.kindling.protocol.ledger.Progress;
+import org.kindling.protocol.ledger.Remittance;
 
 /**
  * References and categories that are valid, but that releases up to 0.4 refuse on a Java after 17, together with their
  * block or letter. Those releases judge by the Unicode of their Java, which has gained nine format characters.
  */
-final class DisputedTexts {
+public final class DisputedTexts {
     /** Under later rules, no such release is left in the network. */
     private static final int LAST_RULES_OF_THOSE_RELEASES = 3;
 
     private DisputedTexts() {}
 
     /** Whether this payload brings such a text to a ledger in which those releases may run. */
-    static boolean maySplit(Payload payload, StateView state) {
+    public static boolean maySplit(Payload payload, StateView state) {
         // The rules and releases of the other ledger are unknown here.
         if (Payloads.pledgeAct(payload).orElse(null) instanceof PledgeAct.Send send) {
             return isDisputed(send.payment().reference());
         }
-        return texts(payload).anyMatch(DisputedTexts::isDisputed)
-                && state.rulesVersion() <= LAST_RULES_OF_THOSE_RELEASES
-                && !repeatsLedger(payload, state);
+        return maySplit(texts(payload), state) && !repeatsLedger(payload, state);
+    }
+
+    /** The same for payments of another ledger. */
+    public static boolean maySplit(Remittance.Batch batch, StateView state) {
+        return maySplit(batch.payments().stream().map(Remittance::reference), state);
+    }
+
+    private static boolean maySplit(Stream<String> texts, StateView state) {
+        return texts.anyMatch(DisputedTexts::isDisputed) && state.rulesVersion() <= LAST_RULES_OF_THOSE_RELEASES;
     }
 
     private static Stream<String> texts(Payload payload) {

@@ -137,6 +137,13 @@
     </dependency>
     <dependency>
       <groupId>org.kindling</groupId>
+      <artifactId>kindling-peer-core</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.kindling</groupId>
       <artifactId>kindling-tracker</artifactId>
       <version>${project.version}</version>
       <type>test-jar</type>

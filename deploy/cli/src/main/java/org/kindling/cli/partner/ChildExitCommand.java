@@ -114,6 +114,9 @@ final class ChildExitCommand implements Runnable {
     /** @param paid what this run has brought into the parent */
     private record Output(PartnerAnswer child, long paid, List<Unpaid> unpaid) {}
 
+    /** @param hold why payments that had left the child are still under way */
+    private record Claimed(List<Unpaid> unpaid, Optional<String> hold) {}
+
     /** Reads both ledgers through their peers. */
     private record Family(Side parent, Side child, Hash id) implements ExitPlan.Accounts {
         StoredPartner stored() {
@@ -181,7 +184,8 @@ final class ChildExitCommand implements Runnable {
             }
             exchange(parent, child, before.id());
             requireDecided(parent.other(before.id()), payee.isPresent() && peer.isTemporary());
-            List<Unpaid> unpaid = claim(family, before, keys);
+            Claimed claimed = claim(family, before, keys);
+            List<Unpaid> unpaid = claimed.unpaid();
             print(before, parent.other(before.id()), unpaid, club);
             List<String> left = unpaid.stream()
                     .filter(each ->
@@ -192,6 +196,13 @@ final class ChildExitCommand implements Runnable {
                 throw new CommandFailed(
                                 ExitCode.FAILED, "not paid: " + String.join(", ", left) + "; the result says why")
                         .because("balances-unpaid");
+            }
+            if (payee.isEmpty() && claimed.hold().isPresent()) {
+                throw new CommandFailed(
+                                ExitCode.NOT_READY,
+                                "keep the copy: payments of the child have not arrived, because "
+                                        + claimed.hold().get())
+                        .because(Fault.DISPUTED_TEXT.slug());
             }
         }
     }
@@ -400,8 +411,8 @@ final class ChildExitCommand implements Runnable {
         }
     }
 
-    /** Returns the balances that are left. */
-    private List<Unpaid> claim(Family family, PartnerAnswer before, List<KeyPair> given) {
+    /** Returns what is left. */
+    private Claimed claim(Family family, PartnerAnswer before, List<KeyPair> given) {
         Side parent = family.parent();
         Side child = family.child();
         Hash id = before.id();
@@ -413,6 +424,7 @@ final class ChildExitCommand implements Runnable {
         List<Unpaid> unnamed = new ArrayList<>();
         Map<PublicKey, Long> decided = new LinkedHashMap<>();
         StoredPartner stored = family.stored();
+        Optional<String> hold = Optional.empty();
         if (parent.other(id).state() == PartnerAnswer.State.DECIDED
                 && !stored.root().equals(Hash.ZERO)) {
             Continuation.of(dispatch.peer()).writesOutside();
@@ -426,6 +438,7 @@ final class ChildExitCommand implements Runnable {
             }
             Letter named = ChildExit.named(answer, stored.root(), List.copyOf(names.keySet()));
             parent.take(named, timeout());
+            hold = new Side.News(named, family.stored()).hold();
             named.balances()
                     .forEach(each ->
                             decided.put(each.choice().account(), each.amount().units()));
@@ -437,10 +450,11 @@ final class ChildExitCommand implements Runnable {
                             balance.units(),
                             Reason.NO_MEMBER)));
         }
-        return parent.other(id).state() == PartnerAnswer.State.ENDED
+        List<Unpaid> unpaid = parent.other(id).state() == PartnerAnswer.State.ENDED
                 ? List.of()
                 : Stream.concat(ExitPlan.unpaid(family, names, decided, stored.available()).stream(), unnamed.stream())
                         .toList();
+        return new Claimed(unpaid, hold);
     }
 
     private void print(PartnerAnswer before, PartnerAnswer after, List<Unpaid> unpaid, Club club) {

@@ -134,16 +134,18 @@ final class PartnerCarryCommand implements Runnable {
                     .because("child-runs");
         }
         Letter answer = own.take(theirs, Duration.ofSeconds(timeoutSeconds));
-        if (new Side.News(theirs, own.state().partner(theirs.pledge())).hasPayments()
-                && own.other(other.id()).divergence().isEmpty()) {
+        Side.News left = new Side.News(theirs, own.state().partner(theirs.pledge()));
+        if (left.hasPayments() && own.other(other.id()).divergence().isEmpty()) {
             printer.message("warning: payments in this letter have not arrived, because "
-                    + (own.other(other.id()).hasEnded()
-                            ? "the partnership has ended"
-                            : other.isChecked()
-                                    ? "earlier ones are missing; take a letter of this ledger there, and bring the answer"
-                                    : "it is too old" + dated(theirs)
-                                            + "; ask for a new one, and if that has a wrong date, have the clock of '"
-                                            + other.name() + "' corrected, and do what 'kindling status' says there"));
+                    + left.hold()
+                            .orElseGet(() -> own.other(other.id()).hasEnded()
+                                    ? "the partnership has ended"
+                                    : other.isChecked()
+                                            ? "earlier ones are missing; take a letter of this ledger there, and bring the answer"
+                                            : "it is too old" + dated(theirs)
+                                                    + "; ask for a new one, and if that has a wrong date, have the clock of '"
+                                                    + other.name()
+                                                    + "' corrected, and do what 'kindling status' says there"));
         }
         return answer;
     }

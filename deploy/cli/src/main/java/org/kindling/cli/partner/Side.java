@@ -24,6 +24,7 @@ import org.kindling.peer.core.chain.entry.Pauses;
 import org.kindling.peer.core.chain.entry.StateView;
 import org.kindling.peer.core.chain.entry.StoredPartner;
 import org.kindling.peer.core.chain.payload.pledge.ReportRule;
+import org.kindling.peer.core.pledge.Courier;
 import org.kindling.protocol.Bytes;
 import org.kindling.protocol.MalformedException;
 import org.kindling.protocol.crypto.Hash;
@@ -207,12 +208,20 @@ final class Side {
                             .anyMatch(page -> page.after() > stored.journal().taken());
         }
 
-        /** Whether the pledge covers the next batch; that of a fork may not. */
+        /** Why its next payments cannot arrive under the present rules, with the remedy. */
+        Optional<String> hold() {
+            return Optional.of("a reference has a rare character, which could split off peers of 0.4; update all peers"
+                            + " here, run 'kindling network upgrade', and then repeat this command")
+                    .filter(any -> Courier.holdsBack(stored, letter));
+        }
+
+        /** Whether the next batch is not held, and the pledge covers it; that of a fork may not. */
         private boolean canPay() {
-            return letter.batches().stream()
-                    .filter(batch -> batch.after() > stored.received())
-                    .limit(1)
-                    .anyMatch(batch -> batch.after() - stored.received() <= stored.available());
+            return hold().isEmpty()
+                    && letter.batches().stream()
+                            .filter(batch -> batch.after() > stored.received())
+                            .limit(1)
+                            .anyMatch(batch -> batch.after() - stored.received() <= stored.available());
         }
 
         private Optional<PledgeAct.Sighting> sighting() {

@@ -22,6 +22,7 @@ import org.kindling.protocol.ledger.Vote;
  * Assembles the certificate of a final checkpoint from the votes in the blocks that follow it.
  *
  * <p>Rationale: an imported ledger has no certificate, and without one its peer cannot show a conflict to its links.
+ * A peer with a wrong clock learns of finality from blocks alone, so its stored certificate proves only an old state.
  */
 final class CertificateInBlocks {
     private static final int BLOCKS_MAX = 64;

@@ -92,11 +92,13 @@ public final class Finality {
         this.book = new VoteBook(rules, lastFinal.slot());
         this.future = new FutureVotes(rules, lastFinal.slot());
         Optional<Certificate> proof = saved.flatMap(LastFinal::proof);
-        this.certificate = proof.filter(votes -> rules.makesFinal(votes.content()))
-                .or(() -> lastFinal.slot().isAfter(Slot.GENESIS)
-                        ? CertificateInBlocks.of(lastFinal, chain, rules)
-                        : Optional.empty())
-                .orElse(null);
+        Optional<Certificate> stored = proof.filter(votes -> rules.makesFinal(votes.content()));
+        Slot proven = stored.map(votes -> votes.content().source().slot()).orElse(Slot.GENESIS);
+        this.certificate = lastFinal.slot().isAfter(proven)
+                ? CertificateInBlocks.of(lastFinal, chain, rules)
+                        .or(() -> stored)
+                        .orElse(null)
+                : stored.orElse(null);
         proof.ifPresent(book::learn);
         storedState.certificates().stream()
                 .filter(old -> old.content().target().slot().isAfter(justified.slot()))

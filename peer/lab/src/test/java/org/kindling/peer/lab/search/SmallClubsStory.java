@@ -220,6 +220,12 @@ final class SmallClubsStory {
     }
 
     @Test
+    void aCopyOfAChildProvesWhatBecameFinalWhileItsClockWasWrong() {
+        expectNoFinding(
+                Stream.of(history(1, Voting.Stall.LEAK, 930293, "checked-child:1 elsewhere:3 upgrade-from-3 vanish")));
+    }
+
+    @Test
     void aStopThatWasSignedWithTheRightClockDoesNotConfirmAWrongOne() {
         expectNoFinding(
                 Stream.of(history(1, Voting.Stall.OPERATOR, 921228, "rent:1 remove:3 dues:3 split:3 ahead:1 stop:1")));

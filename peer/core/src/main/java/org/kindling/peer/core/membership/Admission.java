@@ -305,7 +305,9 @@ public final class Admission {
         if (!isRemoved) {
             return activeMillis + UNPROVEN_IDLE_MILLIS;
         }
-        boolean hasBacklog = chain.stateAfter(session.tip().block()).isEmpty();
+        // Its latest block is nearly always still on its way, so that one does not count.
+        boolean hasBacklog = chain.stateAfter(session.tip().block()).isEmpty()
+                && !chain.hasBlock(session.firstTip().block());
         return (hasBacklog ? activeMillis : session.sinceMillis()) + REMOVED_IDLE_MILLIS;
     }
 

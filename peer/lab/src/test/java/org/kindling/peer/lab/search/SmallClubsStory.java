@@ -226,6 +226,14 @@ final class SmallClubsStory {
     }
 
     @Test
+    void aRemovedValidatorIsToldInTimeAlthoughItKeepsMakingBlocks() {
+        String events = "import:2 order:1 alone:2 overreach:1 forgive:2 copy-key privacy power-cut remove:2 rot:0 heal"
+                + " erase-file:1 rent:1 ahead:3 ask:2 alone";
+
+        expectNoFinding(Stream.of(history(3, Voting.Stall.LEAK, 930463, events)));
+    }
+
+    @Test
     void aStopThatWasSignedWithTheRightClockDoesNotConfirmAWrongOne() {
         expectNoFinding(
                 Stream.of(history(1, Voting.Stall.OPERATOR, 921228, "rent:1 remove:3 dues:3 split:3 ahead:1 stop:1")));

@@ -41,6 +41,16 @@ final class WalletTillIT {
               };
             }""";
 
+    /** Notes whether the till takes the next code in the first moment in which a verdict can be seen. */
+    private static final String WATCH = """
+            () => {
+              const result = document.querySelector('.verdict').parentElement;
+              window.isReady = new Promise(tell => new MutationObserver(() => {
+                if (!result.querySelector('.refused')) return;
+                setTimeout(() => tell(!document.querySelector('form [aria-disabled]')));
+              }).observe(result, {childList: true}));
+            }""";
+
     @TempDir
     private Path directory;
 
@@ -206,8 +216,10 @@ final class WalletTillIT {
         Cheque altered = new Cheque(real.tab(), Amount.of(500), real.amount(), real.signature());
         Cheque overdrawn = Cheque.sign(real.tab(), Amount.of(2_001), real.amount(), club.keyPair("anna.wallet"));
 
+        bar.page.evaluate(WATCH);
         enter(bar, "2.50", accepted);
         isRefused(bar, "accepted before");
+        assertThat(bar.page.evaluate("isReady")).as("ready for the next code").isEqualTo(true);
         enter(bar, "2.50", altered.text());
         isRefused(bar, "changed or forged");
         enter(bar, "2.50", overdrawn.text());

@@ -87,8 +87,8 @@ function sellingScreen(wallet, account, linked) {
     fill(result, ...content);
     scrollTo(0, 0);
     navigator.vibrate?.(isPaid ? 80 : [200, 100, 200]);
-    await wallet.pledges.read();
-    wallet.refresh();
+    // Not awaited: the seller goes on at once, and a late change of focus would cut the next price in two.
+    wallet.pledges.read().finally(() => wallet.refresh());
     return true;
   };
   const typed = async () => {

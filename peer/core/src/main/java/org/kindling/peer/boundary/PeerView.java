@@ -292,7 +292,7 @@ public interface PeerView {
         return List.of();
     }
 
-    /** The latest proof that a checkpoint is final; empty without voting, or before anything is final. */
+    /** The latest proof that a stored checkpoint is final; empty without voting, or before anything is final. */
     Optional<Certificate> certificate();
 
     /**

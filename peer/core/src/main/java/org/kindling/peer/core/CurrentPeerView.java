@@ -275,7 +275,7 @@ final class CurrentPeerView implements PeerView {
 
     @Override
     public Optional<Certificate> certificate() {
-        return components.finality.certificate();
+        return components.finality.reportedCertificate();
     }
 
     @Override

@@ -99,6 +99,7 @@ public final class Finality {
                         .or(() -> stored)
                         .orElse(null)
                 : stored.orElse(null);
+        Optional.ofNullable(certificate).ifPresent(persisted::restored);
         proof.ifPresent(book::learn);
         storedState.certificates().stream()
                 .filter(old -> old.content().target().slot().isAfter(justified.slot()))
@@ -166,6 +167,11 @@ public final class Finality {
     /** The latest proof of finality, counted here or received. */
     public Optional<Certificate> certificate() {
         return Optional.ofNullable(certificate);
+    }
+
+    /** The same for users, who must not rely on what a restart would forget. */
+    public Optional<Certificate> reportedCertificate() {
+        return certificate().flatMap(persisted::reportable);
     }
 
     public PeerView.Finality view() {

@@ -19,7 +19,7 @@ import org.kindling.protocol.ledger.Slot;
 import org.kindling.protocol.ledger.Vote;
 
 /**
- * The final checkpoint as reported to users: only one that is on disk together with its block.
+ * The final checkpoint as reported and proven to users: only one that is on disk together with its block.
  *
  * <p>Rationale: a restart would lose votes that are in no block yet, after users have relied on them.
  *
@@ -35,6 +35,9 @@ public final class PersistedFinality {
     private boolean isWriting;
     /** Content of the latest certificate written together with a vote. */
     private Vote.@Nullable Content persistedProof;
+
+    /** The latest certificate whose checkpoint is on disk. */
+    private @Nullable Certificate reported;
 
     /** @param earlier state from earlier runs */
     PersistedFinality(Chain chain, Optional<LastFinal> earlier, PendingOperations pendingOperations) {
@@ -52,11 +55,24 @@ public final class PersistedFinality {
         return last;
     }
 
+    /** Notes a certificate that was read from the disk. */
+    void restored(Certificate proof) {
+        reported = proof;
+    }
+
+    /** This certificate, or the one before it while its checkpoint is not on disk. */
+    Optional<Certificate> reportable(Certificate proof) {
+        return proof.content().source().slot().isAfter(last.slot())
+                ? Optional.ofNullable(reported)
+                : Optional.of(proof);
+    }
+
     /**
      * Persists a final checkpoint, unless it is already on disk, another write is pending, or its block is not on disk
      * yet.
      */
     void persist(Checkpoint next, Optional<Certificate> proof, Outbox out) {
+        reported = proof.flatMap(this::reportable).orElse(null);
         if (!isWriting && !last.equals(next) && chain.checkpoints().isWritten(next.block())) {
             LastFinal entry = new LastFinal(next, proof.filter(Certificate::fitsAMessage));
             isWriting = true;
@@ -79,6 +95,7 @@ public final class PersistedFinality {
     public void written(LastFinal written, Outbox out) {
         isWriting = false;
         last = written.checkpoint();
+        reported = written.proof().orElse(reported);
         Height height = chain.header(last.block()).map(BlockHeader::height).orElse(Height.GENESIS);
         out.report(new VotingFact.Finalised(last.slot(), height, last.block()));
     }

@@ -15,6 +15,7 @@ import org.kindling.peer.boundary.step.Event;
 import org.kindling.peer.boundary.storage.StoredState;
 import org.kindling.peer.core.PeerFixture;
 import org.kindling.peer.core.chain.StakeChainFixture;
+import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.KeyPair;
 import org.kindling.protocol.ledger.Checkpoint;
 import org.kindling.protocol.ledger.NetworkSpec;
@@ -58,6 +59,27 @@ final class PersistedFinalityTest {
         assertThat(reportedTooEarly).isEmpty();
         assertThat(last(one).slot()).isEqualTo(before.slot().plus(1));
         assertThat(finalised()).hasSize(1);
+    }
+
+    @Test
+    void aWalletGetsAProofOfFinalityOnlyAfterItIsPersisted() {
+        one.hear(link, new Message.Votes(chain.votes(ALL)));
+        one.serve();
+        Checkpoint before = last(one);
+        one.hear(link, new Message.FullBlock(chain.grow(ALL)));
+        one.serve();
+
+        one.hear(link, new Message.Votes(chain.votes(ALL)));
+        one.computeAll();
+        Hash unwritten = provenBlock();
+        one.serve();
+
+        assertThat(unwritten).isEqualTo(before.block());
+        assertThat(provenBlock()).isEqualTo(last(one).block()).isNotEqualTo(before.block());
+    }
+
+    private Hash provenBlock() {
+        return one.peer.view().prove(List.of()).orElseThrow().header().id();
     }
 
     private List<VotingFact.Finalised> finalised() {

@@ -49,8 +49,11 @@ public final class Admission {
     /** An unproven link that delivers no block for so long is closed. */
     private static final long UNPROVEN_IDLE_MILLIS = 30_000;
 
-    /** The same for a removed member, which must learn of that before a leak lets it go on alone. */
-    private static final long REMOVED_IDLE_MILLIS = 5_000;
+    /**
+     * The same for a removed member, which must learn of that before a leak lets it go on alone. With the wait for the
+     * next heartbeat and the way of the Goodbye, it knows within five seconds.
+     */
+    private static final long REMOVED_IDLE_MILLIS = 3_000;
 
     private static final Set<MessageKind> SENT_TO_UNPROVEN = EnumSet.of(
             MessageKind.KNOCK,

@@ -48,6 +48,7 @@ final class ClubOperator {
     private final Map<LabPeer, Reading> readings = new HashMap<>();
     private final Set<PublicKey> retired = new HashSet<>();
     private final Set<LabPeer> leaving = new HashSet<>();
+    private Instant lastApart = Instant.MIN;
     private boolean hasForked;
 
     private record Reading(List<Remedy> remedies, Instant since) {}
@@ -159,6 +160,7 @@ final class ClubOperator {
     /** @return whether it has done anything */
     boolean followAdvice() {
         retireRemoved();
+        lastApart = club.isLinked() ? lastApart : club.simulation().now();
         boolean hasActed = false;
         for (LabPeer machine : club.running()) {
             hasActed |= !hasForked && followAdviceOf(machine);
@@ -176,7 +178,7 @@ final class ClubOperator {
         }
         expectExclusionLast(machine, remedies);
         expectChosenStall(machine, remedies);
-        boolean hasLasted = !club.simulation().now().isBefore(reading.since().plus(PATIENCE));
+        boolean hasLasted = hasWaitedSince(reading.since());
         for (Remedy remedy : remedies) {
             Outcome outcome = take(remedy, machine, hasLasted);
             if (outcome == Outcome.DONE) {
@@ -189,6 +191,10 @@ final class ClubOperator {
             }
         }
         return false;
+    }
+
+    private boolean hasWaitedSince(Instant begin) {
+        return !club.simulation().now().isBefore(begin.plus(PATIENCE));
     }
 
     static String status(LabPeer machine) {
@@ -232,7 +238,9 @@ final class ClubOperator {
                                         machine,
                                         new Instruction.ConfirmTime(OptionalLong.of(
                                                 club.simulation().now().toEpochMilli()))));
-            case LINK, START_VALIDATORS -> hasLasted && club.isLinked() ? Outcome.NEXT : Outcome.PENDING;
+            // A peer cannot know of a link that two others have opened a moment ago.
+            case LINK, START_VALIDATORS ->
+                hasLasted && club.isLinked() && hasWaitedSince(lastApart) ? Outcome.NEXT : Outcome.PENDING;
             case TAKE_OVER -> doIf(hasLatestBlocks(machine), () -> takeOver(machine));
             case REPLACE_VALIDATOR -> hasLasted ? replace(machine) : Outcome.PENDING;
             case EXCLUDE -> exclude(machine, remedy.validators());

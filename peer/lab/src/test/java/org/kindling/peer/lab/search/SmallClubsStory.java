@@ -234,6 +234,34 @@ final class SmallClubsStory {
     }
 
     @Test
+    void aRemovedValidatorIsToldInTimeAlthoughItsLeakHasAlmostEnded() {
+        String events = "privacy upgrade:3 other-key:1 snapshot:2 tab:3 restore:3 cut:2 choose-stall:2 deposit:2"
+                + " bank-transfer:2 split:3 off:2 new-validators sleep:2 dues:1 off rent:3 remove:1";
+
+        expectNoFinding(Stream.of(history(3, Voting.Stall.LEAK, 931981, events)));
+    }
+
+    @Test
+    void aWalletSeesNoFinalityThatARestartForgets() {
+        String events = "choose-stall:1 appoint:3 hand-over:2 copy-key:1 heal:1 keep-account:1 cosign rent:3 off:2"
+                + " rent lose:2 see-off:3 sleep dismiss:2 sleep pay-back split order:1 restore-file:1 fork:3"
+                + " ahead rent:1";
+
+        expectNoFinding(Stream.of(history(2, Voting.Stall.LEAK, 931571, events)));
+    }
+
+    @Test
+    void nobodyAdvisesAForkWhileAValidatorWaitsBehindAnotherPeer() {
+        String events = "vanish:2 hand-over:2 off withdraw heal:1 privacy rent:3 power-cut:1 overreach demote:2"
+                + " spend:1 heal:2 snapshot:3 pay:3 lose overreach rent:2 add-file:3 restore change-key:2"
+                + " object:2 overreach rot:3 new-validators:2 split reverse new-validators:3 reverse:2"
+                + " fill-disk:2 configure:3 ahead rent:2 elsewhere:2 rent:3 order:2 stop-in-outage:3 exclude:1"
+                + " tab:2 promote:3 rent:1 order:2 expel:1";
+
+        expectNoFinding(Stream.of(history(3, Voting.Stall.OPERATOR, 931441, events)));
+    }
+
+    @Test
     void aStopThatWasSignedWithTheRightClockDoesNotConfirmAWrongOne() {
         expectNoFinding(
                 Stream.of(history(1, Voting.Stall.OPERATOR, 921228, "rent:1 remove:3 dues:3 split:3 ahead:1 stop:1")));

@@ -66,6 +66,7 @@ final class PersistedFinalityTest {
         one.hear(link, new Message.Votes(chain.votes(ALL)));
         one.serve();
         Checkpoint before = last(one);
+        one.pass(SPEC.voting().slotMillis());
         one.hear(link, new Message.FullBlock(chain.grow(ALL)));
         one.serve();
 

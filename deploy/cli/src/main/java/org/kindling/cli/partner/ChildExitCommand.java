@@ -186,23 +186,24 @@ final class ChildExitCommand implements Runnable {
             requireDecided(parent.other(before.id()), payee.isPresent() && peer.isTemporary());
             Claimed claimed = claim(family, before, keys);
             List<Unpaid> unpaid = claimed.unpaid();
-            print(before, parent.other(before.id()), unpaid, club);
+            print(before, parent.other(before.id()), claimed, club);
+            Optional<String> keep = claimed.hold()
+                    .map(reason -> "keep the copy: payments of the child have not arrived, because " + reason);
             List<String> left = unpaid.stream()
                     .filter(each ->
                             payee.isEmpty() || own.isPresent() && each.key().equals(own))
                     .map(Unpaid::name)
                     .toList();
+            if (payee.isPresent() || !left.isEmpty()) {
+                keep.ifPresent(message -> dispatch.printer().message("warning: " + message));
+            }
             if (!left.isEmpty()) {
                 throw new CommandFailed(
                                 ExitCode.FAILED, "not paid: " + String.join(", ", left) + "; the result says why")
                         .because("balances-unpaid");
             }
-            if (payee.isEmpty() && claimed.hold().isPresent()) {
-                throw new CommandFailed(
-                                ExitCode.NOT_READY,
-                                "keep the copy: payments of the child have not arrived, because "
-                                        + claimed.hold().get())
-                        .because(Fault.DISPUTED_TEXT.slug());
+            if (payee.isEmpty() && keep.isPresent()) {
+                throw new CommandFailed(ExitCode.NOT_READY, keep.get()).because(Fault.DISPUTED_TEXT.slug());
             }
         }
     }
@@ -457,7 +458,8 @@ final class ChildExitCommand implements Runnable {
         return new Claimed(unpaid, hold);
     }
 
-    private void print(PartnerAnswer before, PartnerAnswer after, List<Unpaid> unpaid, Club club) {
+    private void print(PartnerAnswer before, PartnerAnswer after, Claimed claimed, Club club) {
+        List<Unpaid> unpaid = claimed.unpaid();
         Printer printer = dispatch.printer();
         if (printer.isJson()) {
             printer.json(new Output(after, before.owed() - after.owed(), unpaid));
@@ -468,7 +470,8 @@ final class ChildExitCommand implements Runnable {
         unpaid.forEach(each -> printer.line(
                 "unpaid    " + each.name() + ", " + club.text(each.balance()) + ": " + words(each.reason())));
         if (after.state() != PartnerAnswer.State.ENDED && after.owed() > 0) {
-            if (unpaid.isEmpty() || unpaid.stream().anyMatch(each -> each.reason() != Reason.NOT_COVERED)) {
+            if (unpaid.isEmpty() && claimed.hold().isEmpty()
+                    || unpaid.stream().anyMatch(each -> each.reason() != Reason.NOT_COVERED)) {
                 printer.line("The owner of each other account runs: kindling child exit " + after.name()
                         + " WALLET --to ACCOUNT --copy " + ShellWord.of(copy()));
             }

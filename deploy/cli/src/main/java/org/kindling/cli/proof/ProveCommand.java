@@ -8,6 +8,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.kindling.api.PeerRoutes;
+import org.kindling.api.chain.Confirmation;
 import org.kindling.api.ledger.PayloadSummary;
 import org.kindling.api.ledger.TransactionAnswer;
 import org.kindling.api.ledger.TransactionSummary;
@@ -97,7 +98,7 @@ public final class ProveCommand implements Runnable {
         byte[] encoded = peer.query(client -> client.proof(PeerRoutes.PROOF
                 .at()
                 .with("transactions", ids.stream().map(Hash::hex).collect(Collectors.joining(",")))));
-        Hash fingerprint = checked(encoded, ids);
+        Hash fingerprint = checked(encoded, ids, known.status() == Confirmation.FINAL);
         NewFile.write(file, encoded, NewFile.PUBLIC);
         printer.result(new Result(file, encoded.length, id, fingerprint), file.toString());
         known.transaction()
@@ -140,10 +141,21 @@ public final class ProveCommand implements Runnable {
                 .isPresent();
     }
 
-    /** The fingerprint, if a reader will accept the proof. */
-    private static Hash checked(byte[] encoded, List<Hash> ids) {
+    /**
+     * The fingerprint, if a reader will accept the proof.
+     *
+     * @param isFinal whether the peer calls the first of the transactions final
+     */
+    private static Hash checked(byte[] encoded, List<Hash> ids, boolean isFinal) {
         try {
             LedgerProof proof = ProofCodec.decode(encoded);
+            if (isFinal && ids.size() == 1 && proof.transactions().isEmpty()) {
+                throw new CommandFailed(
+                                ExitCode.NOT_READY,
+                                "the transaction is final, but this peer lacks the votes that prove it; repeat this, or"
+                                        + " ask another peer; if the clock of this one is wrong, correct it and restart the peer")
+                        .because("not-final");
+            }
             if (proof.transactions().size() < ids.size()) {
                 throw new CommandFailed(
                                 ExitCode.NOT_READY,

@@ -29,7 +29,7 @@ public record Voter(PublicKey key, Part part, long stake, Sign sign, long lastSe
         VOTES,
         /** It votes for blocks that this peer does not have. */
         VOTES_ELSEWHERE,
-        /** Its peer is this one or linked to it, and does not vote. */
+        /** Its peer is this one or linked to it, and does not vote; one with a copied key also through others. */
         LINKED,
         /** It was seen within a day, so it may only sleep; an exclusion is warned against. */
         SEEN_LATELY,

@@ -127,7 +127,7 @@ final class Handlers {
         Admission admission = new Admission(setup, ledger, carriers, evidence, chain, sessions, out);
         members = members(peer, ledger, admission);
         presence = new MemberPresence(setup, ledger, carriers, peer.participation, sessions, discovery, finality);
-        voters = new Voters(spec, chain, finality, presence, peer.stall);
+        voters = new Voters(spec, chain, finality, presence, paths, peer.stall);
         forecasts = new MemberForecasts(spec, ledger, members, presence, carriers, chain, mempool);
 
         records = new RecordHandler(limits.discovery(), peer.announced, peer.secret, discovery, operations, out);

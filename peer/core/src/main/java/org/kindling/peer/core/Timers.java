@@ -91,7 +91,11 @@ final class Timers {
                 Timer.withoutDeadline(handlers.damagedBlocks::request).onlyWhile(isWritable),
                 Timer.of(handlers.production::wake, handlers.production::nextDeadline),
                 Timer.of(
-                        now -> handlers.watch.wake(now, handlers.production::canVote, handlers.ownVotes.isBeginner()),
+                        now -> handlers.watch.wake(
+                                now,
+                                handlers.production::canVote,
+                                handlers.ownVotes.isBeginner(),
+                                handlers.ownVotes.isWaiting()),
                         handlers.watch::nextDeadline),
                 new Timer(this::exchangeFiles, handlers.files::nextDeadlineMillis));
     }

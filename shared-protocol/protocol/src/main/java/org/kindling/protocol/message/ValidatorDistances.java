@@ -12,7 +12,8 @@ import org.kindling.protocol.crypto.PublicKey;
  * Over how many links the sender reaches each validator that could vote now: a distance vector, as in RIP (RFC 2453).
  *
  * @param toSilentPeer links to the nearest peer that sends no distances, or {@link #UNREACHABLE}
- * @param toValidators by {@link #idOf} or {@link #asBeginner}; 0 for the sender's key. Unreachable ones are left out
+ * @param toValidators by {@link #idOf}, {@link #asBeginner} or {@link #asWaiting}; 0 for the sender's key. Unreachable
+ *     ones are left out
  */
 public record ValidatorDistances(int toSilentPeer, Map<Long, Integer> toValidators) {
     /** The distance that stands for no path. */
@@ -46,6 +47,11 @@ public record ValidatorDistances(int toSilentPeer, Map<Long, Integer> toValidato
     /** The id of a validator that cannot vote yet, because it does not know whether its key has signed before. */
     public static long asBeginner(long id) {
         return ~id;
+    }
+
+    /** The id of a validator that is no beginner, and cannot vote until it knows all that its key has signed. */
+    public static long asWaiting(long id) {
+        return id ^ Long.MIN_VALUE;
     }
 
     /** @throws IllegalArgumentException if the bytes are not the one encoding of some distances */

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.kindling.peer.boundary.LinkId;
 import org.kindling.peer.boundary.step.Outbox;
 import org.kindling.peer.core.session.Session;
@@ -73,7 +74,7 @@ public final class ValidatorPaths {
 
     /**
      * @param validators the ids of those to look for
-     * @param here the id of this peer's key, if it could vote or is a beginner
+     * @param here the id of this peer's key, if it could vote or waits to
      */
     void update(Set<Long> validators, Optional<Long> here, long nowMillis) {
         Map<Long, Integer> nearest = new LinkedHashMap<>();
@@ -106,7 +107,9 @@ public final class ValidatorPaths {
         }
         nearest.values().removeIf(links -> links == ValidatorDistances.UNREACHABLE);
         Set<Long> wanted = validators.stream()
-                .map(id -> nearest.containsKey(id) ? id : ValidatorDistances.asBeginner(id))
+                .flatMap(id -> Stream.of(id, ValidatorDistances.asBeginner(id), ValidatorDistances.asWaiting(id))
+                        .filter(nearest::containsKey)
+                        .limit(1))
                 .collect(Collectors.toCollection(LinkedHashSet::new));
         nearest.keySet().retainAll(wanted);
         reachesAny = nearest.keySet().stream().anyMatch(validators::contains);
@@ -133,6 +136,11 @@ public final class ValidatorPaths {
     /** Whether links with agreeing clocks lead to this validator, and its key waits to begin. */
     public boolean reachesBeginner(PublicKey validator) {
         return reaches(ValidatorDistances.asBeginner(ValidatorDistances.idOf(validator)));
+    }
+
+    /** The same for any key that waits until it knows what it has signed. */
+    boolean reachesWaiting(PublicKey validator) {
+        return reachesBeginner(validator) || reaches(ValidatorDistances.asWaiting(ValidatorDistances.idOf(validator)));
     }
 
     boolean hasTellingLink() {

@@ -103,8 +103,9 @@ public final class ValidatorWatch {
     /**
      * @param canVote whether the own key could vote at a time
      * @param isBeginner whether it waits for others to begin with
+     * @param isWaiting whether it waits until it knows what it has signed
      */
-    public void wake(long nowMillis, LongPredicate canVote, boolean isBeginner) {
+    public void wake(long nowMillis, LongPredicate canVote, boolean isBeginner, boolean isWaiting) {
         if (!spec.voting().isOn() || nowMillis < Math.min(nextDeadline(), checkedMillis + CHECK_MILLIS)) {
             return;
         }
@@ -112,15 +113,18 @@ public final class ValidatorWatch {
         // A link that only claims more blocks delays the start, but does not hinder a validator that runs.
         isOwnAble = canVote.test(nowMillis) && (isOwnAble || !ledger.isBehind());
         followVoters(nowMillis);
-        paths.update(sought, ownId(isBeginner), nowMillis);
+        paths.update(sought, ownId(isBeginner, isWaiting), nowMillis);
         validators.forEach((key, signs) -> observe(key, signs, nowMillis));
     }
 
-    private Optional<Long> ownId(boolean isBeginner) {
+    private Optional<Long> ownId(boolean isBeginner, boolean isWaiting) {
         long id = ValidatorDistances.idOf(self);
-        return isOwnAble
-                ? Optional.of(id)
-                : Optional.of(ValidatorDistances.asBeginner(id)).filter(any -> isBeginner);
+        if (isOwnAble) {
+            return Optional.of(id);
+        }
+        return isBeginner
+                ? Optional.of(ValidatorDistances.asBeginner(id))
+                : Optional.of(ValidatorDistances.asWaiting(id)).filter(any -> isWaiting);
     }
 
     private void followVoters(long nowMillis) {

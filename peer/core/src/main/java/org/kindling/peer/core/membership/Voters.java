@@ -21,13 +21,21 @@ public final class Voters {
     private final Chain chain;
     private final Finality finality;
     private final MemberPresence presences;
+    private final ValidatorPaths paths;
     private final LongStall stall;
 
-    public Voters(NetworkSpec spec, Chain chain, Finality finality, MemberPresence presences, LongStall stall) {
+    public Voters(
+            NetworkSpec spec,
+            Chain chain,
+            Finality finality,
+            MemberPresence presences,
+            ValidatorPaths paths,
+            LongStall stall) {
         this.spec = spec;
         this.chain = chain;
         this.finality = finality;
         this.presences = presences;
+        this.paths = paths;
         this.stall = stall;
     }
 
@@ -72,7 +80,7 @@ public final class Voters {
         if (stall.isHeard(presence.key())) {
             return Voter.Sign.VOTES_ELSEWHERE;
         }
-        if (presence.contact() != Presence.Contact.NOT_LINKED) {
+        if (presence.contact() != Presence.Contact.NOT_LINKED || paths.reachesWaiting(presence.key())) {
             return Voter.Sign.LINKED;
         }
         return unseenMillis <= LATELY_MILLIS ? Voter.Sign.SEEN_LATELY : Voter.Sign.ABSENT;

@@ -185,10 +185,8 @@ public final class Advice {
         List<Voter> voters = view.voters();
         PublicKey own = view.ownValidator().key();
         boolean isProducer = view.self().content().roles().contains(Role.PRODUCER);
-        // These run and wait for their operator, perhaps behind another peer.
-        List<PublicKey> beginners = view.attendance().beginners();
         List<PublicKey> lost = Voter.lost(voters).stream()
-                .filter(key -> !(isProducer && key.equals(own)) && !beginners.contains(key))
+                .filter(key -> !(isProducer && key.equals(own)))
                 .toList();
         List<PublicKey> hindered = voters.stream()
                 .filter(voter -> voter.isMissed() && !lost.contains(voter.key()))

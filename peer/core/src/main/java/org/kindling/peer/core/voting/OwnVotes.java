@@ -174,6 +174,11 @@ public final class OwnVotes {
         return isVoting() && history.isBeginner() && !clock.isDisputed();
     }
 
+    /** Whether the local key waits until it knows what it has signed. */
+    public boolean isWaiting() {
+        return isVoting() && isHistoryMissing();
+    }
+
     public boolean isClockComparedWithVoter() {
         return clock.isComparedWithVoter();
     }

@@ -16,6 +16,7 @@ import org.kindling.peer.boundary.LastSigned;
 import org.kindling.peer.boundary.LinkId;
 import org.kindling.peer.boundary.PeerView;
 import org.kindling.peer.boundary.Remedy;
+import org.kindling.peer.boundary.Voter;
 import org.kindling.peer.boundary.step.Event;
 import org.kindling.peer.boundary.storage.StoredState;
 import org.kindling.peer.core.PeerFixture;
@@ -171,6 +172,38 @@ final class FirstStartTest {
         copy.step(new Event.Instructed(new Instruction.ConfirmFirstStart()));
 
         assertThat(signedWithin(12, copy)).isNotEmpty();
+    }
+
+    @Test
+    void aValidatorThatWaitsBehindAnotherPeerIsNotLostUntilItsPathEnds() {
+        PeerFixture peer = copiedKeyOf(ofThree(Voting.Stall.WAIT));
+        LinkId link = peer.linked(7);
+
+        tell(peer, link, Map.of(beginner("second"), 1, ValidatorDistances.asWaiting(idOf("third")), 1));
+        signedWithin(4, peer);
+        assertThat(Voter.lost(peer.peer.view().voters())).isEmpty();
+
+        tell(peer, link, Map.of(beginner("second"), 1));
+        signedWithin(4, peer);
+        assertThat(Voter.lost(peer.peer.view().voters()))
+                .containsExactly(BlockFixture.key("third").publicKey());
+    }
+
+    @Test
+    void aKeyThatWaitsAndIsNoBeginnerSaysSo() {
+        PeerFixture copy = copiedKeyOf(spec(2));
+        LinkId other = copy.linked(2);
+        copy.step(new Event.Disconnected(linkedWithMoreBlocks(copy), "gone"));
+
+        for (int slot = 0; slot < 20; slot++) {
+            copy.pass(StakeChainFixture.SLOT_MILLIS);
+        }
+
+        assertThat(copy.sent(other, Message.Distances.class)
+                        .getLast()
+                        .distances()
+                        .toValidators())
+                .isEqualTo(Map.of(ValidatorDistances.asWaiting(idOf("node")), 0));
     }
 
     /** It is linked to the other one, which has no blocks either. */

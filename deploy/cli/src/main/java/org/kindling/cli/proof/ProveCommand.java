@@ -98,7 +98,7 @@ public final class ProveCommand implements Runnable {
         byte[] encoded = peer.query(client -> client.proof(PeerRoutes.PROOF
                 .at()
                 .with("transactions", ids.stream().map(Hash::hex).collect(Collectors.joining(",")))));
-        Hash fingerprint = checked(encoded, ids, known.status() == Confirmation.FINAL);
+        Hash fingerprint = checked(encoded, ids);
         NewFile.write(file, encoded, NewFile.PUBLIC);
         printer.result(new Result(file, encoded.length, id, fingerprint), file.toString());
         known.transaction()
@@ -141,28 +141,26 @@ public final class ProveCommand implements Runnable {
                 .isPresent();
     }
 
-    /**
-     * The fingerprint, if a reader will accept the proof.
-     *
-     * @param isFinal whether the peer calls the first of the transactions final
-     */
-    private static Hash checked(byte[] encoded, List<Hash> ids, boolean isFinal) {
+    /** A peer with a wrong clock learns from blocks what is final, and has no certificate for it. */
+    private CommandFailed unproven(Hash id) {
+        boolean isFinal =
+                peer.answer(PeerRoutes.TRANSACTION.at(id.hex())).value().status() == Confirmation.FINAL;
+        String message = isFinal
+                ? "the transaction is final, but this peer lacks the votes that prove it; repeat this, or ask another"
+                        + " peer; if the clock of this one is wrong, correct it and restart the peer"
+                : "the transaction is not final yet; wait for it with: kindling tx " + id.hex() + " --wait final";
+        return new CommandFailed(ExitCode.NOT_READY, message).because("not-final");
+    }
+
+    /** The fingerprint, if a reader will accept the proof. */
+    private Hash checked(byte[] encoded, List<Hash> ids) {
         try {
             LedgerProof proof = ProofCodec.decode(encoded);
-            if (isFinal && ids.size() == 1 && proof.transactions().isEmpty()) {
-                throw new CommandFailed(
-                                ExitCode.NOT_READY,
-                                "the transaction is final, but this peer lacks the votes that prove it; repeat this, or"
-                                        + " ask another peer; if the clock of this one is wrong, correct it and restart the peer")
-                        .because("not-final");
-            }
-            if (proof.transactions().size() < ids.size()) {
-                throw new CommandFailed(
-                                ExitCode.NOT_READY,
-                                "the transaction is not final yet; wait for it with: kindling tx "
-                                        + ids.get(proof.transactions().isEmpty() ? 0 : ids.size() - 1)
-                                                .hex() + " --wait final")
-                        .because("not-final");
+            for (Hash id : ids) {
+                if (proof.transactions().stream()
+                        .noneMatch(shown -> shown.body().id().equals(id))) {
+                    throw unproven(id);
+                }
             }
             Charter charter = proof.charter().orElseThrow(() -> new ProofRefused(ProofRefused.Reason.INCOMPLETE));
             if (charter.rules().membership().isPrivate()

@@ -101,7 +101,8 @@ final class NetworkGoOnCommand implements Runnable {
     @Option(
             names = "--save",
             paramLabel = "FILE",
-            description = "Write the statement for the next arbiter to this new file (default: stdout).")
+            description =
+                    "New file for the statement if it needs another arbiter (default: stdout); a complete one is submitted.")
     private @Nullable Path save;
 
     @Option(

@@ -335,9 +335,15 @@ public record StuckNetwork(
                     "without these validators none would be left to make blocks; start one of them, or continue in a new network: kindling network fork");
         }
         if (!Voter.suffice(validators.stream().map(Validator::voter).toList(), absent)) {
-            throw refused("even without these validators no block would become final: " + percent(voting, left)
-                    + " of the remaining stake votes, and more than two thirds are needed; name all lost validators,"
-                    + " or create a new statement without --exclude, which lists all silent ones");
+            boolean isOneHindered = validators.stream()
+                    .map(Validator::voter)
+                    .anyMatch(voter -> voter.isMissed() && voter.sign().runs() && !absent.contains(voter.key()));
+            throw refused(
+                    "even without these validators no block would become final: " + percent(voting, left)
+                            + " of the remaining stake votes, and more than two thirds are needed; "
+                            + (isOneHindered
+                                    ? "first run 'kindling doctor' at the validators that run but do not vote, which 'kindling status' names"
+                                    : "name all lost validators, or create a new statement without --exclude, which lists all silent ones"));
         }
     }
 

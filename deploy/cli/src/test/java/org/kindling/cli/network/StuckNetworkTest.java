@@ -167,6 +167,21 @@ final class StuckNetworkTest {
     }
 
     @Test
+    void nobodyIsLedToExcludeAValidatorThatRunsAndIsNeeded() {
+        StuckNetwork network = new StuckNetwork(
+                STUCK.where(),
+                STUCK.operators(),
+                Stream.concat(
+                                withOther(Voter.Part.PRESENT, Voter.Sign.LINKED).validators().stream(),
+                                Stream.of(STUCK.validators().get(2)))
+                        .toList(),
+                false);
+        RecoveryStatement statement = new RecoveryStatement(network.without(List.of(validator(3))), List.of());
+
+        assertRefused("first run 'kindling doctor'", () -> network.requireObserved(statement, List.of()));
+    }
+
+    @Test
     void aValidatorThatIsLinkedOrVotesElsewhereIsNotLost() {
         for (Voter.Sign sign : List.of(Voter.Sign.LINKED, Voter.Sign.VOTES_ELSEWHERE)) {
             assertRefused("--force", () -> withOther(Voter.Part.PRESENT, sign).requireNoneRuns(List.of(validator(2))));

@@ -91,6 +91,7 @@ public final class ValidatorPaths {
             boolean isInStep = isOnlyOwnClockOff || !outOfStep.contains(link.getKey());
             ValidatorDistances distances = told.get(link.getKey());
             if (distances != null && !isInStep) {
+                mergeWaiting(validators, distances, nearest);
                 continue;
             }
             if (distances != null) {
@@ -121,6 +122,16 @@ public final class ValidatorPaths {
         }
     }
 
+    /** A key that waits is not lost behind a wrong clock, but it is no company for a beginner there. */
+    private static void mergeWaiting(Set<Long> validators, ValidatorDistances told, Map<Long, Integer> nearest) {
+        for (long id : validators) {
+            Stream.of(ValidatorDistances.asBeginner(id), ValidatorDistances.asWaiting(id))
+                    .filter(told.toValidators()::containsKey)
+                    .map(told.toValidators()::get)
+                    .forEach(links -> nearest.merge(ValidatorDistances.asWaiting(id), links + 1, Math::min));
+        }
+    }
+
     /** Whether links with agreeing clocks lead to a validator, or peers of earlier releases may hide such a path. */
     boolean mayReachAny() {
         return !isOn || reachesAny || !isComplete();
@@ -138,7 +149,7 @@ public final class ValidatorPaths {
         return reaches(ValidatorDistances.asBeginner(ValidatorDistances.idOf(validator)));
     }
 
-    /** The same for any key that waits until it knows what it has signed. */
+    /** Whether any links lead to this validator, and its key waits until it knows what it has signed. */
     boolean reachesWaiting(PublicKey validator) {
         return reachesBeginner(validator) || reaches(ValidatorDistances.asWaiting(ValidatorDistances.idOf(validator)));
     }

@@ -190,6 +190,21 @@ final class FirstStartTest {
     }
 
     @Test
+    void keysThatWaitBehindAWrongClockAreNeitherLostNorCompany() {
+        PeerFixture copy = copiedKeyOf(ofThree(Voting.Stall.WAIT));
+        tell(copy, copy.linked(6), Map.of());
+        copy.theirsAheadMillis = -60_000;
+        LinkId outOfStep = copy.linked(7);
+
+        tell(copy, outOfStep, Map.of(beginner("second"), 0, ValidatorDistances.asWaiting(idOf("third")), 1));
+
+        assertThat(signedWithin(4, copy)).isEmpty();
+        assertThat(Voter.lost(copy.peer.view().voters())).isEmpty();
+        assertThat(copy.peer.view().attendance().beginners())
+                .doesNotContain(BlockFixture.key("second").publicKey());
+    }
+
+    @Test
     void aKeyThatWaitsAndIsNoBeginnerSaysSo() {
         PeerFixture copy = copiedKeyOf(spec(2));
         LinkId other = copy.linked(2);

@@ -362,7 +362,7 @@ public interface PeerView {
         return new Exit(Exit.Stage.STAYS, Amount.ZERO, 0);
     }
 
-    /** Whether the key of this peer has ever been a validator's, earlier runs included. */
+    /** Whether the key of this peer has ever been a validator's, as far as its ledger has come. */
     default boolean hasBeenValidator() {
         return false;
     }

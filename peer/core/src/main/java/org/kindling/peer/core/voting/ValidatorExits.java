@@ -8,6 +8,7 @@ import org.kindling.peer.core.consensus.finality.BranchFinality;
 import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.ledger.Amount;
 import org.kindling.protocol.ledger.NetworkSpec;
+import org.kindling.protocol.ledger.Slot;
 
 /**
  * Progress of validators that have withdrawn their stake.
@@ -27,6 +28,7 @@ public final class ValidatorExits {
     private final Finality finality;
     private final NetworkSpec spec;
     private final PublicKey own;
+    private final Slot signedSource;
     private boolean hasBeenValidator;
 
     /** @param signed what the local key has signed in earlier runs */
@@ -35,6 +37,7 @@ public final class ValidatorExits {
         this.finality = finality;
         this.spec = setup.spec();
         this.own = setup.validator().publicKey();
+        this.signedSource = signed.source();
         this.hasBeenValidator = !signed.equals(LastSigned.NOTHING);
     }
 
@@ -43,8 +46,11 @@ public final class ValidatorExits {
         hasBeenValidator = hasBeenValidator || chain.votesInBlocks().mayVote(own);
     }
 
+    /** A ledger that is older than the votes of the local key may lack its stake, which would look like an exit. */
     public boolean hasBeenValidator() {
-        return hasBeenValidator;
+        return hasBeenValidator
+                && (stage(chain.votesInBlocks(), own) != Exit.Stage.DONE
+                        || !signedSource.isAfter(finality.lastFinal().slot()));
     }
 
     public Exit of(PublicKey validator) {

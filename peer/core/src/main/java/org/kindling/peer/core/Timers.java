@@ -91,11 +91,7 @@ final class Timers {
                 Timer.withoutDeadline(handlers.damagedBlocks::request).onlyWhile(isWritable),
                 Timer.of(handlers.production::wake, handlers.production::nextDeadline),
                 Timer.of(
-                        now -> handlers.watch.wake(
-                                now,
-                                handlers.production::canVote,
-                                handlers.ownVotes.isBeginner(),
-                                handlers.ownVotes.isWaiting()),
+                        now -> handlers.watch.wake(now, handlers.production::canVote, handlers.ownVotes::toldWait),
                         handlers.watch::nextDeadline),
                 new Timer(this::exchangeFiles, handlers.files::nextDeadlineMillis));
     }

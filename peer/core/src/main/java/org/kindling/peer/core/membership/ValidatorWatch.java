@@ -8,11 +8,14 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.LongPredicate;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.kindling.peer.boundary.Attendance;
 import org.kindling.peer.boundary.step.PeerSetup;
 import org.kindling.peer.core.chain.Chain;
 import org.kindling.peer.core.voting.Finality;
+import org.kindling.peer.core.voting.OwnVotes.Wait;
 import org.kindling.peer.core.voting.VoteParticipation;
 import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.ledger.Electorate;
@@ -100,34 +103,33 @@ public final class ValidatorWatch {
         return paths.hasNews() ? checkedMillis + NEWS_MILLIS : Long.MAX_VALUE;
     }
 
-    /**
-     * @param canVote whether the own key could vote at a time
-     * @param isBeginner whether it waits for others to begin with
-     * @param isWaiting whether it waits until it knows what it has signed
-     */
-    public void wake(long nowMillis, LongPredicate canVote, boolean isBeginner, boolean isWaiting) {
+    /** @param canVote whether the own key could vote at a time */
+    public void wake(long nowMillis, LongPredicate canVote, Supplier<Wait> ownWait) {
         if (!spec.voting().isOn() || nowMillis < Math.min(nextDeadline(), checkedMillis + CHECK_MILLIS)) {
             return;
         }
         checkedMillis = nowMillis;
         // A link that only claims more blocks delays the start, but does not hinder a validator that runs.
         isOwnAble = canVote.test(nowMillis) && (isOwnAble || !ledger.isBehind());
-        followVoters(nowMillis);
-        paths.update(sought, ownId(isBeginner, isWaiting), nowMillis);
+        Wait wait = ownWait.get();
+        followVoters(wait, nowMillis);
+        paths.update(sought, ownId(wait), nowMillis);
         validators.forEach((key, signs) -> observe(key, signs, nowMillis));
     }
 
-    private Optional<Long> ownId(boolean isBeginner, boolean isWaiting) {
+    private Optional<Long> ownId(Wait wait) {
         long id = ValidatorDistances.idOf(self);
-        if (isOwnAble) {
+        if (isOwnAble && wait != Wait.BLOCKS) {
             return Optional.of(id);
         }
-        return isBeginner
-                ? Optional.of(ValidatorDistances.asBeginner(id))
-                : Optional.of(ValidatorDistances.asWaiting(id)).filter(any -> isWaiting);
+        return switch (wait) {
+            case NOTHING -> Optional.empty();
+            case COMPANY -> Optional.of(ValidatorDistances.asBeginner(id));
+            case HISTORY, BLOCKS -> Optional.of(ValidatorDistances.asWaiting(id));
+        };
     }
 
-    private void followVoters(long nowMillis) {
+    private void followVoters(Wait wait, long nowMillis) {
         Electorate voters = chain.votesInBlocks().voters();
         Map<PublicKey, Signs> present = new LinkedHashMap<>();
         voters.keys().stream()
@@ -136,9 +138,9 @@ public final class ValidatorWatch {
                 .forEachOrdered(key -> present.put(
                         key, Objects.requireNonNullElseGet(validators.get(key), () -> new Signs(key, nowMillis))));
         validators = present;
-        sought = present.values().stream()
+        sought = Stream.concat(Stream.of(self).filter(any -> wait == Wait.BLOCKS), present.keySet().stream())
                 .limit(ValidatorDistances.VALIDATORS_MAX)
-                .map(signs -> signs.id)
+                .map(ValidatorDistances::idOf)
                 .collect(Collectors.toCollection(LinkedHashSet::new));
     }
 

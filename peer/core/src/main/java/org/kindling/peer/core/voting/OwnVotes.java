@@ -63,6 +63,17 @@ public final class OwnVotes {
     /** What the disk knows as signed. */
     private LastSigned written;
 
+    /** What keeps the local key from voting, as far as other peers are told. */
+    public enum Wait {
+        NOTHING,
+        /** Enough others to begin with, because it looks unused. */
+        COMPANY,
+        /** Knowledge of what it has signed. */
+        HISTORY,
+        /** Blocks that may make it a validator, and that its clock is too far behind to accept. */
+        BLOCKS
+    }
+
     /** @param signed what the local key has signed in earlier runs */
     public OwnVotes(
             PeerSetup setup,
@@ -169,14 +180,17 @@ public final class OwnVotes {
                 && clock.isTrusted(nowMillis);
     }
 
-    /** Whether the local key looks unused, and would begin together with enough others. */
-    public boolean isBeginner() {
-        return isVoting() && history.isBeginner() && !clock.isDisputed();
-    }
-
-    /** Whether the local key waits until it knows what it has signed. */
-    public boolean isWaiting() {
-        return isVoting() && isHistoryMissing();
+    public Wait toldWait() {
+        if (!isVoting()) {
+            return Wait.NOTHING;
+        }
+        if (clock.mayHideAppointment()) {
+            return Wait.BLOCKS;
+        }
+        if (history.isBeginner() && !clock.isDisputed()) {
+            return Wait.COMPANY;
+        }
+        return isHistoryMissing() ? Wait.HISTORY : Wait.NOTHING;
     }
 
     public boolean isClockComparedWithVoter() {

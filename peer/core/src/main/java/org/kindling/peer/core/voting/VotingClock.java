@@ -132,6 +132,11 @@ public final class VotingClock {
         return clock.behindMillis() > isolatedWaitMillis && !isSupermajorityAlone();
     }
 
+    /** Whether the key is no voter here, but may be one in blocks that are still in the future for the local clock. */
+    boolean mayHideAppointment() {
+        return !isVoter(validator) && isBehind();
+    }
+
     long behindMillis() {
         return clock.behindMillis();
     }

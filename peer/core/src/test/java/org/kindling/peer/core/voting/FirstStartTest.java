@@ -25,6 +25,7 @@ import org.kindling.peer.core.chain.StakeChainFixture;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.ledger.Height;
 import org.kindling.protocol.ledger.NetworkSpec;
+import org.kindling.protocol.ledger.Slot;
 import org.kindling.protocol.ledger.Voting;
 import org.kindling.protocol.message.ChainTip;
 import org.kindling.protocol.message.Message;
@@ -219,6 +220,45 @@ final class FirstStartTest {
                         .distances()
                         .toValidators())
                 .isEqualTo(Map.of(ValidatorDistances.asWaiting(idOf("node")), 0));
+    }
+
+    @Test
+    void aKeyWhoseClockMayHideItsStakeSaysThatItWaits() {
+        assertThat(toldByOutsider(3_600_000)).containsExactly(Map.of(ValidatorDistances.asWaiting(idOf("node")), 0));
+        assertThat(toldByOutsider(0)).isEmpty();
+    }
+
+    private static List<Map<Long, Integer>> toldByOutsider(long behindMillis) {
+        PeerFixture copy = copiedKeyOf(ofOthers());
+        copy.theirsAheadMillis = behindMillis;
+        LinkId link = copy.linked(2);
+        for (int slot = 0; slot < 4; slot++) {
+            copy.pass(StakeChainFixture.SLOT_MILLIS);
+        }
+        return copy.sent(link, Message.Distances.class).stream()
+                .map(told -> told.distances().toValidators())
+                .filter(told -> !told.isEmpty())
+                .distinct()
+                .toList();
+    }
+
+    @Test
+    void aLedgerThatIsOlderThanTheVotesOfItsKeyShowsNoExit() {
+        assertThat(hasLeftAfterVoteFrom(Slot.of(8))).isFalse();
+        assertThat(hasLeftAfterVoteFrom(Slot.GENESIS)).isTrue();
+    }
+
+    private static boolean hasLeftAfterVoteFrom(Slot source) {
+        LastSigned signed = new LastSigned(source, source.plus(4), false);
+        StoredState emptied = StoredState.nothing().with(signed, StoredState.Signatures.ON_DISK);
+        PeerView view = running(new PeerFixture(ofOthers(), emptied, id -> Optional.empty()))
+                .peer
+                .view();
+        return view.hasBeenValidator() && view.exit(view.ownValidator().key()).stage() == PeerView.Exit.Stage.DONE;
+    }
+
+    private static NetworkSpec ofOthers() {
+        return StakeChainFixture.spec(Voting.Stall.WAIT, List.of(BlockFixture.key("second")));
     }
 
     /** It is linked to the other one, which has no blocks either. */

@@ -102,7 +102,7 @@ final class NetworkGoOnCommand implements Runnable {
             names = "--save",
             paramLabel = "FILE",
             description =
-                    "New file for the statement if it needs another arbiter (default: stdout); a complete one is submitted.")
+                    "New file for the statement; without it, one for the next arbiter goes to stdout. A complete one is submitted either way.")
     private @Nullable Path save;
 
     @Option(

@@ -142,13 +142,13 @@ public final class ProveCommand implements Runnable {
     }
 
     /** A peer with a wrong clock learns from blocks what is final, and has no certificate for it. */
-    private CommandFailed unproven(Hash id) {
+    private CommandFailed unproven(Hash id, String what) {
         boolean isFinal =
                 peer.answer(PeerRoutes.TRANSACTION.at(id.hex())).value().status() == Confirmation.FINAL;
         String message = isFinal
-                ? "the transaction is final, but this peer lacks the votes that prove it; repeat this, or ask another"
+                ? what + " is final, but this peer lacks the votes that prove it; repeat this, or ask another"
                         + " peer; if the clock of this one is wrong, correct it and restart the peer"
-                : "the transaction is not final yet; wait for it with: kindling tx " + id.hex() + " --wait final";
+                : what + " is not final yet; wait for it with: kindling tx " + id.hex() + " --wait final";
         return new CommandFailed(ExitCode.NOT_READY, message).because("not-final");
     }
 
@@ -159,7 +159,9 @@ public final class ProveCommand implements Runnable {
             for (Hash id : ids) {
                 if (proof.transactions().stream()
                         .noneMatch(shown -> shown.body().id().equals(id))) {
-                    throw unproven(id);
+                    throw unproven(
+                            id,
+                            id.equals(ids.getFirst()) ? "the transaction" : "the transaction that names the sender");
                 }
             }
             Charter charter = proof.charter().orElseThrow(() -> new ProofRefused(ProofRefused.Reason.INCOMPLETE));

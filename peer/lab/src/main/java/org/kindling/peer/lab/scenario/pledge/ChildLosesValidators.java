@@ -95,6 +95,7 @@ public final class ChildLosesValidators extends Scenario {
             choose(pledge);
             end(pledge, old);
             await(() -> parent.side(pledge).stage() == Partnership.Stage.ENDED, "the pledge does not become empty");
+            await(parent::rests, "the last exit does not become final");
             due.forEach((payee, units) -> run.expect(
                     parent.view().account(payee).balance().units() == units,
                     payee + " is not repaid its last final balance"));

@@ -215,13 +215,22 @@ public final class Gossip {
         });
     }
 
-    /** Sends own transactions, which are on disk, to every link. */
+    /** Sends own transactions, which are on disk, to every link; of a large claim only the id. */
     public void publish(List<Transaction> own, long nowMillis, Outbox out) {
         own.forEach(transaction -> {
             markKnown(transaction.id());
             remember(transaction.id());
         });
-        mesh.all().forEach(gossipLink -> push(own, gossipLink, nowMillis, out));
+        List<Transaction> pushed =
+                own.stream().filter(any -> !isLargeClaim(any)).toList();
+        mesh.all().forEach(gossipLink -> push(pushed, gossipLink, nowMillis, out));
+        announceAgain(
+                own.stream().filter(this::isLargeClaim).map(Transaction::id).toList(), out);
+    }
+
+    /** Rationale: several peers make the same claim at the same moment, so a link often has it already. */
+    private boolean isLargeClaim(Transaction transaction) {
+        return transaction.body().payload().isFree() && isLarge(transaction);
     }
 
     /** Announces waiting transactions to every link again, at most {@link #ANNOUNCED_MAX}. */

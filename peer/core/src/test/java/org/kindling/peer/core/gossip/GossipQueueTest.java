@@ -18,8 +18,13 @@ import org.kindling.peer.boundary.LinkId;
 import org.kindling.peer.boundary.step.Action;
 import org.kindling.peer.boundary.step.Outbox;
 import org.kindling.peer.core.chain.BlockFixture;
+import org.kindling.protocol.Bytes;
 import org.kindling.protocol.crypto.Hash;
+import org.kindling.protocol.ledger.Amount;
 import org.kindling.protocol.ledger.Checkpoint;
+import org.kindling.protocol.ledger.Payload;
+import org.kindling.protocol.ledger.Pledge;
+import org.kindling.protocol.ledger.PledgeAct;
 import org.kindling.protocol.ledger.Slot;
 import org.kindling.protocol.ledger.Transaction;
 import org.kindling.protocol.ledger.Vote;
@@ -96,6 +101,29 @@ final class GossipQueueTest {
         assertThat(gossip.isBusy(SLOW)).isTrue();
         assertThat(gossip.unsentBytes()).isZero();
         assertThat(gossip.unsentMillis(NOW + 10_000)).isZero();
+    }
+
+    @Test
+    void aLargeClaimIsOnlyAnnouncedBecauseOtherPeersMakeItToo() {
+        gossip.established(FAST, List.of(), NOW, out);
+        out.drain();
+        Transaction small = claim(0);
+        Transaction large = claim(2_000);
+
+        gossip.publish(List.of(small, large), NOW, out);
+
+        assertThat(out.drain().stream().map(action -> ((Action.Send) action).message()))
+                .containsExactly(new Message.Transactions(List.of(small)), new Message.IHave(List.of(large.id())));
+    }
+
+    private static Transaction claim(int evidenceBytes) {
+        PledgeAct.Choice owner =
+                new PledgeAct.Choice(BlockFixture.BOB.publicKey(), BlockFixture.address(BlockFixture.BOB), List.of());
+        PledgeAct exit = new PledgeAct.Exit(
+                new Pledge(Hash.ZERO),
+                List.of(new PledgeAct.Balance(owner, Amount.of(1))),
+                Bytes.wrap(new byte[evidenceBytes]));
+        return BlockFixture.order(exit.pledge().collector(), 0, 0, Payload.Pledging.free(exit));
     }
 
     @Test

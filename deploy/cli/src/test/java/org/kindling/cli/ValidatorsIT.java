@@ -55,6 +55,13 @@ final class ValidatorsIT {
             network.peer(1).kill();
 
             network.peer(2).awaitNewFinalBlock();
+            network.peer(2).stop();
+            network.peer(1).start(network.entrance());
+            assertThat(network.peer(1).status().has("exit"))
+                    .as("alone, it cannot know whether it has a stake again")
+                    .isFalse();
+            network.peer(2).start(network.entrance());
+            network.peer(1).await("it has compared its ledger", status -> status.has("exit"));
         }
     }
 

@@ -30,8 +30,14 @@ public final class ExitAnswers {
                         .isEmpty();
         boolean isMisleading = own.stage() == PeerView.Exit.Stage.DONE
                 && (isOtherKeyNeeded
+                        || mayLackBlocks(view)
                         || view.memberKey(view.ownValidator().key()).isAwaited());
         return view.hasBeenValidator() && !isMisleading ? of(view, own) : Optional.empty();
+    }
+
+    /** Rationale: later blocks can make the key a validator again, for example after a backup was restored. */
+    private static boolean mayLackBlocks(PeerView view) {
+        return !isShutOut(view) && (view.links().isEmpty() || !view.sync().isCaughtUp());
     }
 
     /** Whether members have said that the ledger no longer counts this peer; its own ledger never gets that far. */

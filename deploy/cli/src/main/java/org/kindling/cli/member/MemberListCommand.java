@@ -107,7 +107,7 @@ final class MemberListCommand implements Runnable {
                         people.isTreasury(member) && People.name(member).isEmpty())
                 .findFirst()
                 .ifPresent(treasury -> printer.message(
-                        "the treasury has no name, so wallets do not offer it; under version 2 of the rules: kindling member rename "
+                        "the treasury has no name, so wallets do not offer it; from version 2 of the rules on: kindling member rename "
                                 + roster.shortKey(treasury.key()) + " " + people.network() + " --admin-key FILE"
                                 + peer.directory()
                                         .map(data -> " --data " + ShellWord.of(data))

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -62,6 +64,43 @@ final class ValidatorsIT {
                     .isFalse();
             network.peer(2).start(network.entrance());
             network.peer(1).await("it has compared its ledger", status -> status.has("exit"));
+        }
+    }
+
+    /** In both situations, blocks that it cannot get may have given it a stake again. */
+    @Test
+    void formerValidatorIsNotToldToStopBesideAnOutdatedPeerOrWithASlowClock() throws Exception {
+        try (TestNetwork network = Networks.validatorsInJvm(2, directoryPath, "--slot 500ms")) {
+            TestPeer former = network.peer(1);
+            TestPeer validator = network.peer(2);
+            TestPeer follower = network.peer(3).start(network.entrance());
+            former.awaitNewFinalBlock();
+            former.run("wallet unstake ~/village/validator-1.wallet all --wait final")
+                    .ok();
+            former.await("it may stop", status -> status.has("exit"));
+            former.stop();
+            Instant left = Instant.now();
+            follower.awaitNewFinalBlock();
+            validator.stop();
+
+            former.start(network.entrance());
+            former.await("it misses the validator", status -> {
+                assertThat(status.has("exit")).as("beside an outdated peer").isFalse();
+                return status.path("links").asInt() > 0
+                        && !status.at("/finality/margin/missing").isEmpty();
+            });
+            validator.start(network.entrance());
+            former.await("it has reached the validator", status -> status.has("exit"));
+            former.stop();
+            follower.stop();
+
+            former.launch(ShiftedClock.ahead(Duration.between(Instant.now(), left)), "")
+                    .ready();
+            former.await("it sees the validator, but takes none of its new blocks", status -> {
+                assertThat(status.has("exit")).as("with a slow clock").isFalse();
+                return status.at("/finality/margin/running").asInt() == 1
+                        && status.at("/sync/caughtUp").asBoolean();
+            });
         }
     }
 

@@ -367,6 +367,11 @@ public interface PeerView {
         return false;
     }
 
+    /** Whether its key is no validator here, but may be one in blocks that its clock is too far behind to accept. */
+    default boolean mayClockHideAppointment() {
+        return false;
+    }
+
     /**
      * Progress of a validator that leaves. It must vote until {@link Stage#DONE}, or the remaining votes may not
      * suffice for finality.

@@ -369,6 +369,11 @@ final class CurrentPeerView implements PeerView {
     }
 
     @Override
+    public boolean mayClockHideAppointment() {
+        return ownVotes.toldWait() == OwnVotes.Wait.BLOCKS;
+    }
+
+    @Override
     public double backing(Hash block) {
         return participation.backing(block);
     }

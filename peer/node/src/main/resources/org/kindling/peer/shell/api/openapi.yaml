@@ -1506,7 +1506,7 @@ components:
       additionalProperties: false
     Exit:
       type: object
-      description: "progress of a validator that has taken back its stake; absent while it has a stake, and in the status of a peer that never was a validator"
+      description: "progress of a validator that has taken back its stake; absent while it has a stake, and in the status of a peer that never was a validator or may lack later blocks"
       required: [state, words]
       properties:
         state: {type: string, enum: [needed, last, done], description: "needed: finality still depends on its votes, so its peer must stay online; last: no other validator has a stake; done: its peer may stop"}

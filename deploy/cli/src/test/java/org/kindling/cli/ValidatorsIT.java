@@ -67,41 +67,46 @@ final class ValidatorsIT {
         }
     }
 
-    /** In both situations, blocks that it cannot get may have given it a stake again. */
+    /** In both situations, blocks that it cannot get may have appointed it again. */
     @Test
     void formerValidatorIsNotToldToStopBesideAnOutdatedPeerOrWithASlowClock() throws Exception {
-        try (TestNetwork network = Networks.validatorsInJvm(2, directoryPath, "--slot 500ms")) {
-            TestPeer former = network.peer(1);
-            TestPeer validator = network.peer(2);
-            TestPeer follower = network.peer(3).start(network.entrance());
+        try (TestNetwork club = Networks.withOneValidator(directoryPath, "--profile private")) {
+            TestPeer former = club.join("ben", "validator");
+            TestPeer follower = club.join("cleo");
+            former.await(
+                    "it votes, and has both links",
+                    status -> status.at("/validator/share").asDouble() > 0
+                            && status.path("links").asInt() == 2);
             former.awaitNewFinalBlock();
-            former.run("wallet unstake ~/village/validator-1.wallet all --wait final")
-                    .ok();
-            former.await("it may stop", status -> status.has("exit"));
+            club.me().admin("member promote ben --role member --wait final").ok();
+            former.await("it may stop", ValidatorsIT::mayStop);
             former.stop();
             Instant left = Instant.now();
-            follower.awaitNewFinalBlock();
-            validator.stop();
+            club.me().stop();
 
-            former.start(network.entrance());
+            former.start();
             former.await("it misses the validator", status -> {
-                assertThat(status.has("exit")).as("beside an outdated peer").isFalse();
+                assertThat(mayStop(status)).as("beside an outdated peer").isFalse();
                 return status.path("links").asInt() > 0
                         && !status.at("/finality/margin/missing").isEmpty();
             });
-            validator.start(network.entrance());
-            former.await("it has reached the validator", status -> status.has("exit"));
+            club.startFounder();
+            former.await("it has reached the validator", ValidatorsIT::mayStop);
             former.stop();
             follower.stop();
 
             former.launch(ShiftedClock.ahead(Duration.between(Instant.now(), left)), "")
                     .ready();
             former.await("it sees the validator, but takes none of its new blocks", status -> {
-                assertThat(status.has("exit")).as("with a slow clock").isFalse();
+                assertThat(mayStop(status)).as("with a slow clock").isFalse();
                 return status.at("/finality/margin/running").asInt() == 1
                         && status.at("/sync/caughtUp").asBoolean();
             });
         }
+    }
+
+    private static boolean mayStop(JsonNode status) {
+        return status.at("/exit/state").asText().equals("done");
     }
 
     /** Long slots, because a copy that has no link within two slots cannot detect the original. */

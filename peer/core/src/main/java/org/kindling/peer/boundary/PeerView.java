@@ -367,9 +367,12 @@ public interface PeerView {
         return false;
     }
 
-    /** Whether its key is no validator here, but may be one in blocks that its clock is too far behind to accept. */
-    default boolean mayClockHideAppointment() {
-        return false;
+    /**
+     * Stricter than {@link Sync#isCaughtUp}, which also holds if all links are as outdated as this peer, or if its
+     * clock is too far behind to accept their blocks.
+     */
+    default boolean isKnownUpToDate() {
+        return sync().isCaughtUp();
     }
 
     /**

@@ -46,6 +46,7 @@ import org.kindling.peer.core.voting.Finality;
 import org.kindling.peer.core.voting.OwnVotes;
 import org.kindling.peer.core.voting.ValidatorExits;
 import org.kindling.peer.core.voting.VoteParticipation;
+import org.kindling.peer.core.voting.VotingClock;
 import org.kindling.protocol.Fault;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.crypto.PublicKey;
@@ -369,8 +370,10 @@ final class CurrentPeerView implements PeerView {
     }
 
     @Override
-    public boolean mayClockHideAppointment() {
-        return ownVotes.toldWait() == OwnVotes.Wait.BLOCKS;
+    public boolean isKnownUpToDate() {
+        return sync().isCaughtUp()
+                && components.clock.behindMillis() <= VotingClock.toleranceMillis(spec())
+                && watch.reachesSupermajority(now.getAsLong());
     }
 
     @Override

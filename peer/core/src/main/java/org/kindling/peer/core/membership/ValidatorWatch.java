@@ -8,6 +8,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.LongPredicate;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -206,6 +207,17 @@ public final class ValidatorWatch {
                 isSettled,
                 /* isOwnHindered= */ voters.contains(self) && !isOwnAble,
                 states.keySet().stream().filter(paths::reachesBeginner).toList());
+    }
+
+    /** Whether enough validators for finality have given a sign of life since the start, and are not missing. */
+    public boolean reachesSupermajority(long nowMillis) {
+        Predicate<PublicKey> isUnheard = key -> {
+            Signs signs = validators.get(key);
+            return signs == null
+                    || signs.runsUntilMillis == 0
+                    || state(key, signs, nowMillis) == Attendance.State.MISSING;
+        };
+        return Attendance.tolerance(chain.votesInBlocks().voters(), isUnheard) >= 0;
     }
 
     private Attendance.State state(PublicKey key, Signs signs, long nowMillis) {

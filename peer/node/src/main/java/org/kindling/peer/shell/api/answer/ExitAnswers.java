@@ -2,7 +2,6 @@ package org.kindling.peer.shell.api.answer;
 
 import java.util.Optional;
 import org.kindling.api.ledger.ValidatorExit;
-import org.kindling.peer.boundary.Attendance;
 import org.kindling.peer.boundary.PeerView;
 import org.kindling.peer.shell.AbsentKey;
 import org.kindling.protocol.Fault;
@@ -38,18 +37,7 @@ public final class ExitAnswers {
 
     /** Rationale: later blocks can make the key a validator again, for example after a backup was restored. */
     private static boolean mayLackBlocks(PeerView view) {
-        return !isShutOut(view)
-                && (view.links().isEmpty()
-                        || !view.sync().isCaughtUp()
-                        || view.mayClockHideAppointment()
-                        || !reachesValidators(view.attendance()));
-    }
-
-    /** Rationale: a link can be as outdated as this peer, but no block became final without these validators. */
-    private static boolean reachesValidators(Attendance attendance) {
-        return attendance.mayFail() >= 0
-                && (attendance.isSettled()
-                        || attendance.all(Attendance.State.UNKNOWN).isEmpty());
+        return !isShutOut(view) && (view.links().isEmpty() || !view.isKnownUpToDate());
     }
 
     /** Whether members have said that the ledger no longer counts this peer; its own ledger never gets that far. */

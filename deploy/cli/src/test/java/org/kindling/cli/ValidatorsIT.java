@@ -3,6 +3,7 @@ package org.kindling.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -71,29 +72,23 @@ final class ValidatorsIT {
     @Test
     void formerValidatorIsNotToldToStopBesideAnOutdatedPeerOrWithASlowClock() throws Exception {
         try (TestNetwork club = Networks.withOneValidator(directoryPath, "--profile private")) {
-            TestPeer former = club.join("ben", "validator");
-            TestPeer follower = club.join("cleo");
-            former.await(
-                    "it votes, and has both links",
-                    status -> status.at("/validator/share").asDouble() > 0
-                            && status.path("links").asInt() == 2);
-            former.awaitNewFinalBlock();
+            TestPeer former = joinedValidator(club);
             club.me().admin("member promote ben --role member --wait final").ok();
             former.await("it may stop", ValidatorsIT::mayStop);
             former.stop();
             Instant left = Instant.now();
             club.me().stop();
+            club.peer("cleo").await("it has lost the validator", ValidatorsIT::missesAValidator);
 
             former.start();
             former.await("it misses the validator", status -> {
                 assertThat(mayStop(status)).as("beside an outdated peer").isFalse();
-                return status.path("links").asInt() > 0
-                        && !status.at("/finality/margin/missing").isEmpty();
+                return status.path("links").asInt() > 0 && missesAValidator(status);
             });
             club.startFounder();
             former.await("it has reached the validator", ValidatorsIT::mayStop);
             former.stop();
-            follower.stop();
+            club.peer("cleo").stop();
 
             former.launch(ShiftedClock.ahead(Duration.between(Instant.now(), left)), "")
                     .ready();
@@ -103,6 +98,39 @@ final class ValidatorsIT {
                         && status.at("/sync/caughtUp").asBoolean();
             });
         }
+    }
+
+    /** The member that refuses it may have missed its readmission. */
+    @Test
+    void removedValidatorIsNotToldToStopOnTheWordOfAFollower() throws Exception {
+        try (TestNetwork club = Networks.withOneValidator(directoryPath, "--profile private")) {
+            TestPeer former = joinedValidator(club);
+            club.me().admin("member revoke ben --wait final").ok();
+            former.await("it may stop", ValidatorsIT::mayStop);
+            former.stop();
+            club.me().stop();
+
+            former.start();
+
+            former.await("it is refused", status -> status.path("membership").has("refusal"));
+            assertThat(mayStop(former.status())).isFalse();
+        }
+    }
+
+    /** The second validator {@code ben}, linked to the founder and to the follower {@code cleo}. */
+    private static TestPeer joinedValidator(TestNetwork club) throws IOException {
+        TestPeer ben = club.join("ben", "validator");
+        club.join("cleo");
+        ben.await(
+                "it votes, and has both links",
+                status -> status.at("/validator/share").asDouble() > 0
+                        && status.path("links").asInt() == 2);
+        ben.awaitNewFinalBlock();
+        return ben;
+    }
+
+    private static boolean missesAValidator(JsonNode status) {
+        return !status.at("/finality/margin/missing").isEmpty();
     }
 
     private static boolean mayStop(JsonNode status) {

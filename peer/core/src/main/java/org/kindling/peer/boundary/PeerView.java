@@ -367,12 +367,14 @@ public interface PeerView {
         return false;
     }
 
-    /**
-     * Stricter than {@link Sync#isCaughtUp}, which also holds if all links are as outdated as this peer, or if its
-     * clock is too far behind to accept their blocks.
-     */
-    default boolean isKnownUpToDate() {
-        return sync().isCaughtUp();
+    /** Whether enough validators for finality have given a sign of life since this peer started. */
+    default boolean hasHeardValidators() {
+        return false;
+    }
+
+    /** Whether its clock is so far behind those of its links that it may refuse their blocks, and look caught up. */
+    default boolean isClockBehind() {
+        return false;
     }
 
     /**

@@ -370,10 +370,13 @@ final class CurrentPeerView implements PeerView {
     }
 
     @Override
-    public boolean isKnownUpToDate() {
-        return sync().isCaughtUp()
-                && components.clock.behindMillis() <= VotingClock.toleranceMillis(spec())
-                && watch.reachesSupermajority(now.getAsLong());
+    public boolean hasHeardValidators() {
+        return watch.hasHeardSupermajority();
+    }
+
+    @Override
+    public boolean isClockBehind() {
+        return components.clock.behindMillis() > VotingClock.toleranceMillis(spec());
     }
 
     @Override

@@ -209,13 +209,10 @@ public final class ValidatorWatch {
                 states.keySet().stream().filter(paths::reachesBeginner).toList());
     }
 
-    /** Whether enough validators for finality have given a sign of life since the start, and are not missing. */
-    public boolean reachesSupermajority(long nowMillis) {
+    public boolean hasHeardSupermajority() {
         Predicate<PublicKey> isUnheard = key -> {
             Signs signs = validators.get(key);
-            return signs == null
-                    || signs.runsUntilMillis == 0
-                    || state(key, signs, nowMillis) == Attendance.State.MISSING;
+            return signs == null || signs.runsUntilMillis == 0;
         };
         return Attendance.tolerance(chain.votesInBlocks().voters(), isUnheard) >= 0;
     }

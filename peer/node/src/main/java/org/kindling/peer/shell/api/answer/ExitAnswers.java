@@ -35,9 +35,15 @@ public final class ExitAnswers {
         return view.hasBeenValidator() && !isMisleading ? of(view, own) : Optional.empty();
     }
 
-    /** Rationale: later blocks can make the key a validator again, for example after a backup was restored. */
+    /**
+     * Rationale: later blocks can make the key a validator again, for example after a backup was restored. A member
+     * that links or refuses can be as outdated as this peer, but no block became final without the validators.
+     */
     private static boolean mayLackBlocks(PeerView view) {
-        return !isShutOut(view) && (view.links().isEmpty() || !view.isKnownUpToDate());
+        if (!view.hasHeardValidators()) {
+            return true;
+        }
+        return view.links().isEmpty() ? !isShutOut(view) : !view.sync().isCaughtUp() || view.isClockBehind();
     }
 
     /** Whether members have said that the ledger no longer counts this peer; its own ledger never gets that far. */

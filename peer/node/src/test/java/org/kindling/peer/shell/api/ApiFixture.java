@@ -93,6 +93,11 @@ public final class ApiFixture implements AutoCloseable {
         return new ApiFixture(PeerOptions.in(directory).mining());
     }
 
+    /** The same, in the network of an earlier peer in this directory. */
+    public static ApiFixture mining(Path directory, NetworkSpec network) throws Exception {
+        return new ApiFixture(PeerOptions.in(directory).mining(), network);
+    }
+
     /** Busy whenever so many submissions are undecided. */
     public static ApiFixture taking(int submissions, Path directory) throws Exception {
         ShellLimits usual = ShellLimits.standard();

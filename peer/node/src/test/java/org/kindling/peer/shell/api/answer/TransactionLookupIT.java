@@ -21,6 +21,7 @@ import org.kindling.peer.shell.api.request.RequestRejected;
 import org.kindling.protocol.crypto.Hash;
 import org.kindling.protocol.ledger.Address;
 import org.kindling.protocol.ledger.Height;
+import org.kindling.protocol.ledger.NetworkSpec;
 import org.kindling.protocol.ledger.Transaction;
 
 final class TransactionLookupIT {
@@ -44,13 +45,19 @@ final class TransactionLookupIT {
 
     @Test
     void aTransactionInABlockIsKnownWhenSubmittedAgainEvenAfterItsExpiry() throws Exception {
-        try (ApiFixture peer = ApiFixture.mining(directory)) {
-            Height expiry =
-                    settle(peer.node.ask(view -> Height.of(view.head().height().value() + 4)));
-            Transaction lasting = peer.payment(0);
-            Transaction brief = peer.order(peer.spec, 1, 100, expiry).sign(ApiFixture.RICH);
-            hand(peer, lasting);
-            hand(peer, brief);
+        Height expiry = Height.of(4);
+        NetworkSpec network;
+        Transaction lasting;
+        Transaction brief;
+        // A peer that mines could pass the expiry before the first submission.
+        try (ApiFixture idle = ApiFixture.idle(directory)) {
+            network = idle.spec;
+            lasting = idle.payment(0);
+            brief = idle.order(network, 1, 100, expiry).sign(ApiFixture.RICH);
+            hand(idle, lasting);
+            hand(idle, brief);
+        }
+        try (ApiFixture peer = ApiFixture.mining(directory, network)) {
             peer.until(view ->
                     view.account(Address.of(ApiFixture.RICH.publicKey())).nonce() == 2);
             peer.until(view -> view.head().height().compareTo(expiry) > 0);

@@ -31,9 +31,6 @@ public record LateStops(PeerView view, StateView state, long startedMillis) {
 
     private static final long DAY_MILLIS = 86_400_000;
 
-    /** A peer that was missing for so long before an order was last paid up is not expected back. */
-    private static final long GONE_MILLIS = 30 * DAY_MILLIS;
-
     private static final int PEERS_MAX = 1_000;
 
     /** Whether a hold can end within seconds, without a further block. */
@@ -77,8 +74,8 @@ public record LateStops(PeerView view, StateView state, long startedMillis) {
     }
 
     private boolean isHeld(Request order, long beginMillis) {
-        long paidUp = Mandates.paidUpMillis(state, order);
-        if (beginMillis <= paidUp || (startedMillis < beginMillis && !Mandates.hadOutage(state, order))) {
+        if (beginMillis <= Mandates.paidUpMillis(state, order)
+                || (startedMillis < beginMillis && !Mandates.hadOutage(state, order))) {
             return false;
         }
         long now = state.clockMillis();
@@ -91,16 +88,17 @@ public record LateStops(PeerView view, StateView state, long startedMillis) {
         long future = now + HEARING_MILLIS;
         return view.links().stream().anyMatch(link -> now < Math.max(heard, link.sinceMillis() + HEARING_MILLIS))
                 || lastLinksOfAbsent()
-                        .anyMatch(last -> last > Math.max(0, paidUp - GONE_MILLIS)
-                                && (last < heard || last > future || now < startedMillis + HEARING_MILLIS));
+                        .anyMatch(last -> last < heard || last > future || now < startedMillis + HEARING_MILLIS);
     }
 
+    /** However old. Rationale: this peer may be the one that was away, or a crash may have lost a later time. */
     private Stream<Long> lastLinksOfAbsent() {
         return Stream.concat(
-                view.absentVisitorsMillis().stream(),
-                view.knownPeers(PEERS_MAX).stream()
-                        .filter(peer -> peer.node().isPresent() && !peer.isLinked())
-                        .map(PeerView.KnownPeer::lastLinkedMillis));
+                        view.absentVisitorsMillis().stream(),
+                        view.knownPeers(PEERS_MAX).stream()
+                                .filter(peer -> peer.node().isPresent() && !peer.isLinked())
+                                .map(PeerView.KnownPeer::lastLinkedMillis))
+                .filter(last -> last > 0);
     }
 
     /** A further outage counts as a day at most, so that a validator that runs an hour a week collects, too. */

@@ -262,6 +262,15 @@ final class SmallClubsStory {
     }
 
     @Test
+    @Tag("processes")
+    void aValidatorThatWasAwayForMonthsStillWaitsForAStop() {
+        String events = "off:2 stop-in-outage power-cut:2 pay-request:1 rent exclude:2 rent:2 promote:1 rot pay:2"
+                + " remove:1 rent:1 stop-in-outage heal stop-in-outage:3";
+
+        expectNoFinding(Stream.of(history(4, Voting.Stall.OPERATOR, 941660, events)));
+    }
+
+    @Test
     void aStopThatWasSignedWithTheRightClockDoesNotConfirmAWrongOne() {
         expectNoFinding(
                 Stream.of(history(1, Voting.Stall.OPERATOR, 921228, "rent:1 remove:3 dues:3 split:3 ahead:1 stop:1")));

@@ -43,13 +43,17 @@ final class LateStopsTest {
 
     /** A peer that was last linked before the outage. */
     private void remember(String source) {
+        remember(source, beforeMillis);
+    }
+
+    private void remember(String source, long linkedMillis) {
         peer.remembered.add(new SavedPeer(
                 NodeId.of(ANNA.publicKey()),
                 new Endpoint("192.0.2.1", 1),
                 Optional.empty(),
                 source,
-                beforeMillis,
-                beforeMillis,
+                linkedMillis,
+                linkedMillis,
                 /* isAnchor= */ false));
     }
 
@@ -71,6 +75,28 @@ final class LateStopsTest {
         }
 
         assertThat(collectedAfter(time)).isEqualTo(periods);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"tracker, P31D", "visitor, P31D", "tracker, P800D"})
+    void aPeerIsAwaitedHoweverOldItsLastLinkIs(String source, Duration age) {
+        peer.traits.add(ChainPeer.Trait.UNLINKED);
+        remember(source, beforeMillis - age.toMillis());
+
+        assertThat(collectedAfter(Duration.ofDays(2))).isOne();
+        for (int day = 0; day < 3; day++) {
+            club.skip(Duration.ofDays(1));
+            club.grow();
+        }
+        assertThat(collectedAfter(Duration.ofMinutes(2))).isEqualTo(2);
+    }
+
+    @Test
+    void aPeerThatWasNeverLinkedIsNotAwaited() {
+        peer.traits.add(ChainPeer.Trait.UNLINKED);
+        remember("tracker", 0);
+
+        assertThat(collectedAfter(Duration.ZERO)).isEqualTo(2);
     }
 
     @Test

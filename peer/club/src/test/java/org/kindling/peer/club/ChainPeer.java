@@ -54,6 +54,9 @@ public final class ChainPeer {
     /** The address book of its next start. */
     public final List<SavedPeer> remembered = new ArrayList<>();
 
+    /** Its disk has no more blocks than these; it gets the others from its neighbour. */
+    public int storedBlocksMax = Integer.MAX_VALUE;
+
     private Set<Trait> startedWith;
     private PeerFixture running;
     private LinkId link = PeerFixture.inbound(0);
@@ -90,7 +93,8 @@ public final class ChainPeer {
     public PeerView view() {
         if (!traits.equals(startedWith) || (!followsNeighbour() && !newBlocks().isEmpty())) {
             start();
-        } else if (!newBlocks().isEmpty()) {
+        }
+        if (!newBlocks().isEmpty()) {
             follow();
         }
         PeerView view = running.peer.view();
@@ -140,15 +144,16 @@ public final class ChainPeer {
 
     private void start() {
         List<Block> blocks = club.chain().blocks();
-        Optional<Certificate> proof = certificate().filter(any -> !traits.contains(Trait.UNPROVEN));
+        Optional<Certificate> stored = certificate().filter(any -> blocks.size() <= storedBlocksMax);
+        Optional<Certificate> proof = stored.filter(any -> !traits.contains(Trait.UNPROVEN));
         StoredState disk = new StoredState(
-                blocks.stream().map(Block::header).toList(),
+                blocks.stream().limit(storedBlocksMax).map(Block::header).toList(),
                 Optional.empty(),
                 List.of(),
                 new SavedAddressBook(Bytes.EMPTY, remembered),
                 0,
                 LastSigned.NOTHING,
-                certificate().map(votes -> new LastFinal(votes.content().source(), proof)));
+                stored.map(votes -> new LastFinal(votes.content().source(), proof)));
         startedWith = Set.copyOf(traits);
         running = new PeerFixture(
                 club.spec(),

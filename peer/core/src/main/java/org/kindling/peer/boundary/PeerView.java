@@ -223,8 +223,19 @@ public interface PeerView {
         return List.of();
     }
 
-    /** When each absent peer without a known address was last linked, Unix time; only in a network with members. */
-    default List<Long> absentVisitorsMillis() {
+    /**
+     * Whether the ledger passed this time without this peer's disk: after its newest block, and before the present
+     * start.
+     */
+    default boolean hasMissed(long millis) {
+        return false;
+    }
+
+    /**
+     * For each absent peer that was ever linked and is no removed member: the time of its last link since this peer
+     * started, or 0. Rationale: a stored time may be of a wrong clock.
+     */
+    default List<Long> absentPeersMillis() {
         return List.of();
     }
 

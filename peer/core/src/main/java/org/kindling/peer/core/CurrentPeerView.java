@@ -537,8 +537,14 @@ final class CurrentPeerView implements PeerView {
     }
 
     @Override
-    public List<Long> absentVisitorsMillis() {
-        return components.discovery.absentVisitorsMillis();
+    public boolean hasMissed(long millis) {
+        return components.storedUntilMillis < millis && millis < components.startedMillis;
+    }
+
+    @Override
+    public List<Long> absentPeersMillis() {
+        return components.discovery.absentPeersMillis(
+                key -> components.chain.state().member(key).isRemoved());
     }
 
     @Override

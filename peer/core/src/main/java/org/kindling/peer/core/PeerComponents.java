@@ -85,6 +85,10 @@ final class PeerComponents {
     final StorageRetry storage;
     final VoteParticipation participation;
     final ValidatorExits exits;
+    final long startedMillis;
+
+    /** The time of the newest block that was on the disk at the start. */
+    final long storedUntilMillis;
 
     PeerComponents(PeerSetup setup, StoredState storedState, long nowMillis) {
         Limits limits = setup.limits();
@@ -102,6 +106,12 @@ final class PeerComponents {
         this.mempool = new Mempool(setup.spec(), limits.mempool());
         this.chain = new Chain(setup.spec(), limits, setup.archive(), storedState);
         chain.advanceTo(nowMillis);
+        this.startedMillis = nowMillis;
+        this.storedUntilMillis = Math.max(
+                chain.headHeader().timeMillis(),
+                storedState.headers().isEmpty()
+                        ? 0
+                        : storedState.headers().getLast().timeMillis());
         setup.vouched().ifPresent(chain::require);
         this.secret = new TrackerSecret(setup, chain);
         this.traversal = new Traversal(setup, sessions, discovery, localAddress, secret, out);

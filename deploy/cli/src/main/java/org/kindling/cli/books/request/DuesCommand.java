@@ -99,8 +99,9 @@ public final class DuesCommand {
             if (rows.stream()
                     .flatMap(row -> row.dues().stream())
                     .anyMatch(order -> order.months() > 0 && state(order).equals(NOT_PAID))) {
-                printer.message("agreed dues wait for money, and for up to three days while a member's computer is"
-                        + " off, because it may hold a stop");
+                printer.message(
+                        "agreed dues wait for money; after a break they also wait, for up to three days on which"
+                                + " a validator runs, while a member's computer is off, because it may hold a stop");
             }
         }
 

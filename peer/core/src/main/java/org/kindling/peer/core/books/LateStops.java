@@ -31,13 +31,11 @@ public record LateStops(PeerView view, StateView state, long startedMillis) {
 
     private static final long DAY_MILLIS = 86_400_000;
 
-    private static final int PEERS_MAX = 1_000;
-
-    /** Whether a hold can end within seconds, without a further block. */
-    public static boolean isHearing(PeerView view, long nowMillis) {
-        long lately = nowMillis - 2 * HEARING_MILLIS;
+    /** Whether a hold can end within the next minute, without a further block. */
+    public static boolean isHearing(PeerView view, long startedMillis, long nowMillis) {
+        long lately = nowMillis - LAST_CALL_MILLIS - HEARING_MILLIS;
         return StateView.of(view::account).has(Feature.TIMELY_STOPS)
-                && (view.head().timeMillis() > lately
+                && (Math.max(startedMillis, view.head().timeMillis()) > lately
                         || view.links().stream().anyMatch(link -> link.sinceMillis() > lately));
     }
 
@@ -74,8 +72,8 @@ public record LateStops(PeerView view, StateView state, long startedMillis) {
     }
 
     private boolean isHeld(Request order, long beginMillis) {
-        if (beginMillis <= Mandates.paidUpMillis(state, order)
-                || (startedMillis < beginMillis && !Mandates.hadOutage(state, order))) {
+        long paidUp = Mandates.paidUpMillis(state, order);
+        if (beginMillis <= paidUp || (startedMillis < beginMillis && !Mandates.hadOutage(state, order))) {
             return false;
         }
         long now = state.clockMillis();
@@ -83,22 +81,15 @@ public record LateStops(PeerView view, StateView state, long startedMillis) {
         if (now >= Math.max(startedMillis, graceEndMillis(resumed)) + LAST_CALL_MILLIS) {
             return false;
         }
+        // The address book lacks the members who came while this disk was away, as do those of a backup or a new peer.
+        if (view.hasMissed(paidUp)) {
+            return true;
+        }
         long heard = resumed + HEARING_MILLIS;
         // A link that was noted by a clock far ahead tells nothing.
         long future = now + HEARING_MILLIS;
         return view.links().stream().anyMatch(link -> now < Math.max(heard, link.sinceMillis() + HEARING_MILLIS))
-                || lastLinksOfAbsent()
-                        .anyMatch(last -> last < heard || last > future || now < startedMillis + HEARING_MILLIS);
-    }
-
-    /** However old. Rationale: this peer may be the one that was away, or a crash may have lost a later time. */
-    private Stream<Long> lastLinksOfAbsent() {
-        return Stream.concat(
-                        view.absentVisitorsMillis().stream(),
-                        view.knownPeers(PEERS_MAX).stream()
-                                .filter(peer -> peer.node().isPresent() && !peer.isLinked())
-                                .map(PeerView.KnownPeer::lastLinkedMillis))
-                .filter(last -> last > 0);
+                || view.absentPeersMillis().stream().anyMatch(last -> last < heard || last > future);
     }
 
     /** A further outage counts as a day at most, so that a validator that runs an hour a week collects, too. */

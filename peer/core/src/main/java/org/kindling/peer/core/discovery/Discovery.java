@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 import org.kindling.peer.boundary.Ban;
 import org.kindling.peer.boundary.Limits;
@@ -13,7 +14,6 @@ import org.kindling.peer.boundary.PeerView;
 import org.kindling.peer.boundary.step.Outbox;
 import org.kindling.peer.boundary.step.PeerSetup;
 import org.kindling.peer.boundary.storage.SavedAddressBook;
-import org.kindling.peer.boundary.storage.SavedPeer;
 import org.kindling.peer.core.discovery.addressbook.AddressBook;
 import org.kindling.peer.core.discovery.addressbook.Contact;
 import org.kindling.peer.core.discovery.addressbook.LocalNetworkGroups;
@@ -39,6 +39,7 @@ import org.kindling.peer.core.discovery.task.ScheduledTask;
 import org.kindling.peer.core.session.ExpiredLink;
 import org.kindling.peer.core.session.Session;
 import org.kindling.protocol.Fault;
+import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.identity.Door;
 import org.kindling.protocol.identity.Endpoint;
 import org.kindling.protocol.identity.NetworkId;
@@ -250,7 +251,7 @@ public final class Discovery {
             updateGroups(List.of(session.remote()));
         }
         if (hasMembers) {
-            book.visited(session.node(), session.remote(), nowMillis);
+            book.visited(session.record(), session.remote(), nowMillis);
         }
         book.met(session.node(), session.remote(), nowMillis);
         exchange.established(session, nowMillis, out);
@@ -419,11 +420,15 @@ public final class Discovery {
                 .toList();
     }
 
-    /** See {@link PeerView#absentVisitorsMillis}. */
-    public List<Long> absentVisitorsMillis() {
-        return book.visitors()
+    /** See {@link PeerView#absentPeersMillis}. */
+    public List<Long> absentPeersMillis(Predicate<PublicKey> isRemoved) {
+        return book.everLinked()
                 .filter(peer -> !connectedPeers.isLinked(peer.node()))
-                .map(SavedPeer::lastMetMillis)
+                .filter(peer -> peer.record()
+                        .map(record -> record.content().key())
+                        .filter(isRemoved)
+                        .isEmpty())
+                .map(peer -> book.isTimeOfEarlierRun(peer.node()) ? 0 : peer.lastMetMillis())
                 .toList();
     }
 

@@ -53,7 +53,7 @@ public record StandingOrders(BooleanSupplier isMining, long startedMillis)
 
     @Override
     public Object occasion(PeerView view, List<RequestRegister.Entry> orders, long nowMillis) {
-        long step = LateStops.isHearing(view, nowMillis) ? nowMillis / HEARING_STEP_MILLIS : 0;
+        long step = LateStops.isHearing(view, startedMillis, nowMillis) ? nowMillis / HEARING_STEP_MILLIS : 0;
         return List.of(view.head().block(), edition(view, nowMillis), step, orders);
     }
 

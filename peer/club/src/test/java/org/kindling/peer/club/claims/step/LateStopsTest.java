@@ -2,12 +2,14 @@ package org.kindling.peer.club.claims.step;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.kindling.peer.core.books.ClubFixture.ANNA;
+import static org.kindling.peer.core.books.ClubFixture.BEN;
 import static org.kindling.peer.core.books.ClubFixture.FOUNDER;
 import static org.kindling.peer.core.books.ClubFixture.THIRD;
 import static org.kindling.peer.core.books.ClubFixture.dues;
 import static org.kindling.peer.core.books.ClubFixture.transfer;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -18,7 +20,8 @@ import org.kindling.peer.core.books.ClubFixture;
 import org.kindling.peer.core.books.LateStops;
 import org.kindling.peer.core.books.RequestRegister;
 import org.kindling.protocol.identity.Endpoint;
-import org.kindling.protocol.identity.NodeId;
+import org.kindling.protocol.identity.PeerRecord;
+import org.kindling.protocol.identity.Role;
 import org.kindling.protocol.ledger.Payload;
 import org.kindling.protocol.ledger.Payload.Answer.Action;
 import org.kindling.protocol.ledger.Request;
@@ -47,10 +50,13 @@ final class LateStopsTest {
     }
 
     private void remember(String source, long linkedMillis) {
+        PeerRecord record = new PeerRecord.Content(
+                        club.spec().announcedId(), BEN.publicKey(), 1, List.of(), List.of(Role.FULL), 0, beforeMillis)
+                .sign(BEN);
         peer.remembered.add(new SavedPeer(
-                NodeId.of(ANNA.publicKey()),
+                record.nodeId(),
                 new Endpoint("192.0.2.1", 1),
-                Optional.empty(),
+                Optional.of(record),
                 source,
                 linkedMillis,
                 linkedMillis,
@@ -83,12 +89,53 @@ final class LateStopsTest {
         peer.traits.add(ChainPeer.Trait.UNLINKED);
         remember(source, beforeMillis - age.toMillis());
 
+        theNewPeriodWaitsThreeDays();
+    }
+
+    private void theNewPeriodWaitsThreeDays() {
         assertThat(collectedAfter(Duration.ofDays(2))).isOne();
         for (int day = 0; day < 3; day++) {
             club.skip(Duration.ofDays(1));
             club.grow();
         }
         assertThat(collectedAfter(Duration.ofMinutes(2))).isEqualTo(2);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"tracker", "visitor"})
+    void aLinkThatAFastClockHasStoredDoesNotCountOnceItsTimeHasCome(String source) {
+        peer.traits.add(ChainPeer.Trait.UNLINKED);
+        remember(source, peer.now() + Duration.ofDays(1).toMillis());
+
+        theNewPeriodWaitsThreeDays();
+    }
+
+    @Test
+    void aDiskThatIsOlderThanTheConsentWaitsForPeersThatItDoesNotKnow() {
+        peer.storedBlocksMax = 1;
+
+        theNewPeriodWaitsThreeDays();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"tracker", "visitor"})
+    void aRemovedMemberIsNotAwaited(String source) {
+        peer.traits.add(ChainPeer.Trait.UNLINKED);
+        remember(source);
+        club.remove(BEN);
+
+        assertThat(collectedAfter(Duration.ZERO)).isEqualTo(2);
+    }
+
+    @Test
+    void theMinuteAfterAStartEndsWithinSeconds() {
+        peer.traits.add(ChainPeer.Trait.UNLINKED);
+        long minute = Duration.ofMinutes(1).toMillis();
+        long started = Math.ceilDiv(peer.now(), minute) * minute + 5 * minute + 10_000;
+        StandingOrders orders = new StandingOrders(() -> false, started);
+
+        assertThat(orders.occasion(peer.view(), List.of(), started + minute + 2_000))
+                .isNotEqualTo(orders.occasion(peer.view(), List.of(), started + minute - 1));
     }
 
     @Test

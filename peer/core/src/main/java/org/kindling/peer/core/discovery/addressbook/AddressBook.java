@@ -70,6 +70,10 @@ public final class AddressBook {
     private final PeerSelector peerSelector;
     private final Map<NodeId, Contact> identified = new LinkedHashMap<>();
     private final BoundedMap<NodeId, SavedPeer> visitors = new BoundedMap<>(VISITORS_MAX);
+
+    /** The saved peers that have not been linked since the start. */
+    private final Set<NodeId> notMetAgain = new LinkedHashSet<>();
+
     private final UnidentifiedAddresses unidentifiedAddresses;
     private final Set<Endpoint> ownEndpoints = new LinkedHashSet<>();
     private int manual;
@@ -99,6 +103,7 @@ public final class AddressBook {
     }
 
     private void restore(SavedPeer peer) {
+        notMetAgain.add(peer.node());
         if (peer.source().equals(VISITOR)) {
             visitors.put(peer.node(), peer);
             return;
@@ -326,29 +331,48 @@ public final class AddressBook {
 
     /** A link to this node exists, in either direction. */
     public void met(NodeId node, Endpoint remote, long nowMillis) {
+        notMetAgain.remove(node);
         Contact contact = identified.get(node);
         if (contact != null) {
             hasNewLink |= contact.lastMetMillis() == 0 && addressTables.triedSize() < limits.triedWanted();
             contact.met(remote, nowMillis);
             visitors.remove(node);
             isChanged = true;
-        } else if (visitors.containsKey(node)) {
-            visited(node, remote, nowMillis);
+        } else {
+            Optional.ofNullable(visitors.get(node))
+                    .flatMap(SavedPeer::record)
+                    .ifPresent(record -> visited(record, remote, nowMillis));
         }
     }
 
-    /** Remembers a linked peer that is no contact, as one behind NAT. Such a <em>visitor</em> is never dialled. */
-    public void visited(NodeId node, Endpoint remote, long nowMillis) {
+    /**
+     * Remembers a linked peer that is no contact, as one behind NAT. Such a <em>visitor</em> is never dialled.
+     *
+     * @param record is kept for its key, and not passed on
+     */
+    public void visited(PeerRecord record, Endpoint remote, long nowMillis) {
+        NodeId node = record.nodeId();
         if (!identified.containsKey(node)) {
             hasNewLink |= !visitors.containsKey(node);
             visitors.renew(
-                    node, new SavedPeer(node, remote, Optional.empty(), VISITOR, nowMillis, 0, /* isAnchor= */ false));
+                    node,
+                    new SavedPeer(node, remote, Optional.of(record), VISITOR, nowMillis, 0, /* isAnchor= */ false));
             isChanged = true;
         }
     }
 
-    public Stream<SavedPeer> visitors() {
-        return visitors.values().stream();
+    /** The contacts and visitors with which a link is remembered. */
+    public Stream<SavedPeer> everLinked() {
+        return Stream.concat(
+                identified.values().stream()
+                        .filter(contact -> contact.lastMetMillis() > 0)
+                        .flatMap(contact -> SavedContacts.saved(contact).stream()),
+                visitors.values().stream());
+    }
+
+    /** Whether the time of the last link with this peer was read from the disk. */
+    public boolean isTimeOfEarlierRun(NodeId node) {
+        return notMetAgain.contains(node);
     }
 
     public Optional<Contact> find(NodeId node) {
@@ -432,7 +456,9 @@ public final class AddressBook {
         SavedAddressBook contacts =
                 SavedContacts.select(secret, limits.rememberedMax(), identified.values(), addressTables::isTried);
         return new SavedAddressBook(
-                secret, Stream.concat(contacts.peers().stream(), visitors()).toList());
+                secret,
+                Stream.concat(contacts.peers().stream(), visitors.values().stream())
+                        .toList());
     }
 
     public void saved() {

@@ -52,7 +52,7 @@ final class SavedContacts {
         return rounds.values().stream().flatMap(List::stream);
     }
 
-    private static Optional<SavedPeer> saved(Contact contact) {
+    static Optional<SavedPeer> saved(Contact contact) {
         return contact.node()
                 .map(node -> new SavedPeer(
                         node,

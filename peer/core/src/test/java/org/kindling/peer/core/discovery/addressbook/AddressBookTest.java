@@ -5,6 +5,7 @@ import static org.kindling.peer.core.discovery.DiscoveryFixture.peer;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
@@ -401,12 +402,16 @@ class AddressBookTest {
     @Test
     void aVisitorIsRememberedAndNeverDialled() {
         RemotePeer visitor = at(1, "10.0.0.1");
-        book.visited(visitor.node(), visitor.endpoint(), NOW);
+        book.visited(visitor.record(), visitor.endpoint(), NOW);
         book.met(visitor.node(), visitor.endpoint(), NOW + 1);
 
         AddressBook restored = bookWith(book.toSave());
 
-        assertThat(restored.visitors()).map(SavedPeer::lastMetMillis).containsExactly(NOW + 1);
+        assertThat(restored.everLinked()).map(SavedPeer::lastMetMillis).containsExactly(NOW + 1);
         assertThat(restored.contacts()).isEmpty();
+        assertThat(restored.everLinked()).map(SavedPeer::record).containsExactly(Optional.of(visitor.record()));
+        assertThat(restored.isTimeOfEarlierRun(visitor.node())).isTrue();
+        restored.met(visitor.node(), visitor.endpoint(), NOW + 2);
+        assertThat(restored.isTimeOfEarlierRun(visitor.node())).isFalse();
     }
 }

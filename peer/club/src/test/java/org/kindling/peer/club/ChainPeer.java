@@ -8,6 +8,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.kindling.peer.boundary.Ban;
 import org.kindling.peer.boundary.Direction;
 import org.kindling.peer.boundary.LastSigned;
 import org.kindling.peer.boundary.LinkId;
@@ -54,8 +55,8 @@ public final class ChainPeer {
     /** The address book of its next start. */
     public final List<SavedPeer> remembered = new ArrayList<>();
 
-    /** Its disk has no more blocks than these; it gets the others from its neighbour. */
-    public int storedBlocksMax = Integer.MAX_VALUE;
+    /** The bans of its next start. */
+    public final List<Ban> bans = new ArrayList<>();
 
     private Set<Trait> startedWith;
     private PeerFixture running;
@@ -93,8 +94,7 @@ public final class ChainPeer {
     public PeerView view() {
         if (!traits.equals(startedWith) || (!followsNeighbour() && !newBlocks().isEmpty())) {
             start();
-        }
-        if (!newBlocks().isEmpty()) {
+        } else if (!newBlocks().isEmpty()) {
             follow();
         }
         PeerView view = running.peer.view();
@@ -110,6 +110,20 @@ public final class ChainPeer {
         }
         running.actions.clear();
         return view;
+    }
+
+    /** The records with which it answers its neighbour's question for peers. */
+    public List<PeerRecord> namedPeers() {
+        view();
+        hear(new Message.GetPeers(Message.RECORDS_MAX));
+        return running.sent(link, Message.Peers.class).getLast().records();
+    }
+
+    /** Its neighbour answers a question for peers. */
+    public void hearOf(List<PeerRecord> records) {
+        view();
+        running.pass(3_000);
+        hear(new Message.Peers(records, new Message.Reach(1, 1)));
     }
 
     private boolean isLinked() {
@@ -144,16 +158,15 @@ public final class ChainPeer {
 
     private void start() {
         List<Block> blocks = club.chain().blocks();
-        Optional<Certificate> stored = certificate().filter(any -> blocks.size() <= storedBlocksMax);
-        Optional<Certificate> proof = stored.filter(any -> !traits.contains(Trait.UNPROVEN));
+        Optional<Certificate> proof = certificate().filter(any -> !traits.contains(Trait.UNPROVEN));
         StoredState disk = new StoredState(
-                blocks.stream().limit(storedBlocksMax).map(Block::header).toList(),
+                blocks.stream().map(Block::header).toList(),
                 Optional.empty(),
                 List.of(),
-                new SavedAddressBook(Bytes.EMPTY, remembered),
+                new SavedAddressBook(Bytes.EMPTY, remembered, bans),
                 0,
                 LastSigned.NOTHING,
-                stored.map(votes -> new LastFinal(votes.content().source(), proof)));
+                certificate().map(votes -> new LastFinal(votes.content().source(), proof)));
         startedWith = Set.copyOf(traits);
         running = new PeerFixture(
                 club.spec(),

@@ -224,16 +224,8 @@ public interface PeerView {
     }
 
     /**
-     * Whether the ledger passed this time without this peer's disk: after its newest block, and before the present
-     * start.
-     */
-    default boolean hasMissed(long millis) {
-        return false;
-    }
-
-    /**
-     * For each absent peer that was ever linked and is no removed member: the time of its last link since this peer
-     * started, or 0. Rationale: a stored time may be of a wrong clock.
+     * For each absent peer that this one has met or members have mentioned, unless it is banned or a removed member:
+     * the time of its last link since this peer started, or 0. Rationale: a stored time may be of a wrong clock.
      */
     default List<Long> absentPeersMillis() {
         return List.of();

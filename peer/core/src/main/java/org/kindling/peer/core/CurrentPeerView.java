@@ -537,14 +537,8 @@ final class CurrentPeerView implements PeerView {
     }
 
     @Override
-    public boolean hasMissed(long millis) {
-        return components.storedUntilMillis < millis && millis < components.startedMillis;
-    }
-
-    @Override
     public List<Long> absentPeersMillis() {
-        return components.discovery.absentPeersMillis(
-                key -> components.chain.state().member(key).isRemoved());
+        return components.absent.lastLinksMillis(now.getAsLong());
     }
 
     @Override

@@ -132,7 +132,7 @@ final class Handlers {
 
         records = new RecordHandler(limits.discovery(), peer.announced, peer.secret, discovery, operations, out);
         receipts = new ReceiptHandler(peer.secret, sessions, discovery, peer.localAddress, records, operations, out);
-        discoveryRequests = new DiscoveryRequestHandler(spec, sessions, discovery, peer.ownRecord, out);
+        discoveryRequests = new DiscoveryRequestHandler(spec, sessions, discovery, peer.absent, peer.ownRecord, out);
         files = files(peer, admission, nowMillis);
         links = links(peer, admission);
         handshakes =

@@ -59,11 +59,10 @@ record MessageDispatcher(PeerComponents components, Handlers handlers, LinkId li
     @Override
     public Optional<Fault> peers(Message.Peers peers) {
         handlers.records.check(Optional.of(link), components.discovery.source(link), peers.records(), nowMillis);
-        components
-                .sessions
-                .find(link)
-                .ifPresent(session ->
-                        components.discovery.reachReport().received(session.node(), peers.reach(), nowMillis));
+        components.sessions.find(link).ifPresent(session -> {
+            components.discovery.reachReport().received(session.node(), peers.reach(), nowMillis);
+            components.absent.received(session, peers.records());
+        });
         return noFault();
     }
 

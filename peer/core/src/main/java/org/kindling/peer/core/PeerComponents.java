@@ -19,6 +19,7 @@ import org.kindling.peer.core.discovery.selfaddress.OwnRecord;
 import org.kindling.peer.core.discovery.task.DiscoveryContext;
 import org.kindling.peer.core.gossip.CompactBlocks;
 import org.kindling.peer.core.gossip.Gossip;
+import org.kindling.peer.core.membership.AbsentPeers;
 import org.kindling.peer.core.membership.TrackerSecret;
 import org.kindling.peer.core.mempool.BlockTemplates;
 import org.kindling.peer.core.mempool.Mempool;
@@ -85,10 +86,7 @@ final class PeerComponents {
     final StorageRetry storage;
     final VoteParticipation participation;
     final ValidatorExits exits;
-    final long startedMillis;
-
-    /** The time of the newest block that was on the disk at the start. */
-    final long storedUntilMillis;
+    final AbsentPeers absent;
 
     PeerComponents(PeerSetup setup, StoredState storedState, long nowMillis) {
         Limits limits = setup.limits();
@@ -106,12 +104,7 @@ final class PeerComponents {
         this.mempool = new Mempool(setup.spec(), limits.mempool());
         this.chain = new Chain(setup.spec(), limits, setup.archive(), storedState);
         chain.advanceTo(nowMillis);
-        this.startedMillis = nowMillis;
-        this.storedUntilMillis = Math.max(
-                chain.headHeader().timeMillis(),
-                storedState.headers().isEmpty()
-                        ? 0
-                        : storedState.headers().getLast().timeMillis());
+        this.absent = new AbsentPeers(setup.spec(), chain, sessions, discovery.book());
         setup.vouched().ifPresent(chain::require);
         this.secret = new TrackerSecret(setup, chain);
         this.traversal = new Traversal(setup, sessions, discovery, localAddress, secret, out);

@@ -72,18 +72,14 @@ public record LateStops(PeerView view, StateView state, long startedMillis) {
     }
 
     private boolean isHeld(Request order, long beginMillis) {
-        long paidUp = Mandates.paidUpMillis(state, order);
-        if (beginMillis <= paidUp || (startedMillis < beginMillis && !Mandates.hadOutage(state, order))) {
+        if (beginMillis <= Mandates.paidUpMillis(state, order)
+                || (startedMillis < beginMillis && !Mandates.hadOutage(state, order))) {
             return false;
         }
         long now = state.clockMillis();
         long resumed = resumedMillis(beginMillis);
         if (now >= Math.max(startedMillis, graceEndMillis(resumed)) + LAST_CALL_MILLIS) {
             return false;
-        }
-        // The address book lacks the members who came while this disk was away, as do those of a backup or a new peer.
-        if (view.hasMissed(paidUp)) {
-            return true;
         }
         long heard = resumed + HEARING_MILLIS;
         // A link that was noted by a clock far ahead tells nothing.

@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 import org.kindling.peer.boundary.Ban;
 import org.kindling.peer.boundary.Limits;
@@ -39,7 +38,6 @@ import org.kindling.peer.core.discovery.task.ScheduledTask;
 import org.kindling.peer.core.session.ExpiredLink;
 import org.kindling.peer.core.session.Session;
 import org.kindling.protocol.Fault;
-import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.identity.Door;
 import org.kindling.protocol.identity.Endpoint;
 import org.kindling.protocol.identity.NetworkId;
@@ -417,18 +415,6 @@ public final class Discovery {
                         .thenComparingLong(PeerView.KnownPeer::lastTriedMillis)
                         .reversed())
                 .limit(most)
-                .toList();
-    }
-
-    /** See {@link PeerView#absentPeersMillis}. */
-    public List<Long> absentPeersMillis(Predicate<PublicKey> isRemoved) {
-        return book.everLinked()
-                .filter(peer -> !connectedPeers.isLinked(peer.node()))
-                .filter(peer -> peer.record()
-                        .map(record -> record.content().key())
-                        .filter(isRemoved)
-                        .isEmpty())
-                .map(peer -> book.isTimeOfEarlierRun(peer.node()) ? 0 : peer.lastMetMillis())
                 .toList();
     }
 

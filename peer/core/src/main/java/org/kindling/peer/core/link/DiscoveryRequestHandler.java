@@ -7,6 +7,7 @@ import org.kindling.peer.boundary.LinkId;
 import org.kindling.peer.boundary.step.Outbox;
 import org.kindling.peer.core.discovery.Discovery;
 import org.kindling.peer.core.discovery.selfaddress.OwnRecord;
+import org.kindling.peer.core.membership.AbsentPeers;
 import org.kindling.peer.core.session.Sessions;
 import org.kindling.protocol.Fault;
 import org.kindling.protocol.identity.PeerRecord;
@@ -23,14 +24,21 @@ public final class DiscoveryRequestHandler {
     private final NetworkSpec spec;
     private final Sessions sessions;
     private final Discovery discovery;
+    private final AbsentPeers absent;
     private final OwnRecord ownRecord;
     private final Outbox out;
 
     public DiscoveryRequestHandler(
-            NetworkSpec spec, Sessions sessions, Discovery discovery, OwnRecord ownRecord, Outbox out) {
+            NetworkSpec spec,
+            Sessions sessions,
+            Discovery discovery,
+            AbsentPeers absent,
+            OwnRecord ownRecord,
+            Outbox out) {
         this.spec = spec;
         this.sessions = sessions;
         this.discovery = discovery;
+        this.absent = absent;
         this.ownRecord = ownRecord;
         this.out = out;
     }
@@ -42,6 +50,7 @@ public final class DiscoveryRequestHandler {
         sessions.find(to).ifPresent(session -> {
             List<PeerRecord> records = new ArrayList<>(List.of(ownRecord.current()));
             records.addAll(discovery.sample(request.most() - 1, session.node(), nowMillis));
+            records.addAll(absent.mentionsFor(session, request.most() - records.size()));
             out.send(to, new Message.Peers(records, discovery.reachReport().reach()));
         });
         return Optional.empty();

@@ -14,12 +14,16 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.kindling.peer.boundary.Ban;
 import org.kindling.peer.boundary.storage.SavedPeer;
 import org.kindling.peer.club.ChainPeer;
 import org.kindling.peer.core.books.ClubFixture;
 import org.kindling.peer.core.books.LateStops;
 import org.kindling.peer.core.books.RequestRegister;
+import org.kindling.peer.core.chain.BlockFixture;
+import org.kindling.protocol.crypto.KeyPair;
 import org.kindling.protocol.identity.Endpoint;
+import org.kindling.protocol.identity.NodeId;
 import org.kindling.protocol.identity.PeerRecord;
 import org.kindling.protocol.identity.Role;
 import org.kindling.protocol.ledger.Payload;
@@ -33,7 +37,7 @@ final class LateStopsTest {
     private static final Request DUES = dues(ANNA);
 
     private final ClubFixture club = new ClubFixture(new RuleSet(4, THIRD.idleMillis()), 1);
-    private final ChainPeer peer = new ChainPeer(club);
+    private ChainPeer peer = new ChainPeer(club);
     private final long beforeMillis = peer.now();
     private long startedMillis;
 
@@ -110,11 +114,39 @@ final class LateStopsTest {
         theNewPeriodWaitsThreeDays();
     }
 
-    @Test
-    void aDiskThatIsOlderThanTheConsentWaitsForPeersThatItDoesNotKnow() {
-        peer.storedBlocksMax = 1;
+    @ParameterizedTest
+    @CsvSource({"tracker", "visitor"})
+    void aPeerThatOnlyAnotherMemberHasMetIsAwaited(String source) {
+        remember(source);
+        List<PeerRecord> named = peer.namedPeers();
+        peer = new ChainPeer(club);
 
+        peer.hearOf(named);
+
+        assertThat(named)
+                .filteredOn(record -> record.content().key().equals(BEN.publicKey()))
+                .singleElement()
+                .matches(record -> record.isExpiredAt(1), "is ignored by earlier releases");
         theNewPeriodWaitsThreeDays();
+    }
+
+    @Test
+    void aMentionedStrangerIsNotAwaited() {
+        KeyPair stranger = BlockFixture.key("stranger");
+
+        peer.hearOf(List.of(PeerRecord.of(stranger, club.spec().announcedId(), 0, List.of(), 0)));
+
+        assertThat(collectedAfter(Duration.ofSeconds(20))).isEqualTo(2);
+    }
+
+    @Test
+    void aBannedPeerIsNotAwaited() {
+        peer.traits.add(ChainPeer.Trait.UNLINKED);
+        remember("tracker");
+        long until = peer.now() + Duration.ofDays(365).toMillis();
+        peer.bans.add(new Ban(NodeId.of(BEN.publicKey()).hex(), "sold", until));
+
+        assertThat(collectedAfter(Duration.ZERO)).isEqualTo(2);
     }
 
     @ParameterizedTest

@@ -361,8 +361,21 @@ public final class AddressBook {
         }
     }
 
-    /** The contacts and visitors with which a link is remembered. */
-    public Stream<SavedPeer> everLinked() {
+    /** Remembers a peer that only others have met, as a visitor without a time, if it displaces none. */
+    public void mentioned(PeerRecord record, Endpoint sender) {
+        NodeId node = record.nodeId();
+        boolean isKnown = node.equals(self)
+                || visitors.containsKey(node)
+                || find(node).filter(contact -> contact.lastMetMillis() > 0).isPresent();
+        if (!isKnown && visitors.size() < VISITORS_MAX) {
+            visitors.put(node, new SavedPeer(node, sender, Optional.of(record), VISITOR, 0, 0, /* isAnchor= */ false));
+            hasNewLink = true;
+            isChanged = true;
+        }
+    }
+
+    /** The visitors, and the contacts with which a link is remembered. */
+    public Stream<SavedPeer> haveRun() {
         return Stream.concat(
                 identified.values().stream()
                         .filter(contact -> contact.lastMetMillis() > 0)

@@ -400,6 +400,22 @@ class AddressBookTest {
     }
 
     @Test
+    void mentionsDisplaceNoVisitor() {
+        RemotePeer visitor = at(1, "10.0.0.1");
+        book.visited(visitor.record(), visitor.endpoint(), NOW);
+
+        for (int number = 1; number <= 300; number++) {
+            book.mentioned(at(number, "10.0.0.2").record(0, 0), visitor.endpoint());
+        }
+
+        assertThat(bookWith(book.toSave()).haveRun())
+                .hasSize(256)
+                .filteredOn(peer -> peer.lastMetMillis() > 0)
+                .map(SavedPeer::node)
+                .containsExactly(visitor.node());
+    }
+
+    @Test
     void aVisitorIsRememberedAndNeverDialled() {
         RemotePeer visitor = at(1, "10.0.0.1");
         book.visited(visitor.record(), visitor.endpoint(), NOW);
@@ -407,9 +423,9 @@ class AddressBookTest {
 
         AddressBook restored = bookWith(book.toSave());
 
-        assertThat(restored.everLinked()).map(SavedPeer::lastMetMillis).containsExactly(NOW + 1);
+        assertThat(restored.haveRun()).map(SavedPeer::lastMetMillis).containsExactly(NOW + 1);
         assertThat(restored.contacts()).isEmpty();
-        assertThat(restored.everLinked()).map(SavedPeer::record).containsExactly(Optional.of(visitor.record()));
+        assertThat(restored.haveRun()).map(SavedPeer::record).containsExactly(Optional.of(visitor.record()));
         assertThat(restored.isTimeOfEarlierRun(visitor.node())).isTrue();
         restored.met(visitor.node(), visitor.endpoint(), NOW + 2);
         assertThat(restored.isTimeOfEarlierRun(visitor.node())).isFalse();

@@ -214,7 +214,7 @@ final class Handlers {
         MemberJoin join =
                 new MemberJoin(peer.setup, ledger, admission, paths, peer.mempool, peer.own, submissions, transactions);
         OwnAppointment appointment = new OwnAppointment(peer.setup, ledger, peer.producer);
-        return new MemberHandler(peer.setup, ledger, notices, join, appointment, peer.out);
+        return new MemberHandler(peer.setup, ledger, notices, join, appointment, peer.discovery, peer.out);
     }
 
     private PublicKey keyAt(Session link) {

@@ -468,6 +468,15 @@ public final class Discovery {
         moreIdsMillis = millis;
     }
 
+    /**
+     * The administrators appoint a validator or end an appointment, so all links are asked for peers. Rationale: a
+     * member behind a router may know only the old validator, which is switched off seconds later.
+     */
+    public void validatorsChange(long nowMillis) {
+        exchange.askAll(nowMillis);
+        isDue = true;
+    }
+
     /** Dials members that cannot find this peer; one of them even if no link is missing. */
     public void visit(List<PeerRecord> members, String source) {
         List<Endpoint> endpoints = new ArrayList<>();

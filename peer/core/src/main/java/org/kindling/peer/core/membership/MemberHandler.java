@@ -9,6 +9,7 @@ import org.kindling.peer.boundary.step.PeerSetup;
 import org.kindling.peer.core.chain.entry.StateView;
 import org.kindling.peer.core.chain.payload.MemberRules;
 import org.kindling.peer.core.chain.payload.TreasuryGuard;
+import org.kindling.peer.core.discovery.Discovery;
 import org.kindling.protocol.Fault;
 import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.internal.MemberEntry;
@@ -17,9 +18,11 @@ import org.kindling.protocol.ledger.Block;
 import org.kindling.protocol.ledger.NetworkSpec;
 import org.kindling.protocol.ledger.Payload;
 import org.kindling.protocol.ledger.PayloadV2;
+import org.kindling.protocol.ledger.Transaction;
 import org.kindling.protocol.membership.Credential;
 import org.kindling.protocol.membership.KeyRecovery;
 import org.kindling.protocol.membership.MemberChange;
+import org.kindling.protocol.membership.MemberRole;
 import org.kindling.protocol.message.Message;
 
 /** Follows and reports whether this peer is a member, and has it join while it is none. */
@@ -30,6 +33,7 @@ public final class MemberHandler {
     private final RefusalNotices notices;
     private final MemberJoin join;
     private final OwnAppointment appointment;
+    private final Discovery discovery;
     private final Outbox out;
     private final NetworkSpec spec;
     private final PublicKey self;
@@ -44,11 +48,13 @@ public final class MemberHandler {
             RefusalNotices notices,
             MemberJoin join,
             OwnAppointment appointment,
+            Discovery discovery,
             Outbox out) {
         this.ledger = ledger;
         this.notices = notices;
         this.join = join;
         this.appointment = appointment;
+        this.discovery = discovery;
         this.out = out;
         this.spec = setup.spec();
         this.self = setup.key().publicKey();
@@ -69,13 +75,28 @@ public final class MemberHandler {
         notices.received(link, message);
     }
 
-    /** Reports what others must object to in time, unless the block is old. */
+    /** Looks for new validators, and reports what others must object to in time, unless the block is old. */
     public void applied(Block block, long nowMillis) {
-        if (!spec.membership().isOn() || nowMillis - block.header().timeMillis() > MemberRules.NOTICE_MILLIS) {
+        if (!spec.membership().isOn()) {
             return;
         }
-        block.transactions()
-                .forEach(transaction -> warning(transaction.body().payload()).ifPresent(out::report));
+        boolean isRecent = nowMillis - block.header().timeMillis() <= MemberRules.NOTICE_MILLIS;
+        for (Transaction transaction : block.transactions()) {
+            Payload payload = transaction.body().payload();
+            if (payload instanceof Payload.ChangeMember(MemberChange change) && concernsValidator(change.content())) {
+                discovery.validatorsChange(nowMillis);
+            }
+            if (isRecent) {
+                warning(payload).ifPresent(out::report);
+            }
+        }
+    }
+
+    private boolean concernsValidator(MemberChange.Content decision) {
+        return ledger.isValidator(decision.member())
+                || decision.role()
+                        .filter(role -> role.includes(MemberRole.VALIDATOR))
+                        .isPresent();
     }
 
     private Optional<MemberFact> warning(Payload payload) {

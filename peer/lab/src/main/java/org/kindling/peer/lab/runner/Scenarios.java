@@ -71,6 +71,7 @@ import org.kindling.peer.lab.scenario.homes.OneRouter;
 import org.kindling.peer.lab.scenario.homes.RouterPairs;
 import org.kindling.peer.lab.scenario.membership.BooksForYears;
 import org.kindling.peer.lab.scenario.membership.ClubForAYear;
+import org.kindling.peer.lab.scenario.membership.ClubMoves;
 import org.kindling.peer.lab.scenario.membership.FounderGone;
 import org.kindling.peer.lab.scenario.membership.InvitationUsedTwice;
 import org.kindling.peer.lab.scenario.membership.MembersOnly;
@@ -176,6 +177,7 @@ public final class Scenarios {
             new ClockAhead(),
             new MembersOnly(),
             new SecretsMissed(),
+            new ClubMoves(),
             new InvitationUsedTwice(),
             new FounderGone(),
             new RandomAdministration(),

@@ -102,6 +102,7 @@ final class ScenarioRunnerTest {
                         "clock-ahead",
                         "members-only",
                         "secrets-missed",
+                        "club-moves",
                         "invitation-used-twice",
                         "founder-gone",
                         "random-administration",

@@ -1,6 +1,7 @@
 package org.kindling.peer.lab.scenario;
 
 import org.junit.jupiter.api.Tag;
+import org.kindling.peer.lab.scenario.membership.ClubMoves;
 import org.kindling.peer.lab.scenario.membership.FounderGone;
 import org.kindling.peer.lab.scenario.membership.InvitationUsedTwice;
 import org.kindling.peer.lab.scenario.membership.MembersOnly;
@@ -16,6 +17,11 @@ final class PrivateNetworkStory {
     @Seeds(6)
     void membersThatMissedNewSecretsAreFound(long seed) {
         ScenarioAssert.passes(new SecretsMissed(), seed, 5);
+    }
+
+    @Seeds(10)
+    void membersBehindRoutersFindTheServerAfterAMove(long seed) {
+        ScenarioAssert.passes(new ClubMoves(), seed, 5);
     }
 
     @Seeds(10)

@@ -32,6 +32,8 @@ public final class PeerExchange implements PeerSource {
     private final BooleanSupplier hasNewStandIns;
     private long pauseMillis = FIRST_PAUSE_MILLIS;
     private long nextMillis = Long.MAX_VALUE;
+    private long roundMillis = Long.MAX_VALUE;
+    private long lastRoundMillis = Long.MIN_VALUE;
 
     /** @param hasNewStandIns whether other peers may have begun to serve as trackers since the previous call */
     public PeerExchange(
@@ -65,6 +67,11 @@ public final class PeerExchange implements PeerSource {
         }
     }
 
+    /** Asks every link, at most once in two seconds. */
+    public void askAll(long nowMillis) {
+        roundMillis = Math.max(nowMillis, lastRoundMillis + FIRST_PAUSE_MILLIS);
+    }
+
     /** Restarts the schedule with the shortest pause. */
     private void restart(long nowMillis) {
         pauseMillis = FIRST_PAUSE_MILLIS;
@@ -75,6 +82,11 @@ public final class PeerExchange implements PeerSource {
     public void wake(long nowMillis, DiscoveryContext context, Outbox out) {
         if (hasNewStandIns.getAsBoolean()) {
             restart(nowMillis);
+        }
+        if (nowMillis >= roundMillis) {
+            roundMillis = Long.MAX_VALUE;
+            lastRoundMillis = nowMillis;
+            connectedPeers.all().forEach(link -> ask(link, out));
         }
         if (nowMillis < nextMillis) {
             return;
@@ -97,7 +109,7 @@ public final class PeerExchange implements PeerSource {
 
     @Override
     public long nextDeadlineMillis() {
-        return nextMillis;
+        return Math.min(nextMillis, roundMillis);
     }
 
     @Override

@@ -53,6 +53,20 @@ class PeerExchangeTest {
         assertThat(pausesBetweenQuestions(FOUR_MINUTES).get(0)).isCloseTo(2_000, Percentage.withPercentage(11));
     }
 
+    @Test
+    void changesOfValidatorsAskEveryLinkAtOnceAndThenAfterAPause() {
+        fixture.connectInbound(peer(1));
+        fixture.connectInbound(peer(2));
+        pausesBetweenQuestions(FOUR_MINUTES);
+
+        fixture.discovery.validatorsChange(fixture.now);
+        assertThat(peerRequests(fixture.wake())).isEqualTo(2);
+        fixture.discovery.validatorsChange(fixture.now);
+
+        assertThat(peerRequests(fixture.wake())).isZero();
+        assertThat(pausesBetweenQuestions(3_000)).containsExactly(2_000L);
+    }
+
     private static Consumer<Long> about(long millis) {
         return pause -> assertThat(pause).isCloseTo(millis, within(millis / 9));
     }

@@ -111,6 +111,7 @@ public final class IdOption {
             }
             peer.requireToken();
             DateCheck.require(peer.client());
+            dispatch.continuation().warnWithoutLinks();
             HeldUpPayments.check(actor.account(), Address.of(actor.account()), booking, peer);
         }
         if (actor.isShared()) {

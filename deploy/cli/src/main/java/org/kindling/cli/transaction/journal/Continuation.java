@@ -75,6 +75,7 @@ public final class Continuation {
     private final List<Transaction> earlier = new ArrayList<>();
     private int plans;
     private boolean isReported;
+    private boolean hasCheckedLinks;
     private volatile List<Hash> signedElsewhere = List.of();
     private volatile boolean isOpened;
     private volatile boolean hasWrittenOutside;
@@ -180,6 +181,7 @@ public final class Continuation {
                 + words(journal().ids())
                 + (isAnother ? "; a further one can begin once it has" : "; for a second one, add --another"));
         DateCheck.require(run().peer().client());
+        warnWithoutLinks();
         for (CommandJournal.Step step : journal().steps()) {
             run().sender().repeat(step).ifPresent(receipt -> {
                 receipts.put(step.number(), receipt);
@@ -261,6 +263,14 @@ public final class Continuation {
         hasWrittenOutside = true;
     }
 
+    /** Warns once if what the command gives its peer reaches no other. {@link #send} calls it. */
+    public void warnWithoutLinks() {
+        if (!hasCheckedLinks) {
+            hasCheckedLinks = true;
+            LinkWarning.of(run().peer()).ifPresent(new Printer(run().command())::message);
+        }
+    }
+
     /** Called once the command has printed what has become of each transaction, so that a failure doubts none. */
     public void markReported() {
         isReported = true;
@@ -335,6 +345,7 @@ public final class Continuation {
 
         if (receipt == null) {
             DateCheck.require(run().peer().client());
+            warnWithoutLinks();
             Duration timeout = run().waiting()
                     .filter(any -> !step.versions().isEmpty())
                     .map(WaitTargetOption::timeout)

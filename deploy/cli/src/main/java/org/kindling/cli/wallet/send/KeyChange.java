@@ -107,7 +107,6 @@ final class KeyChange {
                 PayloadV2.SetKeys.class, () -> new PayloadV2.SetKeys(choice.of(present, answer, network)));
         AccountKeys chosen = payload.keys();
         dispatch.requireReachable();
-        ReceiptReport.warnWithoutLinks(dispatch.peer(), dispatch.printer());
         Club club = Club.underAnyRules(dispatch.peer());
         PublicKey account = firstKey(answer);
         List<Payload> first = continuation.plans(

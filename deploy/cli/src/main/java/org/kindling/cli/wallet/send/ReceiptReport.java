@@ -6,14 +6,12 @@ import org.kindling.api.json.JsonInline;
 import org.kindling.api.ledger.PayloadSummary;
 import org.kindling.api.ledger.SubmitAnswer;
 import org.kindling.api.ledger.TransactionAnswer;
-import org.kindling.api.status.StatusAnswer;
 import org.kindling.cli.option.PeerOption;
 import org.kindling.cli.option.WaitTargetOption;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.Printer;
 import org.kindling.cli.support.StatusText;
 import org.kindling.cli.transaction.Dispatch;
-import org.kindling.client.PeerClient;
 import org.kindling.client.Receipt;
 import org.kindling.protocol.crypto.Hash;
 
@@ -40,15 +38,6 @@ record ReceiptReport(Receipt receipt, Optional<Hash> replaces, Optional<Hash> ca
 
     /** @param isShown false if the peer is too old to show it; else absent */
     private record Reference(@JsonInline SubmitAnswer answer, Optional<Boolean> isShown) {}
-
-    /** Called before anything is signed. */
-    static void warnWithoutLinks(PeerOption peer, Printer printer) {
-        StatusAnswer status = peer.query(PeerClient::status);
-        if (status.links() == 0 && !StatusText.needsNoLink(status)) {
-            printer.message(
-                    "warning: this peer has no links, so other peers receive the transaction only once it has one");
-        }
-    }
 
     /** As {@link Dispatch#finish(Hash, Record)}, with warnings of a missing nonce and a hidden reference. */
     void finish(Dispatch dispatch) {

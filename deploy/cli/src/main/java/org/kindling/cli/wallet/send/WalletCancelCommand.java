@@ -75,7 +75,6 @@ public final class WalletCancelCommand implements Runnable {
         Hash cancelled = id == null ? Hash.ZERO : LedgerArguments.transactionId(id);
         Wallet signer = actor.payer(dispatch.peer());
         dispatch.requireReachable();
-        ReceiptReport.warnWithoutLinks(dispatch.peer(), dispatch.printer());
         Sender sender = dispatch.sender(actor.wallet().file(), signer)
                 .numberedBy(next -> nonce == null ? replacement(next, signer, cancelled) : next.withNonce(nonce));
         Payload payload = dispatch.continuation().plan(Payload.class, () -> new Payload.Notarisation(cancelled));

@@ -135,7 +135,6 @@ public final class WalletCosignCommand implements Runnable {
                     .because(Fault.CONFLICTING_TRANSACTION.slug());
         }
         HeldUpPayments.warnSigned(signed.body(), peer).ifPresent(Sending::confirm);
-        ReceiptReport.warnWithoutLinks(peer, printer);
         new ReceiptReport(Sender.submit(new SignedPayload(signed.complete(), Optional.empty()), peer))
                 .finish(Dispatch.of(peer));
     }

@@ -148,7 +148,6 @@ public final class WalletSendCommand implements Runnable, IgnoredOption.Source, 
         }
         dispatch.requireReachable();
         List<Payload> plan = dispatch.continuation().plans(() -> dispatch.peer().query(this::plan));
-        ReceiptReport.warnWithoutLinks(dispatch.peer(), dispatch.printer());
         if (plan.size() > 1) {
             sendApart(plan);
             return;

@@ -65,7 +65,6 @@ public final class WalletSubmitCommand implements Runnable {
                 .map(each -> each.transaction().id())
                 .toList());
         waiting.requireReachable(peer);
-        ReceiptReport.warnWithoutLinks(peer, printer);
         ReceiptReport report = new ReceiptReport(submit(signed));
         report.finish(Dispatch.of(peer));
         report.requireReference("kindling wallet sign WALLET --network DIR --nonce NEXT", peer);

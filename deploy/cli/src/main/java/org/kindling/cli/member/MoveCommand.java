@@ -152,7 +152,7 @@ public final class MoveCommand implements Runnable {
         }
         peer.directory().map(StoredOptions::new).ifPresent(stored -> stored.forget(List.of("validator")));
         awaitFiles(server);
-        report(server);
+        report(server, endpoint);
         if (LedgerWords.of(peer).ledgers().stream().anyMatch(other -> other.state() != PartnerAnswer.State.ENDED)) {
             printer.message("partners and children still call the old address; their administrators run: kindling"
                     + " partner locate NAME WALLET URL");
@@ -402,7 +402,7 @@ public final class MoveCommand implements Runnable {
         }
     }
 
-    private void report(PublicKey server) {
+    private void report(PublicKey server, Endpoint endpoint) {
         Roster roster = Roster.of(peer, printer);
         List<PublicKey> validators = roster.answer().value().members().stream()
                 .filter(MoveCommand::isValidator)
@@ -419,6 +419,15 @@ public final class MoveCommand implements Runnable {
                                                 validators.stream()
                                                         .map(roster::label)
                                                         .toList())));
+        List<String> absent = roster.answer().value().members().stream()
+                .filter(MoveCommand::isAbsentComputer)
+                .map(member -> roster.label(member.key()))
+                .toList();
+        if (!absent.isEmpty()) {
+            printer.message("warning: the computers of these members are not linked here, and may not find the server: "
+                    + String.join(", ", absent) + ". Ask each to run: kindling peers add "
+                    + ShellWord.of(endpoint.toString()));
+        }
         String data =
                 peer.directory().map(own -> " --data " + ShellWord.of(own)).orElse("");
         printer.message("The keys of the administrators are still only here. For commands that need them, start this"
@@ -447,6 +456,16 @@ public final class MoveCommand implements Runnable {
 
     private boolean isSynced(PublicKey key) {
         return Roster.hasContact(member(key), MemberAnswer.Contact.SYNCED);
+    }
+
+    /** A key that another peer carries is listed under that one. */
+    private static boolean isAbsentComputer(MemberAnswer member) {
+        return member.role().role().isPresent()
+                && Roster.hasContact(member, MemberAnswer.Contact.NOT_LINKED)
+                && member.presence()
+                        .filter(presence -> presence.lastSeen().isPresent()
+                                && presence.carrier().isEmpty())
+                        .isPresent();
     }
 
     private static boolean isValidator(MemberAnswer member) {

@@ -12,6 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.kindling.cli.CommandOutput;
 import org.kindling.cli.Networks;
 import org.kindling.cli.TestNetwork;
+import org.kindling.cli.TestPeer;
 import org.kindling.cli.books.Clubs;
 import org.kindling.cli.option.CapsuleArgument;
 import org.kindling.peer.boundary.file.FileSettings;
@@ -60,6 +61,40 @@ final class MoveIT {
             Patience.until(
                     "the move names the file",
                     () -> move(club, port, "--timeout 3").err().contains("only this computer has 'old.bin'"));
+        }
+    }
+
+    @Test
+    void aMemberThatWasOffIsToldHowItsStopReachesTheServer() throws IOException {
+        try (TestNetwork club = Clubs.found(directory, "")) {
+            club.join("Anna");
+            TestPeer ben = club.join("Ben");
+            String order = ben.run("order new ~/Ben --to Anna=5 --every month --first 2099-01-01 --last 2099-12-31"
+                            + " --wait final --json")
+                    .json()
+                    .at("/requests/0")
+                    .asText();
+            ben.stop();
+            club.awaitContact("Ben", "not-linked");
+            int port = FreePort.take();
+            join(club, "server", port, FileSettings.STANDARD);
+
+            assertThat(move(club, port, "").ok().err())
+                    .contains("may not find the server: Ben (%s). Ask each to run: kindling peers add 127.0.0.1:%s"
+                            .formatted(ben.key().substring(0, 8), port));
+            club.me().stop();
+            club.peer("Anna").stop();
+            ben.start(ben.options().listeningOn("127.0.0.1", FreePort.take()));
+            CommandOutput stopped = ben.run("order stop ~/Ben %s", order).ok();
+            assertThat(stopped.err()).containsOnlyOnce("no links").contains("kindling peers add HOST:PORT");
+
+            ben.run("peers add 127.0.0.1:%s", port).ok();
+            Patience.until(
+                    "the stop is final",
+                    () -> ben.read("/v1/txs/" + stopped.text())
+                            .path("status")
+                            .asText()
+                            .equals("final"));
         }
     }
 

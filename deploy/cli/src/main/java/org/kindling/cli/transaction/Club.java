@@ -29,8 +29,10 @@ import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.Count;
 import org.kindling.cli.support.ExitCode;
 import org.kindling.cli.support.Memberships;
+import org.kindling.cli.support.Mixins;
 import org.kindling.cli.support.Printer;
 import org.kindling.cli.support.ShellWord;
+import org.kindling.cli.transaction.journal.Continuation;
 import org.kindling.client.HistoryQuery;
 import org.kindling.client.PeerClient;
 import org.kindling.client.internal.LedgerAccess;
@@ -332,13 +334,15 @@ public final class Club extends PeerBooks implements ClubView {
 
     /** Returns once the transactions of this account are in blocks, so that answers show their effects. */
     public void awaitBlock(PublicKey firstKey) {
-        WaitOption.untilNothingMissing(
-                "a block",
-                BLOCK_TIMEOUT,
-                () -> Optional.of(account(firstKey))
-                        .filter(account -> account.nonce() < account.nextNonce())
-                        .map(account -> "transactions of " + name(firstKey)
-                                + " still wait; 'kindling status' says why; repeat the command afterwards"));
+        WaitOption.untilNothingMissing("a block", BLOCK_TIMEOUT, () -> {
+            AccountAnswer account = account(firstKey);
+            if (account.nonce() >= account.nextNonce()) {
+                return Optional.empty();
+            }
+            Mixins.find(peer.command(), Continuation.class).ifPresent(Continuation::warnWithoutLinks);
+            return Optional.of("transactions of " + name(firstKey)
+                    + " still wait; 'kindling status' says why; repeat the command afterwards");
+        });
     }
 
     /** The same for the treasury, and for the votes of its signers, which have their own nonces. */

@@ -111,8 +111,10 @@ public final class IdOption {
             }
             peer.requireToken();
             DateCheck.require(peer.client());
-            dispatch.continuation().warnWithoutLinks();
             HeldUpPayments.check(actor.account(), Address.of(actor.account()), booking, peer);
+        }
+        if (before.state() != MarksAnswer.State.FINAL) {
+            dispatch.continuation().warnWithoutLinks();
         }
         if (actor.isShared()) {
             vote(actor, booking, club, dispatch);

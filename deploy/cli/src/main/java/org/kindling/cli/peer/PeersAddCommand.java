@@ -62,6 +62,9 @@ final class PeersAddCommand implements Runnable {
         printer.result(
                 new Result(outcome.failure(), INSTRUCTION, endpoint.toString(), outcome.state(), outcome.detail()),
                 "added " + endpoint + "; " + outcome.detail());
+        if (outcome.state() != State.LINKED) {
+            printer.message("if this peer stops before it is linked, repeat the command after its next start");
+        }
     }
 
     private enum State {

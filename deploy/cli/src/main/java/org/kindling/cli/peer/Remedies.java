@@ -70,7 +70,7 @@ record Remedies(
         }
         if (known > 0) {
             return "it keeps trying; if no peer comes back, ask " + (isPrivate ? "an administrator" : "a member")
-                    + " for a fresh invitation: --join CAPSULE";
+                    + " for a fresh invitation: --join CAPSULE, or for a peer's address: kindling peers add HOST:PORT";
         }
         if (isPrivate) {
             return "if it is the first, invite others: kindling invite create --data DIR --admin-key FILE; if not, bring an invitation of an administrator: --join INVITATION";

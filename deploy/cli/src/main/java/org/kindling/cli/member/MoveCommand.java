@@ -152,7 +152,7 @@ public final class MoveCommand implements Runnable {
         }
         peer.directory().map(StoredOptions::new).ifPresent(stored -> stored.forget(List.of("validator")));
         awaitFiles(server);
-        report(node, server, endpoint);
+        report(server, endpoint);
         if (LedgerWords.of(peer).ledgers().stream().anyMatch(other -> other.state() != PartnerAnswer.State.ENDED)) {
             printer.message("partners and children still call the old address; their administrators run: kindling"
                     + " partner locate NAME WALLET URL");
@@ -402,7 +402,7 @@ public final class MoveCommand implements Runnable {
         }
     }
 
-    private void report(PublicKey node, PublicKey server, Endpoint endpoint) {
+    private void report(PublicKey server, Endpoint endpoint) {
         Roster roster = Roster.of(peer, printer);
         List<PublicKey> validators = roster.answer().value().members().stream()
                 .filter(MoveCommand::isValidator)
@@ -419,7 +419,9 @@ public final class MoveCommand implements Runnable {
                                                 validators.stream()
                                                         .map(roster::label)
                                                         .toList())));
-        warnOfMembers(roster, List.of(node, server), endpoint);
+        // This peer cannot know who runs a peer, nor whether a linked one has learnt the address.
+        printer.message("Other computers may not find the server. Ask every member who runs a peer to run:"
+                + " kindling peers add " + ShellWord.of(endpoint.toString()));
         String data =
                 peer.directory().map(own -> " --data " + ShellWord.of(own)).orElse("");
         printer.message("The keys of the administrators are still only here. For commands that need them, start this"
@@ -431,30 +433,6 @@ public final class MoveCommand implements Runnable {
                     + " this wallet. Afterwards, to end that page with the next start of this peer: kindling options --forget public-listen"
                     + data);
         }
-    }
-
-    /**
-     * Names all other computers, also the linked ones. Rationale: one that sleeps, has a wrong clock or runs an earlier
-     * release does not learn the server's address, and a link does not show that.
-     */
-    private void warnOfMembers(Roster roster, List<PublicKey> moving, Endpoint endpoint) {
-        List<String> others = roster.answer().value().members().stream()
-                .filter(member -> hasOwnPeer(member) && !moving.contains(member.key()))
-                .map(member -> roster.label(member.key()))
-                .toList();
-        if (!others.isEmpty()) {
-            printer.message("warning: the computers of these members may not find the server: "
-                    + String.join(", ", others) + ". Ask each to run: kindling peers add "
-                    + ShellWord.of(endpoint.toString()));
-        }
-    }
-
-    private static boolean hasOwnPeer(MemberAnswer member) {
-        return member.role().role().isPresent()
-                && member.presence()
-                        .filter(presence -> presence.carrier().isEmpty())
-                        .flatMap(MemberAnswer.Presence::lastSeen)
-                        .isPresent();
     }
 
     private MemberAnswer member(PublicKey key) {

@@ -267,7 +267,8 @@ public final class StatusCommand implements Runnable {
         return "isolated: " + PeerCheck.solitude(status.discovery().known())
                 + (StatusText.needsNoLink(status)
                         ? ", and as the only validator it needs none"
-                        : ", so its chain may be outdated, and other peers do not receive the transactions submitted here");
+                        : ", so its chain may be outdated, and other peers do not receive the transactions submitted here")
+                + StatusText.remedyForLinks(status).orElse("");
     }
 
     private static boolean isIsolated(StatusAnswer status) {

@@ -54,6 +54,13 @@ public final class StatusText {
                 && status.validator().filter(own -> own.share() >= 1).isPresent();
     }
 
+    /** The end of a sentence about missing links; empty for the only validator, whose address the others need. */
+    public static Optional<String> remedyForLinks(StatusAnswer status) {
+        return status.validator().filter(own -> own.share() >= 1).isPresent()
+                ? Optional.empty()
+                : Optional.of("; if the network has a new address: kindling peers add HOST:PORT");
+    }
+
     public static String ofBlock(BlockAnswer block) {
         return block.assessment()
                 .map(assessment -> Slug.of(assessment.status()) + ", " + details(assessment))

@@ -80,13 +80,13 @@ final class MoveIT {
             join(club, "server", port, FileSettings.STANDARD);
 
             assertThat(move(club, port, "").ok().err())
-                    .containsPattern("may not find the server: Anna \\(\\w+\\), Ben \\(\\w+\\)\\. ")
-                    .contains("Ask each to run: kindling peers add 127.0.0.1:" + port);
+                    .contains("every member who runs a peer to run: kindling peers add 127.0.0.1:" + port);
             club.me().stop();
             club.peer("Anna").stop();
             ben.start(ben.options().listeningOn("127.0.0.1", FreePort.take()));
             CommandOutput stopped = ben.run("order stop ~/Ben %s", order).ok();
             assertThat(stopped.err()).containsOnlyOnce("no links").contains("kindling peers add HOST:PORT");
+            assertThat(ben.run("status").out()).contains("kindling peers add HOST:PORT");
 
             assertThat(ben.run("peers add 127.0.0.1:%s", FreePort.take()).ok().err())
                     .contains("repeat the command after its next start");

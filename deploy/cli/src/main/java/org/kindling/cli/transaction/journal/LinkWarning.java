@@ -22,11 +22,12 @@ final class LinkWarning {
         if (status.links() > 0 || StatusText.needsNoLink(status)) {
             return Optional.empty();
         }
-        String warning = "warning: this peer has no links, so other peers receive the transaction only once it has one";
-        if (status.validator().filter(own -> own.share() >= 1).isPresent()) {
-            return Optional.of(warning);
-        }
-        return Optional.of(warning + "; if the network has a new address: kindling peers add HOST:PORT"
-                + peer.directory().map(data -> " --data " + ShellWord.of(data)).orElse(""));
+        String data =
+                peer.directory().map(own -> " --data " + ShellWord.of(own)).orElse("");
+        return Optional.of(
+                "warning: this peer has no links, so other peers receive the transaction only once it has one"
+                        + StatusText.remedyForLinks(status)
+                                .map(remedy -> remedy + data)
+                                .orElse(""));
     }
 }

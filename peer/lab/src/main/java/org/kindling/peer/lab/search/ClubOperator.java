@@ -134,6 +134,20 @@ final class ClubOperator {
         }
     }
 
+    /** A peer that was refused as removed gives no advice: it cannot know that it has the only ledger that is left. */
+    void forkFromLastCopy() {
+        LabPeer last = club.machines().getFirst();
+        if (!hasForked
+                && club.machines().size() == 1
+                && view(last).membership().refusal().isPresent()
+                && view(last).finality().isStalled()
+                && view(last).remedies().isEmpty()) {
+            club.note("the operator forks from the removed " + last);
+            club.count("forked-from-removed");
+            fork(last);
+        }
+    }
+
     private static boolean mayStop(PeerView view, PublicKey validator) {
         return view.membership().refusal().isPresent() || isRemoved(view, validator);
     }

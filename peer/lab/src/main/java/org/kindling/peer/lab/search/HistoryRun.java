@@ -537,6 +537,7 @@ final class HistoryRun {
             }
             if (round == ROUNDS / 2) {
                 operator.linkByHand();
+                operator.forkFromLastCopy();
             }
         }
         if (!operator.hasForked()) {

@@ -15,6 +15,7 @@ import org.kindling.peer.lab.engine.LabPeer;
 import org.kindling.peer.lab.scenario.ProofFromFounders;
 import org.kindling.protocol.Slug;
 import org.kindling.protocol.crypto.Hash;
+import org.kindling.protocol.crypto.PublicKey;
 import org.kindling.protocol.crypto.SignatureRule;
 import org.kindling.protocol.identity.WalletUrl;
 import org.kindling.protocol.internal.EntryKind;
@@ -47,6 +48,7 @@ final class Verifiers {
     private final Charter charter;
 
     private final List<Wallet> wallets = new ArrayList<>();
+    private final Map<Slot, LabPeer> shownBy = new HashMap<>();
     private Slot latest = Slot.GENESIS;
     private Hash electorate = Hash.ZERO;
 
@@ -67,6 +69,7 @@ final class Verifiers {
         ValidatorStep.Certified finality = finalityOf(proof.get());
         List<ValidatorStep> steps = stepsOf(view(machine));
         latest = finality.slot();
+        shownBy.put(latest, machine);
         expectMasked(view(machine));
         wallets.get(0).expectAccepted(proof.get(), steps);
         wallets.get(0).review(view(machine));
@@ -163,6 +166,24 @@ final class Verifiers {
         return false;
     }
 
+    /**
+     * Whether an exclusion names an earlier checkpoint than this, whose certificate came from a machine that is lost or
+     * excluded. A client cannot tell that from an exclusion that the validators' return has made void.
+     */
+    private boolean wasUnknownAtExclusion(Slot seen, List<ValidatorStep> steps) {
+        PublicKey source = Optional.ofNullable(shownBy.get(seen))
+                .map(SmallClub::validatorOf)
+                .orElse(null);
+        List<ValidatorStep> earlier =
+                steps.stream().filter(step -> !step.slot().isAfter(seen)).toList();
+        return source != null
+                && !earlier.isEmpty()
+                && earlier.getLast() instanceof ValidatorStep.Recovered exclusion
+                && seen.isAfter(exclusion.slot())
+                && (club.isLost(source)
+                        || exclusion.recovery().content().absent().contains(source));
+    }
+
     private final class Wallet {
 
         private final String name;
@@ -177,11 +198,17 @@ final class Verifiers {
 
         void expectAccepted(LedgerProof proof, List<ValidatorStep> steps) {
             club.count("genuine-proof");
-            refusal(served(proof, steps))
-                    .filter(reason -> reason != ProofRefused.Reason.UNTRUSTED || !hasLeakedAway(steps, proof))
-                    .ifPresent(reason -> club.fail(
+            refusal(served(proof, steps)).ifPresent(reason -> {
+                boolean isUntrusted = reason == ProofRefused.Reason.UNTRUSTED;
+                if (isUntrusted && wasUnknownAtExclusion(trust == null ? link.slot() : trust.slot(), steps)) {
+                    club.count("new-wallet-link");
+                    new Wallet(name + ", with a new link,", proof.finality()).expectAccepted(proof, steps);
+                } else if (!isUntrusted || !hasLeakedAway(steps, proof)) {
+                    club.fail(
                             ClubProperty.GENUINE_PROOFS,
-                            name + " refuses the final block " + proof.header().height() + " as " + Slug.of(reason)));
+                            name + " refuses the final block " + proof.header().height() + " as " + Slug.of(reason));
+                }
+            });
         }
 
         /** Lists the members, as of the proof that it has just accepted. */

@@ -132,6 +132,27 @@ final class SmallClubsStory {
 
     @Test
     @Tag("processes")
+    void aClubOfWhichOnlyARemovedPeerIsLeftGoesOnInAFork() {
+        HistoryReport report =
+                ClubSearch.run(history(1, Voting.Stall.WAIT, 950_388, "sleep:2 remove:1 sleep:2 lose:0"));
+
+        assertThat(report.broken()).isEmpty();
+        assertThat(report.counts()).containsKeys("forked-from-removed", "fork-compared");
+    }
+
+    @Test
+    @Tag("processes")
+    void aWalletThatKnowsALaterCheckpointThanAnExclusionGoesOnWithANewLink() {
+        String events = "off:2 hand-over:1 appoint rot:3 heal:2 choose-stall signers power-cut off:0 lose";
+
+        HistoryReport report = ClubSearch.run(history(1, Voting.Stall.OPERATOR, 950_254, events));
+
+        assertThat(report.broken()).isEmpty();
+        assertThat(report.counts()).containsKeys("remedy-exclude", "new-wallet-link");
+    }
+
+    @Test
+    @Tag("processes")
     void aValidatorThatIsRemovedWhileItsAppointmentWaitsMayNotStopYet() {
         expectNoFinding(Stream.of(asFound(6_000_086)));
     }

@@ -26,6 +26,8 @@ final class LinkWarningIT {
             club.play("""
                     me$ wallet send ~/club/founder.wallet --to Anna=2
                     err: no links
+                    me$ tab settle ~/club/founder.wallet
+                    err: no links
                     """);
         }
     }

@@ -87,6 +87,9 @@ final class MoveIT {
             CommandOutput stopped = ben.run("order stop ~/Ben %s", order).ok();
             assertThat(stopped.err()).containsOnlyOnce("no links").contains("kindling peers add HOST:PORT");
             assertThat(ben.run("status").out()).contains("kindling peers add HOST:PORT");
+            assertThat(ben.run("order stop ~/Ben %s", order).err())
+                    .contains("request-closed", "counts only once a block has it")
+                    .doesNotContain("ended before");
 
             assertThat(ben.run("peers add 127.0.0.1:%s", FreePort.take()).ok().err())
                     .contains("repeat the command after its next start");

@@ -8,6 +8,7 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.kindling.api.books.RequestAnswer;
+import org.kindling.api.ledger.AccountAnswer;
 import org.kindling.cli.list.TreasuryEntries;
 import org.kindling.cli.support.CommandFailed;
 import org.kindling.cli.support.ExitCode;
@@ -104,7 +105,7 @@ final class Answering {
             Sending.confirm("Go on?");
         }
         if (cosign == null || request.waits()) {
-            dispatch.send(actor, answer, club);
+            send(actor, answer, club);
         } else if (!cosign.send(actor, answer, club, dispatch)) {
             return;
         }
@@ -114,6 +115,28 @@ final class Answering {
             dispatch.needsSigners(actor.signers().needed() - votes.size(), request.id(), isForced);
         }
         dispatch.finish();
+    }
+
+    /** A peer judges by the waiting transactions too, so its refusal does not show that the request has ended. */
+    private void send(Actor actor, Payload.Answer answer, Club club) {
+        try {
+            dispatch.send(actor, answer, club);
+        } catch (CommandFailed e) {
+            if (Sending.refusal(e).filter(why -> why.is(Fault.REQUEST_CLOSED)).isEmpty()) {
+                throw e;
+            }
+            AccountAnswer account = club.account(actor.account());
+            if (account.nonce() >= account.nextNonce()) {
+                throw e;
+            }
+            throw new CommandFailed(
+                    e.exitCode(),
+                    "request " + Dispatch.shortId(answer.request().id()) + " cannot be answered behind the waiting"
+                            + " transactions of " + club.name(actor.account()) + " (" + Fault.REQUEST_CLOSED.slug()
+                            + "); an earlier answer or stop counts only once a block has it, and 'kindling status' says"
+                            + " why they wait",
+                    e.getCause());
+        }
     }
 
     /** A member may pay the closing of its own account. */

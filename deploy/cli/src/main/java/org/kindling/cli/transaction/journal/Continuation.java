@@ -260,6 +260,7 @@ public final class Continuation {
 
     /** Called before a write that the journal does not keep, because repeating it does no harm. */
     public void writesOutside() {
+        warnWithoutLinks();
         hasWrittenOutside = true;
     }
 

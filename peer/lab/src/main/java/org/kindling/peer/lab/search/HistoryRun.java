@@ -100,7 +100,7 @@ final class HistoryRun {
         this.commands = new MemberCommands(club, submissions, key -> books().keyOf(key));
         this.finals = new FinalBlocks(club);
         this.operator = new ClubOperator(club, commands, finals);
-        this.verifiers = new Verifiers(club);
+        this.verifiers = new Verifiers(club, commands);
         this.books = new BooksCheck(club, submissions, commands, finals);
         this.files = new FilesCheck(club, submissions);
         this.powers = new PowersCheck(club, commands, books);

@@ -8,8 +8,10 @@ import static org.kindling.peer.lab.search.Founding.FOUNDER;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -33,6 +35,7 @@ import org.kindling.protocol.ledger.PayloadV2;
 import org.kindling.protocol.ledger.Recovery;
 import org.kindling.protocol.ledger.RuleSet;
 import org.kindling.protocol.ledger.Signers;
+import org.kindling.protocol.ledger.Slot;
 import org.kindling.protocol.ledger.TransactionBody;
 import org.kindling.protocol.membership.KeyRecovery;
 import org.kindling.protocol.membership.MemberChange;
@@ -50,6 +53,7 @@ final class MemberCommands {
     private final Submissions submissions;
     private final Function<PublicKey, KeyPair> pairs;
     private final List<KeyPair> keysOfAnna = new ArrayList<>(List.of(ANNA));
+    private final Map<Recovery.Content, Slot> finalAtExclusion = new HashMap<>();
     private int renames;
     private int secrets;
     private int exclusions;
@@ -176,9 +180,15 @@ final class MemberCommands {
                 club.spec().rulesId(),
                 view(at).finalInBlocks(),
                 validators.stream().sorted().toList());
+        finalAtExclusion.merge(content, view(at).finality().last().slot(), Slot::orLater);
         club.note(validators.stream().map(club::machineOf).toList() + " are excluded");
         submissions.submit(
                 at, signers.get(0), new Payload.GoOn(new Recovery(content, LabClub.approvals(signers, content::sign))));
+    }
+
+    /** Whether no peer at which this exclusion was made knew that slot to be final. */
+    boolean wasUnknown(Slot slot, Recovery exclusion) {
+        return slot.isAfter(finalAtExclusion.getOrDefault(exclusion.content(), slot));
     }
 
     void dismissOrRecall(LabPeer at) {

@@ -45,6 +45,7 @@ final class Verifiers {
     private static final List<WalletUrl> URLS = List.of(new WalletUrl("http://club.example"));
 
     private final SmallClub club;
+    private final MemberCommands commands;
     private final Charter charter;
 
     private final List<Wallet> wallets = new ArrayList<>();
@@ -52,8 +53,9 @@ final class Verifiers {
     private Slot latest = Slot.GENESIS;
     private Hash electorate = Hash.ZERO;
 
-    Verifiers(SmallClub club) {
+    Verifiers(SmallClub club, MemberCommands commands) {
         this.club = club;
+        this.commands = commands;
         this.charter = Charter.of(club.spec());
         wallets.add(new Wallet("a wallet in daily use", Optional.empty()));
         wallets.add(new Wallet("a proof file", Optional.empty()));
@@ -91,7 +93,7 @@ final class Verifiers {
             return;
         }
         List<ValidatorStep> steps = stepsOf(view(machine));
-        wallets.forEach(wallet -> wallet.expectAccepted(proof.get(), steps));
+        List.copyOf(wallets).forEach(wallet -> wallet.expectAccepted(proof.get(), steps));
         Wallet target = new Wallet("a new wallet", proof.get().finality());
         wallets.add(target);
         target.expectAccepted(proof.get(), steps);
@@ -167,8 +169,8 @@ final class Verifiers {
     }
 
     /**
-     * Whether an exclusion names an earlier checkpoint than this, whose certificate came from a machine that is lost or
-     * excluded. A client cannot tell that from an exclusion that the validators' return has made void.
+     * Whether an exclusion was made without knowing this checkpoint, whose certificate came from a machine that is lost
+     * or excluded. A client cannot tell that from an exclusion that the validators' return has made void.
      */
     private boolean wasUnknownAtExclusion(Slot seen, List<ValidatorStep> steps) {
         PublicKey source = Optional.ofNullable(shownBy.get(seen))
@@ -179,7 +181,7 @@ final class Verifiers {
         return source != null
                 && !earlier.isEmpty()
                 && earlier.getLast() instanceof ValidatorStep.Recovered exclusion
-                && seen.isAfter(exclusion.slot())
+                && commands.wasUnknown(seen, exclusion.recovery())
                 && (club.isLost(source)
                         || exclusion.recovery().content().absent().contains(source));
     }
@@ -200,9 +202,12 @@ final class Verifiers {
             club.count("genuine-proof");
             refusal(served(proof, steps)).ifPresent(reason -> {
                 boolean isUntrusted = reason == ProofRefused.Reason.UNTRUSTED;
-                if (isUntrusted && wasUnknownAtExclusion(trust == null ? link.slot() : trust.slot(), steps)) {
+                Slot seen = trust == null ? link.slot() : trust.slot();
+                if (isUntrusted && finalityOf(proof).slot().isAfter(seen) && wasUnknownAtExclusion(seen, steps)) {
                     club.count("new-wallet-link");
-                    new Wallet(name + ", with a new link,", proof.finality()).expectAccepted(proof, steps);
+                    Wallet renewed = new Wallet(name + ", with a new link,", proof.finality());
+                    wallets.replaceAll(wallet -> wallet.equals(this) ? renewed : wallet);
+                    renewed.expectAccepted(proof, steps);
                 } else if (!isUntrusted || !hasLeakedAway(steps, proof)) {
                     club.fail(
                             ClubProperty.GENUINE_PROOFS,

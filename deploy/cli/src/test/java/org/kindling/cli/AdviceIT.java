@@ -121,6 +121,8 @@ final class AdviceIT {
                 assertThat(lines.get(0)).contains("removed");
                 assertThat(lines.get(1)).contains(remedy);
             }
+            bob.await("it has no link", status -> status.path("links").asInt() == 0);
+            assertThat(ask(bob, "status")).contains("isolated: ").doesNotContain("a new address");
             assertThatThrownBy(() -> bob.api().find("/readyz")).hasMessageContaining(remedy);
             assertThat(bob.run("wallet send ~/bob --notarise ~/club/network.spec")
                             .err())

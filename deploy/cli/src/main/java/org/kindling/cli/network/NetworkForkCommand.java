@@ -209,6 +209,7 @@ final class NetworkForkCommand implements Runnable {
         String indent = "          ";
         printer.line("leaves    the history, waiting transactions"
                 + (fork.membership().isOn() ? ", invitations and wallet links" : ""));
+        printer.line(indent + "payments and removals that this copy lacks, so fork from the newest one");
         if (result.unfinal() > 0) {
             printer.line(indent + Count.of(result.unfinal(), "transaction") + " in blocks that are not final");
         }

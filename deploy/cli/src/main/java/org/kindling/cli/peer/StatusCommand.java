@@ -263,12 +263,12 @@ public final class StatusCommand implements Runnable {
         return isIsolated(status) ? "no peer to compare it with" : "caught up";
     }
 
-    private static String isolation(StatusAnswer status) {
+    private String isolation(StatusAnswer status) {
         return "isolated: " + PeerCheck.solitude(status.discovery().known())
                 + (StatusText.needsNoLink(status)
                         ? ", and as the only validator it needs none"
                         : ", so its chain may be outdated, and other peers do not receive the transactions submitted here")
-                + StatusText.remedyForLinks(status).orElse("");
+                + StatusText.remedyForLinks(status, peer.directory());
     }
 
     private static boolean isIsolated(StatusAnswer status) {

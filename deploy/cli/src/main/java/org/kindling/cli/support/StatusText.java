@@ -1,11 +1,13 @@
 package org.kindling.cli.support;
 
+import java.nio.file.Path;
 import java.util.Optional;
 import org.kindling.api.chain.Assessment;
 import org.kindling.api.chain.Confirmation;
 import org.kindling.api.ledger.BlockAnswer;
 import org.kindling.api.ledger.TransactionAnswer;
 import org.kindling.api.ledger.TransactionSummary;
+import org.kindling.api.status.OwnMembership;
 import org.kindling.api.status.StatusAnswer;
 import org.kindling.protocol.Slug;
 
@@ -54,11 +56,19 @@ public final class StatusText {
                 && status.validator().filter(own -> own.share() >= 1).isPresent();
     }
 
-    /** The end of a sentence about missing links; empty for the only validator, whose address the others need. */
-    public static Optional<String> remedyForLinks(StatusAnswer status) {
+    /**
+     * The end of a sentence about missing links. Empty for the only validator, whose address the others need, and for a
+     * peer that the members refuse.
+     *
+     * @param data the directory of the peer, if the command has one
+     */
+    @SuppressWarnings("OptionalUsedAsFieldOrParameterType")
+    public static String remedyForLinks(StatusAnswer status, Optional<Path> data) {
         return status.validator().filter(own -> own.share() >= 1).isPresent()
-                ? Optional.empty()
-                : Optional.of("; if the network has a new address: kindling peers add HOST:PORT");
+                        || status.membership().flatMap(OwnMembership::refusal).isPresent()
+                ? ""
+                : "; if the network has a new address: kindling peers add HOST:PORT"
+                        + data.map(own -> " --data " + ShellWord.of(own)).orElse("");
     }
 
     public static String ofBlock(BlockAnswer block) {

@@ -86,7 +86,7 @@ final class MoveIT {
             ben.start(ben.options().listeningOn("127.0.0.1", FreePort.take()));
             CommandOutput stopped = ben.run("order stop ~/Ben %s", order).ok();
             assertThat(stopped.err()).containsOnlyOnce("no links").contains("kindling peers add HOST:PORT");
-            assertThat(ben.run("status").out()).contains("kindling peers add HOST:PORT");
+            assertThat(ben.run("status").out()).contains("kindling peers add HOST:PORT --data ");
             assertThat(ben.run("order stop ~/Ben %s", order).err())
                     .contains("request-closed", "counts only once a block has it")
                     .doesNotContain("ended before");

@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.util.Optional;
 import org.kindling.api.status.StatusAnswer;
 import org.kindling.cli.option.PeerOption;
-import org.kindling.cli.support.ShellWord;
 import org.kindling.cli.support.StatusText;
 
 /** What a command says before it gives a transaction to a peer without links. */
@@ -22,12 +21,7 @@ final class LinkWarning {
         if (status.links() > 0 || StatusText.needsNoLink(status)) {
             return Optional.empty();
         }
-        String data =
-                peer.directory().map(own -> " --data " + ShellWord.of(own)).orElse("");
-        return Optional.of(
-                "warning: this peer has no links, so other peers receive the transaction only once it has one"
-                        + StatusText.remedyForLinks(status)
-                                .map(remedy -> remedy + data)
-                                .orElse(""));
+        return Optional.of("warning: this peer has no links, so what it is given reaches others only once it has one"
+                + StatusText.remedyForLinks(status, peer.directory()));
     }
 }

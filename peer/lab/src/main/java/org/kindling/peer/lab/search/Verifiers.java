@@ -49,6 +49,7 @@ final class Verifiers {
     private final Charter charter;
 
     private final List<Wallet> wallets = new ArrayList<>();
+    private final List<Wallet> replaced = new ArrayList<>();
     private final Map<Slot, LabPeer> shownBy = new HashMap<>();
     private Slot latest = Slot.GENESIS;
     private Hash electorate = Hash.ZERO;
@@ -108,7 +109,7 @@ final class Verifiers {
     }
 
     List<VerifierCase> cases() {
-        return wallets.stream()
+        return Stream.concat(wallets.stream(), replaced.stream())
                 .filter(wallet -> !wallet.offers.isEmpty())
                 .map(wallet -> new VerifierCase(
                         wallet.name, wallet.link, club.simulation().now().toEpochMilli(), wallet.offers))
@@ -207,6 +208,7 @@ final class Verifiers {
                     club.count("new-wallet-link");
                     Wallet renewed = new Wallet(name + ", with a new link,", proof.finality());
                     wallets.replaceAll(wallet -> wallet.equals(this) ? renewed : wallet);
+                    replaced.add(this);
                     renewed.expectAccepted(proof, steps);
                 } else if (!isUntrusted || !hasLeakedAway(steps, proof)) {
                     club.fail(

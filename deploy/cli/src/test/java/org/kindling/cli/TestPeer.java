@@ -284,6 +284,10 @@ public final class TestPeer {
         return run(line + " --admin-key ~/" + network.spec().name() + "/founder.wallet", values);
     }
 
+    public String apiUrl() {
+        return inJvm().apiUrl();
+    }
+
     public ApiClient api() throws IOException {
         return Kindling.api(directory());
     }

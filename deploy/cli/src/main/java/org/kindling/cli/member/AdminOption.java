@@ -1,5 +1,6 @@
 package org.kindling.cli.member;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -247,14 +248,16 @@ public final class AdminOption {
     }
 
     public static NetworkSpec spec(PeerOption peer) {
-        if (peer.directory().isEmpty()) {
+        if (peer.directory()
+                .filter(data -> Files.exists(data.resolve(SpecFile.NAME)))
+                .isEmpty()) {
             try {
                 return LedgerReader.networkSpec(peer.read(PeerRoutes.SPEC));
             } catch (MalformedException e) {
                 throw new CommandFailed(ExitCode.FAILED, "the peer answers with an invalid spec: " + e.getMessage(), e);
             }
         }
-        Path directory = peer.directory().get();
+        Path directory = peer.directory().orElseThrow();
         return SpecFile.read(directory)
                 .orElseThrow(
                         () -> new CommandFailed(ExitCode.FAILED, "the network spec in '" + directory + "' is damaged"));
@@ -304,6 +307,6 @@ public final class AdminOption {
     /** The option as it was given, and the peer, for commands in messages. */
     String asTyped(PeerOption peer) {
         return files.stream().map(file -> " --admin-key " + ShellWord.of(file)).collect(Collectors.joining())
-                + peer.directory().map(data -> " --data " + ShellWord.of(data)).orElse(" --api URL --token-file FILE");
+                + peer.asTyped();
     }
 }

@@ -16,7 +16,6 @@ import org.kindling.cli.member.invitation.KnownInvitation;
 import org.kindling.cli.option.PeerOption;
 import org.kindling.cli.support.Durations;
 import org.kindling.cli.support.Printer;
-import org.kindling.cli.support.ShellWord;
 import org.kindling.cli.transaction.Club;
 import org.kindling.cli.transaction.Succession;
 import org.kindling.peer.core.chain.entry.Preview;
@@ -109,9 +108,7 @@ final class MemberListCommand implements Runnable {
                 .ifPresent(treasury -> printer.message(
                         "the treasury has no name, so wallets do not offer it; from version 2 of the rules on: kindling member rename "
                                 + roster.shortKey(treasury.key()) + " " + people.network() + " --admin-key FILE"
-                                + peer.directory()
-                                        .map(data -> " --data " + ShellWord.of(data))
-                                        .orElse("")));
+                                + peer.asTyped()));
         warnOfReplacedKeys(roster, found);
         for (Roster.Waiting decision : roster.waiting()) {
             printer.message("waits for a block: " + roster.label(decision.member())

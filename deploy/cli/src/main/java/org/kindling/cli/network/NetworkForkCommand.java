@@ -209,7 +209,8 @@ final class NetworkForkCommand implements Runnable {
         String indent = "          ";
         printer.line("leaves    the history, waiting transactions"
                 + (fork.membership().isOn() ? ", invitations and wallet links" : ""));
-        printer.line(indent + "payments and removals that this copy lacks, so fork from the newest one");
+        printer.line(indent + "payments and removals after block " + result.height()
+                + "; if another peer has later final blocks, fork there instead");
         if (result.unfinal() > 0) {
             printer.line(indent + Count.of(result.unfinal(), "transaction") + " in blocks that are not final");
         }

@@ -67,6 +67,11 @@ public final class PeerOption {
         return command.commandLine().getCommandSpec();
     }
 
+    /** The options that name this peer in a printed command that makes a change, with a leading space. */
+    public String asTyped() {
+        return directory().map(own -> " --data " + ShellWord.of(own)).orElse(" --api URL --token-file FILE");
+    }
+
     /** Runs requests, and converts their errors to messages and exit codes. */
     public <T> T query(Query<T> query) {
         try {

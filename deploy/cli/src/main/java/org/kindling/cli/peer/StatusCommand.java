@@ -268,7 +268,7 @@ public final class StatusCommand implements Runnable {
                 + (StatusText.needsNoLink(status)
                         ? ", and as the only validator it needs none"
                         : ", so its chain may be outdated, and other peers do not receive the transactions submitted here")
-                + StatusText.remedyForLinks(status, peer.directory());
+                + StatusText.remedyForLinks(status, peer.asTyped());
     }
 
     private static boolean isIsolated(StatusAnswer status) {

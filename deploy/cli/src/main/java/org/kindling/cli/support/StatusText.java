@@ -1,6 +1,5 @@
 package org.kindling.cli.support;
 
-import java.nio.file.Path;
 import java.util.Optional;
 import org.kindling.api.chain.Assessment;
 import org.kindling.api.chain.Confirmation;
@@ -60,15 +59,13 @@ public final class StatusText {
      * The end of a sentence about missing links. Empty for the only validator, whose address the others need, and for a
      * peer that the members refuse.
      *
-     * @param data the directory of the peer, if the command has one
+     * @param peer the options that name the peer
      */
-    @SuppressWarnings("OptionalUsedAsFieldOrParameterType")
-    public static String remedyForLinks(StatusAnswer status, Optional<Path> data) {
+    public static String remedyForLinks(StatusAnswer status, String peer) {
         return status.validator().filter(own -> own.share() >= 1).isPresent()
                         || status.membership().flatMap(OwnMembership::refusal).isPresent()
                 ? ""
-                : "; if the network has a new address: kindling peers add HOST:PORT"
-                        + data.map(own -> " --data " + ShellWord.of(own)).orElse("");
+                : "; if the network has a new address: kindling peers add HOST:PORT" + peer;
     }
 
     public static String ofBlock(BlockAnswer block) {

@@ -87,6 +87,13 @@ final class MoveIT {
             CommandOutput stopped = ben.run("order stop ~/Ben %s", order).ok();
             assertThat(stopped.err()).containsOnlyOnce("no links").contains("kindling peers add HOST:PORT");
             assertThat(ben.run("status").out()).contains("kindling peers add HOST:PORT --data ");
+            assertThat(club.run("status --api %s --token-file ~/Ben/api.token", ben.apiUrl())
+                            .out())
+                    .contains("kindling peers add HOST:PORT --api URL --token-file FILE");
+            assertThat(club.run("invite create --admin-key ~/club/founder.wallet --data ~/nobody")
+                            .err())
+                    .contains("nobody")
+                    .doesNotContain("damaged");
             assertThat(ben.run("order stop ~/Ben %s", order).err())
                     .contains("request-closed", "counts only once a block has it")
                     .doesNotContain("ended before");

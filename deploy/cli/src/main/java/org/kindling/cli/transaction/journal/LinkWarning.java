@@ -22,6 +22,6 @@ final class LinkWarning {
             return Optional.empty();
         }
         return Optional.of("warning: this peer has no links, so what it is given reaches others only once it has one"
-                + StatusText.remedyForLinks(status, peer.directory()));
+                + StatusText.remedyForLinks(status, peer.asTyped()));
     }
 }
